@@ -13,7 +13,7 @@ ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4"
 WORKDIR /build
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub,test-servers,local-stack,operator-access
+    ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub --also-make
 # Apart, as they change seldom: the libraries of others.
 RUN <<EOF
 set -eu

@@ -30,19 +30,19 @@
 	</scm>
 
 	<modules>
-		<module>local-stack</module>
-		<module>test-servers</module>
+		<module>tools/local-stack</module>
+		<module>tests/test-servers</module>
 		<module>operator-access</module>
 		<module>notification-service</module> <!-- tested longest, so it begins first -->
 		<module>order-service</module>
 		<module>outbox-relay</module>
 		<module>email-stub</module>
-		<module>system-tests</module>
-		<module>container-tests</module>
-		<module>docs/outgrow</module>
-		<module>benchmarks/namastack</module>
-		<module>benchmarks/simple</module>
-		<module>benchmarks</module>
+		<module>tests/system-tests</module>
+		<module>tests/container-tests</module>
+		<module>tools/outgrow</module>
+		<module>tools/benchmarks/namastack</module>
+		<module>tools/benchmarks/simple</module>
+		<module>tools/benchmarks</module>
 	</modules>
 
 	<properties>

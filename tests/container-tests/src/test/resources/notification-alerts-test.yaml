@@ -1,0 +1,79 @@
+# What the alerts make of outages; promtool runs it.
+rule_files: [../../../../../docs/notification-alerts.yaml]
+evaluation_interval: 15s
+tests:
+  - name: Emails are due and none is finished
+    interval: 1m
+    input_series:
+      - {series: 'notification_stuck_seconds{instance="a"}', values: 0 0 0 0 0}
+      - {series: 'notification_stuck_seconds{instance="b"}', values: 0 60 120 180 240}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: NotificationsStuck, exp_alerts: []}
+      - eval_time: 4m
+        alertname: NotificationsStuck
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: Work has been due for three minutes and none is finished}
+
+  - name: Emails wait for their next attempt or their turn
+    interval: 1m
+    input_series:
+      - {series: notification_stuck_seconds, values: 0x10}
+      - {series: notification_oldest_waiting_seconds, values: 0+60x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: NotificationsStuck, exp_alerts: []}
+      - {eval_time: 10m, alertname: NotificationsNotMeasured, exp_alerts: []}
+
+  - name: No instance reaches its database or Kafka
+    interval: 1m
+    input_series:
+      - {series: 'notification_stuck_seconds{instance="a"}', values: 0 NaN NaN NaN}
+      - {series: 'notification_stuck_seconds{instance="b"}', values: 0 0 NaN NaN}
+      - {series: 'notification_last_progress_seconds{instance="a"}', values: 1x3}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: NotificationsNotMeasured, exp_alerts: []}
+      - eval_time: 4m
+        alertname: NotificationsNotMeasured
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "No notification-service answers, or none reaches its database and Kafka"}
+
+  - name: order-service refuses to tell addresses
+    interval: 1m
+    input_series:
+      - {series: notification_unaddressed_total, values: 0+6x20}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: EmailsWithoutAddress, exp_alerts: []}
+      - eval_time: 15m
+        alertname: EmailsWithoutAddress
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: order-service does not tell whom emails go to}
+
+  - name: The provider is away for a minute and a half
+    interval: 30s
+    input_series:
+      - {series: 'notification_paused{reason="outage"}', values: 1 1 0x20}
+      - {series: notification_giving_up, values: 0 0 1 0x19}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: ProviderNotCalled, exp_alerts: []}
+      - {eval_time: 1m, alertname: ProviderGivenUp, exp_alerts: []}
+      - {eval_time: 3m, alertname: ProviderNotCalled, exp_alerts: []}
+
+  - name: The provider stays away
+    interval: 30s
+    input_series:
+      - {series: 'notification_paused{reason="outage"}', values: 1 1 0x30}
+      - {series: notification_giving_up, values: 0 0 1x30}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: ProviderNotCalled
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: Emails wait because of the provider or an operator}
+      - {eval_time: 10m, alertname: ProviderGivenUp, exp_alerts: []}
+      - eval_time: 11m
+        alertname: ProviderGivenUp
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: The provider is away for longer than emails may wait}

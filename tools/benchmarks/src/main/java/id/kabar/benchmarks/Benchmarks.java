@@ -1,0 +1,194 @@
+package id.kabar.benchmarks;
+
+import id.kabar.benchmarks.outbox.BurnDown;
+import id.kabar.benchmarks.outbox.HeldSnapshot;
+import id.kabar.benchmarks.outbox.Steady;
+import id.kabar.benchmarks.payments.Pipeline;
+import id.kabar.benchmarks.payments.Size;
+import id.kabar.benchmarks.report.Report;
+import id.kabar.benchmarks.report.Sample;
+import id.kabar.localstack.Checkout;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Measures the chosen loads and arms in one run, and writes one report of it. */
+@Command(
+    name = "bench",
+    description = "Measures Kabar and its rivals on this machine, and writes one report.",
+    mixinStandardHelpOptions = true,
+    usageHelpAutoWidth = true)
+final class Benchmarks implements Callable<Integer> {
+
+  /** In the order of the report. */
+  private static final List<Workload> ALL =
+      List.of(
+          new BurnDown(),
+          new Steady(500),
+          new Steady(2_000),
+          new HeldSnapshot(),
+          new Pipeline(),
+          new Size());
+
+  /** What a run measures that was not told what. */
+  private static final List<String> QUICK = List.of("burn-down", "steady-500");
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--full",
+      description = "The whole of each load, three times; without it a subset of five minutes.")
+  private boolean full;
+
+  @Option(
+      names = "--workloads",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Only these loads; --list names them.")
+  private List<String> workloads = List.of();
+
+  @Option(
+      names = "--arms",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Only these arms, where a load has them.")
+  private List<String> arms = List.of();
+
+  @Option(
+      names = "--repeats",
+      paramLabel = "N",
+      description = "How often each arm is measured (3; 1 without --full).")
+  private @Nullable Integer repeats;
+
+  @Option(
+      names = "--steady",
+      paramLabel = "SECONDS",
+      description = "How long a steady load is kept up (60; 10 without --full).")
+  private @Nullable Integer steadySeconds;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FOLDER",
+      description = "Where the report goes (tools/benchmarks/target/run-TIME).")
+  private @Nullable Path out;
+
+  @Option(names = "--list", description = "Names the loads with their arms, and ends.")
+  private boolean list;
+
+  // Injected by picocli.
+  @SuppressWarnings("NullAway.Init")
+  private Benchmarks() {}
+
+  public static void main(String[] args) {
+    System.exit(new CommandLine(new Benchmarks()).execute(args));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (list) {
+      ALL.forEach(w -> System.out.printf("%-20s %s%n", w.name(), String.join(" | ", w.arms())));
+      return CommandLine.ExitCode.OK;
+    }
+    Path checkout = Checkout.find().sources();
+    Map<Workload, List<String>> chosen = chosen();
+    int rounds = repeats != null ? repeats : full ? 3 : 1;
+    Workload.Plan plan =
+        new Workload.Plan(
+            full, Duration.ofSeconds(steadySeconds != null ? steadySeconds : full ? 60 : 10));
+    announce(chosen, plan, rounds);
+    String now =
+        LocalDateTime.now(ZoneOffset.UTC).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
+    Path target = checkout.resolve("tools/benchmarks/target");
+    Path folder = out != null ? out : target.resolve("run-" + now);
+    Path logs = target.resolve("logs-" + now);
+    boolean proven = true;
+    try (Servers servers = new Servers(logs, checkout)) {
+      servers.start();
+      Report report =
+          new Report(
+              folder,
+              Circumstances.of(checkout, rounds, plan, servers),
+              ALL.stream()
+                  .map(w -> new Report.Section(w.name(), w.description(), w.arms()))
+                  .toList());
+      for (Map.Entry<Workload, List<String>> load : chosen.entrySet()) {
+        for (int repeat = 1; repeat <= rounds; repeat++) {
+          // Whoever goes first in one round goes last in the next: a machine changes.
+          List<String> inTurn = new ArrayList<>(load.getValue());
+          Collections.rotate(inTurn, 1 - repeat);
+          Bench bench = new Bench(servers, checkout, plan, repeat);
+          for (String arm : inTurn) {
+            proven &= measure(load.getKey(), arm, bench, report);
+          }
+        }
+      }
+    }
+    System.out.printf("Report: %s, logs: %s%n", folder.resolve("report.md"), logs);
+    return proven ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** Returns whether the sample proves something. */
+  private static boolean measure(Workload load, String arm, Bench bench, Report report)
+      throws Exception {
+    Sample sample = Sample.of(() -> load.run(arm, bench));
+    bench.servers().dropDatabases();
+    report.add(load.name(), arm, bench.repeat(), sample);
+    System.out.printf(
+        "%tT %-16s %-18s #%s %s %s%n",
+        LocalDateTime.now(ZoneOffset.UTC),
+        load.name(),
+        arm,
+        bench.repeat(),
+        sample.figures(),
+        sample.refusals().isEmpty() ? "" : "REFUSED " + sample.refusals());
+    return sample.refusals().isEmpty();
+  }
+
+  /** The loads to be measured, each with its arms. */
+  private Map<Workload, List<String>> chosen() {
+    List<String> unknown = new ArrayList<>(workloads);
+    unknown.removeAll(ALL.stream().map(Workload::name).toList());
+    if (!unknown.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "There is no load '%s'. --list names them.".formatted(unknown.getFirst()));
+    }
+    List<String> wanted =
+        full || !workloads.isEmpty() || !arms.isEmpty() ? workloads : QUICK; // empty for all
+    Map<Workload, List<String>> chosen = new LinkedHashMap<>();
+    for (Workload load : ALL) {
+      List<String> some =
+          load.arms().stream().filter(arm -> arms.isEmpty() || arms.contains(arm)).toList();
+      if (!some.isEmpty() && (wanted.isEmpty() || wanted.contains(load.name()))) {
+        chosen.put(load, some);
+      }
+    }
+    return chosen;
+  }
+
+  private static void announce(Map<Workload, List<String>> chosen, Workload.Plan plan, int rounds) {
+    int seconds = 15;
+    for (Map.Entry<Workload, List<String>> load : chosen.entrySet()) {
+      seconds += rounds * load.getValue().size() * load.getKey().seconds(plan);
+    }
+    System.out.printf(
+        "Measuring %s, about %s min. Nothing else should run on this machine.%n",
+        String.join(", ", chosen.keySet().stream().map(Workload::name).toList()),
+        (seconds + 59) / 60);
+  }
+}

@@ -1,0 +1,175 @@
+package id.kabar.benchmarks.outbox;
+
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.benchmarks.Bench;
+import id.kabar.benchmarks.Database;
+import id.kabar.localstack.servers.Java;
+import id.kabar.localstack.servers.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The relays that are compared: each one process with a heap of 512 MB, on the same Java with the
+ * same flags.
+ */
+enum Arm {
+  /** The product as it ships: its defaults, but for where everything is. */
+  KABAR(Table.OUTBOX_EVENT, 1_500_000, 1),
+  /** Its engine, with the event router, on the product's own table; see docs/outgrow. */
+  DEBEZIUM(Table.OUTBOX_EVENT, 750_000, 1),
+  /**
+   * On its own table, with a handler that sends each record and waits, as its Kafka module does.
+   */
+  NAMASTACK(Table.OUTBOX_RECORD, 75_000, 8),
+  /** The articles' relay, in an application that is asked for nothing else. */
+  NAIVE(Table.OUTBOX_MESSAGE, 200, 333);
+
+  private static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xshare:auto", "-Xmx512m");
+
+  private final Table table;
+  private final int warmUp;
+  private final int fewer;
+
+  /**
+   * @param warmUp how many events it has to move, some 15 s long, before it is as fast as it gets
+   * @param fewer its backlogs are so many times smaller, or would take too long
+   */
+  Arm(Table table, int warmUp, int fewer) {
+    this.table = table;
+    this.warmUp = warmUp;
+    this.fewer = fewer;
+  }
+
+  /** As on the command line. */
+  String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  static Arm named(String label) {
+    return valueOf(label.toUpperCase(Locale.ROOT));
+  }
+
+  Table table() {
+    return table;
+  }
+
+  int warmUp() {
+    return warmUp;
+  }
+
+  /** How many of so many events it gets at once. */
+  int backlog(int events) {
+    return events / fewer;
+  }
+
+  /** Prepared, with no relay running yet. */
+  Database database(Bench bench) throws SQLException, IOException {
+    if (this != DEBEZIUM) {
+      return bench.servers().freshDatabase();
+    }
+    Database database = bench.servers().freshDatabaseForDecoding();
+    // Before the first event, as it would be in a running system: nothing is left to a snapshot.
+    database.execute(
+        """
+        alter role order_service replication;
+        create publication kabar_outbox for table outbox_event with (publish = 'insert')
+        """);
+    database.execute("select pg_create_logical_replication_slot('kabar_outbox', 'pgoutput')");
+    return database;
+  }
+
+  /** Its process, not started. */
+  ServerProcess relay(Bench bench, Database database, String topic) {
+    Path checkout = bench.checkout();
+    String kafka = bench.servers().bootstrapServers();
+    return switch (this) {
+      case KABAR ->
+          process(
+              bench,
+              topic,
+              "Started OutboxRelayApplication",
+              variables(
+                  "SERVER_PORT=0",
+                  "SERVER_ADDRESS=127.0.0.1",
+                  "SPRING_DATASOURCE_URL=" + database.jdbcUrl(),
+                  "SPRING_KAFKA_BOOTSTRAP_SERVERS=" + kafka,
+                  "RELAY_ROUTES_ORDERPAID=" + topic),
+              "-jar",
+              checkout.resolve("outbox-relay/target/outbox-relay.jar").toString());
+      case DEBEZIUM ->
+          process(
+              bench,
+              topic,
+              "Debezium streams",
+              variables(
+                  "DATABASE_PORT=" + database.server().port(),
+                  "DATABASE_NAME=" + database.name(),
+                  "DATABASE_USER=" + Database.OWNER,
+                  "DATABASE_PASSWORD=" + Database.OWNER,
+                  "KAFKA=" + kafka,
+                  "TOPIC=" + topic,
+                  "OFFSETS=" + bench.servers().folder().resolve("offsets-" + topic)),
+              "-cp",
+              bench.classPath("tools/outgrow", "outgrow.jar"),
+              "id.kabar.outgrow.DebeziumRelay",
+              checkout.resolve("tools/benchmarks/debezium.properties").toString());
+      case NAMASTACK ->
+          process(
+              bench,
+              topic,
+              "Namastack relays",
+              variables(
+                  "SPRING_DATASOURCE_URL=" + database.jdbcUrl(),
+                  "SPRING_DATASOURCE_USERNAME=" + Database.OWNER,
+                  "SPRING_DATASOURCE_PASSWORD=" + Database.OWNER,
+                  "KAFKA=" + kafka,
+                  "TOPIC=" + topic),
+              "-cp",
+              bench.classPath("tools/benchmarks/namastack", "benchmark-namastack.jar"),
+              "id.kabar.benchmarks.namastack.NamastackRelay");
+      case NAIVE ->
+          process(
+              bench,
+              topic,
+              "Started SimpleShop",
+              variables(
+                  "SERVER_PORT=0",
+                  "SERVER_ADDRESS=127.0.0.1",
+                  "SPRING_DATASOURCE_URL=" + database.jdbcUrl(),
+                  "SPRING_KAFKA_BOOTSTRAP_SERVERS=" + kafka,
+                  "SPRING_KAFKA_LISTENER_AUTOSTARTUP=false", // these events are no orders to mail
+                  "PROVIDER=http://localhost",
+                  "TOPIC=" + topic),
+              "-cp",
+              bench.classPath("tools/benchmarks/simple", "benchmark-simple.jar"),
+              "id.kabar.benchmarks.simple.SimpleShop");
+    };
+  }
+
+  /** From {@code NAME=value}. */
+  private static Map<String, String> variables(String... given) {
+    return Stream.of(given)
+        .map(each -> each.split("=", 2))
+        .collect(toMap(each -> each[0], each -> each[1]));
+  }
+
+  private ServerProcess process(
+      Bench bench,
+      String topic,
+      String started,
+      Map<String, String> environment,
+      String... program) {
+    List<String> command = new ArrayList<>(Java.command());
+    command.addAll(FLAGS);
+    command.addAll(List.of(program));
+    Path log = bench.servers().folder().resolve("%s-%s.log".formatted(label(), topic));
+    return ServerProcess.of(label(), List.of(), log, command, environment, started);
+  }
+}

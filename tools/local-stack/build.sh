@@ -1,0 +1,104 @@
+# shellcheck shell=sh
+# Sourced by ./kabar, which has set $checkout and $jar: builds what is missing or older than its sources. No release has this.
+
+parts='email-stub order-service outbox-relay notification-service'
+rivals='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
+
+# A part is stale if its jar is missing, or a source is younger than both its jar and our last build of it. The jar
+# that the build repackages keeps the true time; the final one has the same time in every build.
+stale() {
+  case $1 in tools/benchmarks/*) built=$checkout/$1/target/benchmark-${1##*/}.jar ;; *) built=$checkout/$1/target/${1##*/}.jar ;; esac
+  [ -f "$built" ] || return 0
+  [ ! -f "$built.original" ] || built=$built.original
+  set -- "$checkout/$1/src/main" "$checkout/$1/pom.xml" "$checkout/pom.xml" "$checkout/operator-access/src/main" "$checkout/$1/target/kabar-built"
+  if [ -f "$5" ]; then
+    [ -n "$(find "$1" "$2" "$3" "$4" -newer "$built" -newer "$5" 2>/dev/null | head -n 1)" ]
+  else
+    [ -n "$(find "$1" "$2" "$3" "$4" -newer "$built" 2>/dev/null | head -n 1)" ]
+  fi
+}
+
+build() {
+  modules=$(printf '%s' "$*" | tr ' ' ',')
+  log=$checkout/target/kabar-build.log
+  mkdir -p "$checkout/target"
+  printf 'Building %s; the first time takes some minutes. Details: %s\n' "$*" "$log"
+  (
+    cd "$checkout"
+    # The tests of a part need test-servers to be built; they themselves are neither compiled nor run here.
+    ./mvnw -B -ntp -pl "$modules" -am -Dmaven.test.skip=true -Dsurefire.skip=true package && echo built >"$log.done" || rm -f "$log.done"
+  ) 2>&1 | tee "$log" | sed -n 's/^\[INFO\] Building \([a-z-]*\) .*/  \1/p'
+  if [ ! -f "$log.done" ]; then
+    grep '^\[ERROR\]' "$log" | head -n 20 >&2 || true
+    fail "the build failed; $log has all of it"
+  fi
+  rm -f "$log.done"
+  for part in "$@"; do
+    touch "$checkout/$part/target/kabar-built"
+  done
+}
+
+# What only looks or stops must not wait for a build; what starts a service must not start an old one, unless it is to
+# be as it was (KABAR_BUILD=no).
+starts_services() {
+  [ "${KABAR_BUILD:-}" != no ] || return 1
+  for argument in "$@"; do
+    case $argument in
+      up | start | scale | bench | chaos | soak) return 0 ;;
+      prove)
+        parts='' # Maven builds them before it tests them
+        return 0 ;;
+      --) return 1 ;;
+    esac
+  done
+  return 1
+}
+
+asks_for_help() {
+  for argument in "$@"; do
+    case $argument in -h | --help | -V | --version) return 0 ;; esac
+  done
+  return 1
+}
+
+# The commands as the README of local-stack lists them, for a checkout in which nothing is built yet.
+print_commands() {
+  printf 'Usage: ./kabar COMMAND\n\n'
+  sed -n '/^## Commands/,/^Exit codes/{
+    s/ (\[below\](#[a-z]*))//
+    s/^| `\(.*\)` | \(.*\) |$/  \1\
+      \2/p
+  }' "$checkout/tools/local-stack/README.md" | tr -d '`\\'
+  printf '\nNothing is built here yet: `./kabar up` does it, and --help tells more then.\n'
+}
+
+# before_java COMMAND…: help needs neither a build nor Java
+before_java() {
+  if asks_for_help "$@"; then
+    if [ ! -f "$jar" ]; then
+      print_commands
+      exit
+    fi
+    KABAR_BUILD=no
+  fi
+}
+
+build_what_is_stale() {
+  needed=''
+  if [ ! -f "$jar" ]; then needed=tools/local-stack; fi
+  if starts_services "$@"; then
+    if stale tools/local-stack; then needed=tools/local-stack; fi
+    case " $* " in *' bench '*) parts="$parts $rivals tools/benchmarks" ;; esac
+    for part in $parts; do
+      if stale "$part"; then needed="$needed $part"; fi
+    done
+  fi
+  # shellcheck disable=SC2086 # a list of words
+  [ -z "$needed" ] || build $needed
+  case " $* " in
+    *' prove '*) # it has Maven build, which may replace the jar
+      mkdir -p "$checkout/target"
+      cp "$jar" "$checkout/target/prove.jar"
+      jar=$checkout/target/prove.jar ;;
+  esac
+}

@@ -1,0 +1,138 @@
+package id.kabar.localstack;
+
+import id.kabar.localstack.servers.Folders;
+import id.kabar.localstack.servers.Java;
+import id.kabar.localstack.servers.Programs;
+import id.kabar.localstack.servers.ServerFailed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Where Kabar lies on this machine: a folder with its sources, in which its services are built, or
+ * an unpacked release, which has them ready and may be read-only.
+ */
+public final class Checkout {
+
+  private static final String PROPERTY = "kabar.checkout";
+
+  private final Path root;
+  private final boolean release;
+
+  Checkout(Path root) {
+    this.root = root.toAbsolutePath();
+    this.release = Files.isDirectory(this.root.resolve("services"));
+  }
+
+  /** The one given by the system property, else the one around the working directory. */
+  public static Checkout find() {
+    String given = System.getProperty(PROPERTY);
+    if (given != null) {
+      return new Checkout(Path.of(given));
+    }
+    Path start = Path.of("").toAbsolutePath();
+    for (Path folder = start; folder != null; folder = folder.getParent()) {
+      if (Files.isDirectory(folder.resolve("tools/local-stack"))
+          && Files.isDirectory(folder.resolve("order-service"))) {
+        return new Checkout(folder);
+      }
+    }
+    throw new ServerFailed(
+        "%s lies in no checkout of Kabar. Start it from there, or give -D%s."
+            .formatted(start, PROPERTY));
+  }
+
+  /** With compose.yaml and the manifests, in a checkout and in a release. */
+  public Path root() {
+    return root;
+  }
+
+  /**
+   * The folder with the sources.
+   *
+   * @throws ServerFailed in a release
+   */
+  public Path sources() {
+    if (release) {
+      throw new ServerFailed(
+          "This needs Kabar's sources and a JDK 25: run it in a checkout. %s is a release, which"
+                  .formatted(root)
+              + " has neither.");
+    }
+    return root;
+  }
+
+  /** Where the stack of every day keeps its data. */
+  public Path data() {
+    return release ? ofThisUser().resolve("stack") : root.resolve(".kabar");
+  }
+
+  /** Where a stack that is made for one run keeps its data and its report. */
+  public Path dataOf(String run) {
+    return (release ? ofThisUser() : root.resolve("target")).resolve(run);
+  }
+
+  private static Path ofThisUser() {
+    return Path.of(System.getProperty("user.home"), ".kabar");
+  }
+
+  /** The command that runs a service as a machine of that language would; the stub is English. */
+  public List<String> command(Service service, Locale language) {
+    Path folder = root.resolve(release ? "services" : service.label() + "/target");
+    Path jar = folder.resolve(service.label() + ".jar");
+    if (!Files.exists(jar)) {
+      throw new ServerFailed(
+          (release
+                  ? "%s is incomplete: %s is missing. Unpack the release again."
+                  : "%s is not built: %s is missing. `./kabar up` builds it, as does `./mvnw"
+                      + " package`.")
+              .formatted(release ? root : service, jar));
+    }
+    boolean spring = service != Service.EMAIL_STUB; // which is one plain jar
+    // Measured: SerialGC and C1 start a service in half the time and two thirds of the memory of
+    // the defaults. An AOT cache saves another half, about 2 s of CPU per start, but costs 40 s and
+    // 90 MB per service after every build; it does not pay here.
+    return Java.command(
+        spring ? language : Locale.US,
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        "-Xshare:auto",
+        "-XX:+ExitOnOutOfMemoryError",
+        spring ? "-Xmx256m" : "-Xmx128m",
+        "-jar",
+        (spring ? extracted(jar) : jar).toString());
+  }
+
+  /**
+   * Spring Boot starts much faster from plain jars than from one with jars inside, so they are
+   * extracted, again whenever it changes: beside it, or for this user where it is a release's.
+   */
+  private Path extracted(Path jar) {
+    try {
+      // A reproducible build gives every jar the same time of modification, but not of change.
+      FileTime changed = (FileTime) Files.getAttribute(jar, "unix:ctime");
+      String name =
+          String.format(Locale.ROOT, "extracted-%x-%x", changed.toMillis(), Files.size(jar));
+      return Folders.filled(
+              release ? Folders.cache().resolve(name) : jar.resolveSibling(name),
+              folder ->
+                  Programs.output(
+                      Java.executable(),
+                      "-XX:TieredStopAtLevel=1",
+                      "-XX:+UseSerialGC",
+                      "-Djarmode=tools",
+                      "-jar",
+                      jar.toString(),
+                      "extract",
+                      "--force",
+                      "--destination",
+                      folder.toString()))
+          .resolve(jar.getFileName());
+    } catch (IOException e) {
+      throw new ServerFailed("%s could not be extracted: %s".formatted(jar, e.getMessage()), e);
+    }
+  }
+}
