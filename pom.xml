@@ -30,13 +30,14 @@
 	</scm>
 
 	<modules>
-		<module>tools/local-stack</module>
+		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
 		<module>operator-access</module>
 		<module>notification-service</module> <!-- tested longest, so it begins first -->
 		<module>order-service</module>
 		<module>outbox-relay</module>
 		<module>email-stub</module>
+		<module>tools/local-stack</module>
 		<module>tests/system-tests</module>
 		<module>tests/container-tests</module>
 		<module>tools/outgrow</module>
@@ -85,6 +86,11 @@
 
 	<dependencyManagement>
 		<dependencies>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>embedded-servers</artifactId>
+				<version>${project.version}</version>
+			</dependency>
 			<dependency>
 				<groupId>id.kabar</groupId>
 				<artifactId>local-stack</artifactId>

@@ -20,7 +20,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>local-stack</artifactId>
+			<artifactId>embedded-servers</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.testcontainers</groupId>

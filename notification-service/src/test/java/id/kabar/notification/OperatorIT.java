@@ -2,8 +2,8 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.ServiceClient;
-import id.kabar.localstack.ServiceClient.Answer;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient.Answer;
 import java.net.URI;
 import java.util.List;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.ServiceClient.Answer;
+import id.kabar.localstack.servers.ServiceClient.Answer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package id.kabar.notification;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;

@@ -3,8 +3,8 @@ package id.kabar.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.FakeProvider;
 import id.kabar.notification.provider.Gate;
 import id.kabar.notification.settings.NotificationSettings;

@@ -2,7 +2,7 @@ package id.kabar.notification;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.settings.EmailSettings;
 import java.net.URI;
 import java.security.GeneralSecurityException;

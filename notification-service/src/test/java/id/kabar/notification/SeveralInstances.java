@@ -1,6 +1,6 @@
 package id.kabar.notification;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.FakeProvider;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestKafka;

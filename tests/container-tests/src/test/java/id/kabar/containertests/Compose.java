@@ -1,11 +1,11 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.history.History;
 import id.kabar.localstack.history.HistoryCheck;
 import id.kabar.localstack.history.Sources;
 import id.kabar.localstack.history.Verdict;
 import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.ServiceClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import java.util.Map;
 
 /** Places and pays orders at a running order-service. */

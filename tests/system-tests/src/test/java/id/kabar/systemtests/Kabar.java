@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.history.Fact.Delivery;
 import id.kabar.localstack.history.Fact.TopicRecord;
 import id.kabar.localstack.history.Figures;
@@ -14,6 +13,7 @@ import id.kabar.localstack.history.HistoryCheck;
 import id.kabar.localstack.history.Sources;
 import id.kabar.localstack.history.Verdict;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
 import java.net.URI;

@@ -3,7 +3,7 @@ package id.kabar.systemtests;
 import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

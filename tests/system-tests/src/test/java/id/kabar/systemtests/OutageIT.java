@@ -8,7 +8,7 @@ import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package id.kabar.systemtests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import java.net.URLEncoder;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -1,7 +1,7 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.ServiceClient;
-import id.kabar.localstack.ServiceClient.Answer;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient.Answer;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -8,6 +8,7 @@ import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.localstack.servers.ServiceClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same rows of the same table, published by Debezium with docs/outgrow/connector.json
- * and then by the real relay: in the topic nobody can tell them apart.
+ * The same rows of the same table, published by Debezium with docs/outgrow/connector.json and then
+ * by the real relay: in the topic nobody can tell them apart.
  */
 class OutgrowIT {
 
@@ -188,7 +188,9 @@ class OutgrowIT {
     private final Thread thread;
 
     RunningDebezium() throws IOException {
-      JsonNode connector = new ObjectMapper().readTree(Files.readString(CHECKOUT.resolve("docs/outgrow/connector.json")));
+      JsonNode connector =
+          new ObjectMapper()
+              .readTree(Files.readString(CHECKOUT.resolve("docs/outgrow/connector.json")));
       Properties settings = new Properties();
       settings.setProperty("name", connector.get("name").asText());
       connector

@@ -1,7 +1,6 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.history.Fact.Delivery;
 import id.kabar.localstack.history.Figures;
 import id.kabar.localstack.history.History;
@@ -10,6 +9,7 @@ import id.kabar.localstack.history.Sources;
 import id.kabar.localstack.history.Verdict;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static id.kabar.localstack.command.Table.text;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

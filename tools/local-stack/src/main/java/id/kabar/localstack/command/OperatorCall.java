@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient;
 import java.net.URLEncoder;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -1,10 +1,10 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.history.Sources;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
 import java.time.Duration;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;

@@ -3,8 +3,8 @@ package id.kabar.localstack.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServiceClient;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,12 +3,12 @@ package id.kabar.localstack.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.history.Fact.DeadLetter;
 import id.kabar.localstack.history.Fact.Delivery;
 import id.kabar.localstack.history.Fact.TopicRecord;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.sql.Connection;

@@ -1,7 +1,5 @@
 package id.kabar.localstack.history.chaos;
 
-import id.kabar.localstack.ServiceClient;
-import id.kabar.localstack.ServiceClient.Answer;
 import id.kabar.localstack.history.Fact;
 import id.kabar.localstack.history.Fact.Action;
 import id.kabar.localstack.history.Fact.Operation;
@@ -9,6 +7,8 @@ import id.kabar.localstack.history.Fact.Outcome;
 import id.kabar.localstack.history.chaos.Experiment.Options;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.localstack.servers.ServiceClient.Answer;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;

@@ -2,7 +2,6 @@ package id.kabar.localstack.history.chaos;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ServiceClient;
 import id.kabar.localstack.history.Fact;
 import id.kabar.localstack.history.Fact.DeadLetter;
 import id.kabar.localstack.history.Fact.Run;
@@ -15,6 +14,7 @@ import id.kabar.localstack.history.Verdict;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

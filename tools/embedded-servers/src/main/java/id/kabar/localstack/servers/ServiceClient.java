@@ -1,9 +1,8 @@
-package id.kabar.localstack;
+package id.kabar.localstack.servers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.localstack.servers.ServerFailed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -103,7 +102,7 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
   }
 
   /** Whether a path answers 200 within 3 s. */
-  boolean isHealthy(String path) {
+  public boolean isHealthy(String path) {
     try {
       return new ServiceClient(service, headers, Duration.ofSeconds(3))
               .call("GET", path, null)
