@@ -1,6 +1,6 @@
 package id.kabar.notification;
 
-import id.kabar.notification.inbox.Topics;
+import id.kabar.notification.consumer.Topics;
 import id.kabar.notification.settings.NotificationSettings;
 import java.time.Duration;
 import org.apache.kafka.common.KafkaException;

@@ -25,7 +25,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "id.kabar.notification.provider", "id.kabar.notification.customers")
+              "id.kabar.notification.provider..", "id.kabar.notification.customers")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.springframework.web.client..", "java.net.http..");
@@ -34,7 +34,7 @@ class ArchitectureTest {
   static final ArchRule theProviderKnowsNoOrders =
       noClasses()
           .that()
-          .resideInAPackage("id.kabar.notification.provider")
+          .resideInAPackage("id.kabar.notification.provider..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("id.kabar.notification.event", "org.apache.kafka..");

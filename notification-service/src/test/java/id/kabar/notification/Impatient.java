@@ -1,6 +1,6 @@
 package id.kabar.notification;
 
-import id.kabar.notification.provider.Gate;
+import id.kabar.notification.delivery.Gate;
 import java.util.UUID;
 import org.springframework.test.context.TestPropertySource;
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.FakeProvider;
-import id.kabar.notification.provider.Gate;
+import id.kabar.notification.delivery.Gate;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;

@@ -1,9 +1,9 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.delivery.EmailCalls;
 import id.kabar.notification.event.OrderPaid;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.EmailCalls;
 import id.kabar.notification.provider.EmailNotSent;
 import java.time.Instant;
 import java.util.Currency;

@@ -2,9 +2,9 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.customers.OrderService.OrderUnknown;
+import id.kabar.notification.deadletter.Letters;
 import id.kabar.notification.event.OrderPaid;
 import id.kabar.notification.history.Histories.OrderHistory;
-import id.kabar.notification.letters.Letters;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
 import jakarta.servlet.http.HttpServletRequest;

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Bounds a call of many reads, each with a time-out of its own: interrupts the thread, and a
  * virtual thread's socket is closed by that.
  */
-final class Deadline {
+public final class Deadline {
 
   private static final ScheduledExecutorService CLOCK =
       Executors.newSingleThreadScheduledExecutor(
@@ -29,7 +29,7 @@ final class Deadline {
    *
    * @throws EmailNotSent as the call does; it says so if that was because the time was over
    */
-  static String within(Duration length, Supplier<String> call) {
+  public static String within(Duration length, Supplier<String> call) {
     Deadline deadline = new Deadline();
     long started = System.nanoTime();
     Future<?> end = CLOCK.schedule(deadline::pass, length.toMillis(), TimeUnit.MILLISECONDS);

@@ -50,7 +50,7 @@ public final class EmailNotSent extends RuntimeException {
       NOT_CALLED
     }
 
-    static Failure answered(Kind kind, int status, @Nullable Duration pause) {
+    public static Failure answered(Kind kind, int status, @Nullable Duration pause) {
       String why =
           switch (kind) {
             case REJECTED -> "rejected with " + status;
@@ -75,20 +75,20 @@ public final class EmailNotSent extends RuntimeException {
           : new Failure(kind, why + " for " + pause.toSeconds() + " s", status, unknown, pause);
     }
 
-    static Failure noAnswer(String why, boolean outcomeUnknown) {
+    public static Failure noAnswer(String why, boolean outcomeUnknown) {
       return new Failure(Kind.UNAVAILABLE, why, null, outcomeUnknown, Duration.ZERO);
     }
 
-    static Failure notCalled() {
+    public static Failure notCalled() {
       String why = "the provider is not called for now";
       return new Failure(Kind.NOT_CALLED, why, null, false, Duration.ZERO);
     }
 
-    Failure withOutcomeUnknown(boolean unknown) {
+    public Failure withOutcomeUnknown(boolean unknown) {
       return new Failure(kind, why, status, unknown, pause);
     }
 
-    Failure toMendBy(String settings) {
+    public Failure toMendBy(String settings) {
       return new Failure(kind, why + "; check " + settings, status, outcomeUnknown, pause);
     }
 
@@ -103,12 +103,12 @@ public final class EmailNotSent extends RuntimeException {
     }
 
     /** Whether to call again at once. */
-    boolean worthAnotherCall() {
+    public boolean worthAnotherCall() {
       return (kind == Kind.UNAVAILABLE || kind == Kind.THROTTLED) && pause.isZero();
     }
 
     /** Whether it says that the provider is down. One that says when to come back is not. */
-    boolean countsForBreaker() {
+    public boolean countsForBreaker() {
       return isOurs() || worthAnotherCall();
     }
   }

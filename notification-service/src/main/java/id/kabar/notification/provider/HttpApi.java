@@ -2,6 +2,7 @@ package id.kabar.notification.provider;
 
 import static org.springframework.http.HttpHeaders.RETRY_AFTER;
 
+import id.kabar.notification.delivery.GateTable;
 import id.kabar.notification.provider.EmailNotSent.Failure;
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.settings.EmailSettings;
@@ -48,7 +49,7 @@ public final class HttpApi {
   private final JsonMapper json;
   private final Clock clock;
 
-  HttpApi(
+  public HttpApi(
       RestClient.Builder http,
       EmailSettings settings,
       NotificationSettings notification,
@@ -94,7 +95,7 @@ public final class HttpApi {
     Kind kind(Kind byStatus, String name);
   }
 
-  static URI below(URI url, String path) {
+  public static URI below(URI url, String path) {
     return URI.create(url.toString().replaceFirst("/+$", "") + "/" + path.replaceFirst("^/+", ""));
   }
 

@@ -1,8 +1,8 @@
 package id.kabar.notification.webhooks;
 
-import id.kabar.notification.letters.Cause;
-import id.kabar.notification.letters.Letters;
+import id.kabar.notification.deadletter.Letters;
 import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.store.Cause;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.ZoneOffset;

@@ -1,0 +1,146 @@
+package id.kabar.notification.consumer;
+
+import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Inbox;
+import id.kabar.notification.store.Inbox.Waiting;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.dao.DataAccessException;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Down when emails are due and none is finished, when events wait in Kafka and none is read, or
+ * when a listener has stopped. A long queue is fine, and so is waiting for the provider: no restart
+ * helps. Having no partition is fine: with more instances than partitions somebody has none, and
+ * must not hold up a rollout.
+ */
+@Component("listeners")
+class ListenersHealth implements HealthIndicator {
+
+  private final KafkaListenerEndpointRegistry listeners;
+  private final Inbox inbox;
+  private final Topics topics;
+  private final Gate gate;
+  private final Duration bound;
+  private final Clock clock;
+  private volatile @Nullable Waiting waiting;
+
+  /** When emails were last held back on purpose. */
+  private volatile Instant held = Instant.EPOCH;
+
+  ListenersHealth(
+      KafkaListenerEndpointRegistry listeners,
+      Inbox inbox,
+      Topics topics,
+      Gate gate,
+      NotificationSettings settings,
+      Clock clock,
+      MeterRegistry meters) {
+    this.listeners = listeners;
+    this.inbox = inbox;
+    this.topics = topics;
+    this.gate = gate;
+    this.bound = settings.listener().progressBound();
+    this.clock = clock;
+    Gauge.builder("notification.waiting", () -> waiting == null ? Double.NaN : waiting.emails())
+        .description("Emails in the inbox")
+        .register(meters);
+    Gauge.builder(
+            "notification.oldest_waiting",
+            () -> waiting == null ? Double.NaN : waiting.oldest().toMillis() / 1_000.0)
+        .description("How long the oldest email in the inbox should have gone")
+        .baseUnit("seconds")
+        .register(meters);
+    Gauge.builder(
+            "notification.stuck",
+            () ->
+                waiting == null || !topics.unreadIsKnown()
+                    ? Double.NaN
+                    : stuck().toMillis() / 1_000.0)
+        .description(
+            "How long emails or events have been due without one being finished; NaN if database or"
+                + " Kafka does not tell")
+        .baseUnit("seconds")
+        .register(meters);
+  }
+
+  /** Counts now and then, not at every request. */
+  @Scheduled(fixedDelayString = "${notification.listener.look-every:10s}")
+  void look() {
+    if (gate.status().reason() != null) {
+      held = clock.instant();
+    }
+    try {
+      waiting = inbox.waiting();
+    } catch (DataAccessException e) {
+      waiting = null; // better no number than an old one; unread events tell of it
+    }
+  }
+
+  private Duration stuck() {
+    Duration emails = stuckEmails();
+    Duration events = topics.unread();
+    return emails.compareTo(events) > 0 ? emails : events;
+  }
+
+  private Duration stuckEmails() {
+    Waiting known = waiting;
+    if (known == null || gate.status().reason() != null) {
+      return Duration.ZERO;
+    }
+    Instant finished = inbox.lastFinished();
+    Duration idle = Duration.between(finished.isAfter(held) ? finished : held, clock.instant());
+    return idle.compareTo(known.overdue()) < 0 ? idle : known.overdue();
+  }
+
+  @Override
+  public Health health() {
+    Collection<MessageListenerContainer> containers = listeners.getListenerContainers();
+    List<String> stopped =
+        containers.stream()
+            .filter(listener -> !listener.isRunning())
+            .map(MessageListenerContainer::getListenerId)
+            .toList();
+    Waiting known = waiting;
+    Gate.Status now = gate.status();
+    Duration stuck = stuck();
+    boolean tooLong = stuck.compareTo(bound) >= 0;
+    Health.Builder health = stopped.isEmpty() && !tooLong ? Health.up() : Health.down();
+    if (!stopped.isEmpty()) {
+      health.withDetail("stopped", stopped);
+    }
+    if (now.reason() != null) {
+      health.withDetail("paused", now.reason() + " since " + now.since());
+    }
+    if (tooLong) {
+      health.withDetail(
+          "reason",
+          "events have waited for " + stuck.toSeconds() + " s without one being finished");
+    }
+    if (known != null) {
+      health.withDetail("waiting", known.emails());
+      health.withDetail("oldestWaitingSeconds", known.oldest().toSeconds());
+    }
+    return health
+        .withDetail(
+            "partitions",
+            containers.stream()
+                .map(MessageListenerContainer::getAssignedPartitions)
+                .mapToInt(partitions -> partitions == null ? 0 : partitions.size())
+                .sum())
+        .withDetail("lastFinished", inbox.lastFinished().toString())
+        .build();
+  }
+}

@@ -1,0 +1,151 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.store.Cause;
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.ModelAndView;
+
+/** One letter at a time: look, count, replay, discard; and the page that does it for people. */
+@RestController
+@RequestMapping("/dead-letters")
+record DeadLetterController(Letters letters, Replays replays) {
+
+  private static final int LARGEST_PAGE = 500;
+
+  @GetMapping("/")
+  ModelAndView page() {
+    return new ModelAndView("forward:/dead-letters/index.html");
+  }
+
+  /** One page; the next one starts after {@code next}, if there is any. */
+  record Page(List<Letter> letters, @Nullable Long next) {}
+
+  @GetMapping
+  Page list(
+      @RequestParam @Nullable Cause cause,
+      @RequestParam Letter.@Nullable State state,
+      @RequestParam @Nullable UUID orderId,
+      @RequestParam @Nullable Instant since,
+      @RequestParam @Nullable Instant until,
+      @RequestParam @Nullable Long after,
+      @RequestParam(defaultValue = "50") int limit) {
+    Problems.within("limit", limit, LARGEST_PAGE);
+    var filter = new LetterFilter(cause, state, orderId, since, until, null);
+    List<Letter> found = letters.list(filter, after, limit);
+    return new Page(found, found.size() < limit ? null : found.getLast().id());
+  }
+
+  @GetMapping("/causes")
+  Map<Cause, Map<Letter.State, Long>> causes() {
+    return letters.causes();
+  }
+
+  /** Why a replay would be refused. */
+  record Obstacle(Refusal reason, String explanation, boolean yieldsToForce) {}
+
+  /**
+   * One letter with its record, what was tried, and what was done to it.
+   *
+   * @param payload with the address masked, or as it is if the whole was asked for
+   * @param headers only if the whole was asked for
+   * @param obstacle what a replay would be refused for; null if nothing
+   */
+  record Whole(
+      Letter letter,
+      @Nullable Object payload,
+      int payloadBytes,
+      @Nullable Map<String, String> headers,
+      List<Letter.Attempt> attempts,
+      List<Letter.Act> history,
+      @Nullable Obstacle obstacle) {}
+
+  @GetMapping("/{id:[^.]+}") // files of the page have a dot
+  Whole show(
+      @PathVariable long id,
+      @RequestParam(defaultValue = "false") boolean full,
+      Principal operator,
+      HttpServletRequest request) {
+    Letter letter = existing(id);
+    if (full) {
+      Problems.requireSightOfAddresses(request);
+      letters.seen(operator.getName(), id, null);
+    }
+    LetterContent content = letters.content(id);
+    Refusal refusal = letter.refusal();
+    return new Whole(
+        letter,
+        full ? content.whole() : content.masked(),
+        content.payload() == null ? 0 : content.payload().length,
+        full ? content.headersAsText() : null,
+        letters.attempts(id),
+        letters.acts(id),
+        refusal == null
+            ? null
+            : new Obstacle(refusal, refusal.explanation(), refusal.yieldsToForce()));
+  }
+
+  /**
+   * @param force overrules the cap on replays and an unknown outcome past the provider's memory
+   */
+  record ReplayOne(@Nullable Boolean force, @Nullable String reason) {}
+
+  @PostMapping("/{id}/replay")
+  Letter replay(
+      @PathVariable long id,
+      @RequestBody(required = false) @Nullable ReplayOne request,
+      Principal operator) {
+    Letter letter = existing(id);
+    String reason =
+        request != null && Boolean.TRUE.equals(request.force())
+            ? Problems.reason(request.reason(), "force")
+            : null;
+    Optional<Refusal> refusal = replays.replay(letter, operator.getName(), reason);
+    if (refusal.isPresent()) {
+      throw refused(refusal.get());
+    }
+    return existing(id);
+  }
+
+  record Discard(@Nullable String reason) {}
+
+  @PostMapping("/{id}/discard")
+  Letter discard(@PathVariable long id, @RequestBody Discard request, Principal operator) {
+    existing(id);
+    String reason = Problems.reason(request.reason(), "discard");
+    if (letters.discard(List.of(id), operator.getName(), reason, null) == 0) {
+      throw refused(
+          switch (existing(id).state()) {
+            case OPEN -> Refusal.BEING_REPLAYED;
+            case REPLAYED -> Refusal.ON_ITS_WAY;
+            case RESOLVED, DISCARDED -> Refusal.NOT_OPEN;
+          });
+    }
+    return existing(id);
+  }
+
+  private Letter existing(long id) {
+    return letters
+        .find(id)
+        .orElseThrow(() -> Problems.of(HttpStatus.NOT_FOUND, "no-such-letter", "No letter " + id));
+  }
+
+  private static ErrorResponseException refused(Refusal refusal) {
+    return Problems.of(HttpStatus.CONFLICT, refusal.problem(), refusal.explanation());
+  }
+}

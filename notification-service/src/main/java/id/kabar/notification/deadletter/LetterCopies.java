@@ -1,0 +1,228 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.Rows;
+import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.settings.NotificationSettings;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.support.SendResult;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Copies dead letters to the dead-letter topic, for whoever listens there. Published before it is
+ * marked: a crash in between repeats a copy, the other way round would lose it.
+ */
+@Component
+class LetterCopies {
+
+  private static final Logger log = LoggerFactory.getLogger(LetterCopies.class);
+
+  private static final int BATCH = 100;
+
+  /** One instance copies at a time; should it be frozen, the database ends its transaction. */
+  private static final String TO_COPY =
+      """
+      with turn as materialized (
+          select pg_try_advisory_xact_lock(hashtext('copies of dead letters')) as mine,
+                 set_config('idle_in_transaction_session_timeout', :lease, true)
+          where exists (select from dead_letter where dead_letter_offset is null)
+      )
+      select d.*
+      from dead_letter d, turn
+      where turn.mine and d.dead_letter_offset is null and d.id > :after
+      order by d.id
+      limit 100
+      """;
+
+  /** One that has failed once more meanwhile needs another copy. */
+  private static final String COPIED =
+      """
+      update dead_letter d
+      set dead_letter_partition = copy.partition, dead_letter_offset = copy.place
+      from json_to_recordset(cast(:copies as json))
+          as copy (id bigint, failed_at timestamptz, partition integer, place bigint)
+      where d.id = copy.id
+        and d.last_failed_at = copy.failed_at
+      """;
+
+  private final JdbcClient jdbc;
+  private final KafkaTemplate<byte[], byte[]> kafka;
+  private final NotificationSettings settings;
+  private final TransactionTemplate transaction;
+  private final Counter unpublished;
+  private long restUntil = System.nanoTime();
+
+  /** Letters that were refused come again when those behind them had their turn. */
+  private long after;
+
+  LetterCopies(
+      JdbcClient jdbc,
+      KafkaTemplate<byte[], byte[]> kafka,
+      NotificationSettings settings,
+      TransactionTemplate transaction,
+      MeterRegistry meters) {
+    this.jdbc = jdbc;
+    this.kafka = kafka;
+    this.settings = settings;
+    this.transaction = transaction;
+    this.unpublished = meters.counter("notification.dead_letter.unpublished");
+  }
+
+  /** A letter as it goes to the topic. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Letter(
+      long id,
+      OffsetDateTime failedAt,
+      String topic,
+      @Nullable Integer partition,
+      byte @Nullable [] key,
+      byte @Nullable [] payload,
+      Headers headers) {
+
+    /** In the partition of its event, if the dead-letter topic has as many. */
+    ProducerRecord<byte[], byte[]> record(int partitions) {
+      Integer same = partition != null && partition < partitions ? partition : null;
+      return new ProducerRecord<>(topic, same, key, payload, headers);
+    }
+  }
+
+  /** Where a copy lies. */
+  private record Copy(long id, OffsetDateTime failedAt, int partition, long place) {}
+
+  @Scheduled(fixedDelay = 1_000)
+  void copy() {
+    try {
+      while (restUntil - System.nanoTime() <= 0
+          && Boolean.TRUE.equals(transaction.execute(status -> copyBatch()))) {}
+    } catch (DataAccessException | TransactionException e) {
+      log.debug("Cannot look for dead letters to copy", e);
+    }
+  }
+
+  /** Returns whether there may be more. */
+  private boolean copyBatch() {
+    String lease = settings.deadLetters().publishTimeout().multipliedBy(2).toMillis() + "ms";
+    List<Letter> letters =
+        jdbc.sql(TO_COPY)
+            .param("lease", lease)
+            .param("after", after)
+            .query((row, n) -> letter(row))
+            .list();
+    after = letters.size() == BATCH ? letters.getLast().id() : 0;
+    if (letters.isEmpty()) {
+      return false;
+    }
+    List<Copy> copies = publish(letters);
+    jdbc.sql(COPIED).param("copies", Rows.of(copies)).update();
+    if (copies.size() < letters.size()) {
+      restUntil = System.nanoTime() + settings.deadLetters().pause().toNanos();
+    }
+    return letters.size() == BATCH;
+  }
+
+  private List<Copy> publish(List<Letter> letters) {
+    List<Copy> copies = new ArrayList<>();
+    long deadline = System.nanoTime() + settings.deadLetters().publishTimeout().toNanos();
+    Letter letter = letters.getFirst();
+    try {
+      int partitions = kafka.partitionsFor(settings.topics().deadLetters()).size();
+      List<CompletableFuture<SendResult<byte[], byte[]>>> sent = new ArrayList<>();
+      while (sent.size() < letters.size() && deadline - System.nanoTime() > 0) {
+        sent.add(send(letters.get(sent.size()).record(partitions)));
+      }
+      for (int i = 0; i < sent.size(); i++) {
+        letter = letters.get(i);
+        try {
+          long left = Math.max(0, deadline - System.nanoTime());
+          var place = sent.get(i).get(left, TimeUnit.NANOSECONDS).getRecordMetadata();
+          copies.add(new Copy(letter.id(), letter.failedAt(), place.partition(), place.offset()));
+        } catch (ExecutionException | TimeoutException e) {
+          notPublished(letter, e);
+        }
+      }
+    } catch (KafkaException | org.springframework.kafka.KafkaException e) {
+      notPublished(letter, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return copies;
+  }
+
+  /** What the producer refuses at once, such as a letter that is too large, fails alone. */
+  private CompletableFuture<SendResult<byte[], byte[]>> send(
+      ProducerRecord<byte[], byte[]> record) {
+    try {
+      return kafka.send(record);
+    } catch (KafkaException | org.springframework.kafka.KafkaException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private void notPublished(Letter letter, Exception e) {
+    unpublished.increment();
+    log.error(
+        "Dead letter {} cannot be copied to {}: {}",
+        letter.id(),
+        settings.topics().deadLetters(),
+        NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName());
+  }
+
+  private Letter letter(ResultSet row) throws SQLException {
+    Headers headers = StoredHeaders.read(row.getString("headers"));
+    String topic = row.getString("origin_topic");
+    Integer partition = row.getObject("origin_partition", Integer.class);
+    if (topic != null && partition != null) {
+      Instant at = instant(row, "origin_at");
+      DeadLetterHeaders.putOrigin(
+          headers,
+          new Origin(topic, partition, row.getLong("origin_offset"), at),
+          settings.listener().group());
+    }
+    DeadLetterHeaders.put(headers, DeadLetterHeaders.CAUSE, row.getString("cause"));
+    DeadLetterHeaders.put(headers, DeadLetterHeaders.DETAIL, row.getString("detail"));
+    DeadLetterHeaders.put(headers, DeadLetterHeaders.EVENT_ID, row.getString("event_id"));
+    DeadLetterHeaders.put(headers, DeadLetterHeaders.ORDER_ID, row.getString("order_id"));
+    DeadLetterHeaders.put(headers, DeadLetterHeaders.ATTEMPTS, row.getInt("attempts"));
+    DeadLetterHeaders.put(
+        headers, DeadLetterHeaders.FIRST_FAILED_AT, instant(row, "first_failed_at"));
+    DeadLetterHeaders.put(
+        headers, DeadLetterHeaders.LAST_FAILED_AT, instant(row, "last_failed_at"));
+    DeadLetterHeaders.put(headers, DeadLetterHeaders.ID, row.getLong("id"));
+    return new Letter(
+        row.getLong("id"),
+        row.getObject("last_failed_at", OffsetDateTime.class),
+        settings.topics().deadLetters(),
+        partition,
+        row.getBytes("record_key"),
+        row.getBytes("payload"),
+        headers);
+  }
+
+  private static Instant instant(ResultSet row, String column) throws SQLException {
+    return row.getObject(column, OffsetDateTime.class).toInstant();
+  }
+}

@@ -1,0 +1,65 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.store.Cause;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which letters; what is absent does not restrict.
+ *
+ * @param since the last failure was then or later
+ * @param until the last failure was before then
+ */
+record LetterFilter(
+    @Nullable Cause cause,
+    Letter.@Nullable State state,
+    @Nullable UUID orderId,
+    @Nullable Instant since,
+    @Nullable Instant until,
+    @Nullable List<Long> ids) {
+
+  private static final int IDS_IN_WORDS = 20;
+
+  /** The same letters, as far as they are open. */
+  LetterFilter open() {
+    return new LetterFilter(cause, Letter.State.OPEN, orderId, since, until, ids);
+  }
+
+  /** For {@link LetterSql#MATCHES}. */
+  Map<String, @Nullable Object> parameters() {
+    Map<String, @Nullable Object> parameters = new HashMap<>();
+    parameters.put("cause", cause == null ? null : cause.name());
+    parameters.put("state", state == null ? null : state.name());
+    parameters.put("orderId", orderId);
+    parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
+    parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
+    parameters.put("wanted", ids == null ? null : ids.toArray(Long[]::new));
+    return parameters;
+  }
+
+  /** As people would say it. */
+  String inWords() {
+    var restrictions = new LinkedHashMap<String, @Nullable Object>();
+    restrictions.put("state ", state);
+    restrictions.put("cause ", cause);
+    restrictions.put("order ", orderId);
+    restrictions.put("since ", since);
+    restrictions.put("until ", until);
+    restrictions.put("letters ", ids == null || ids.size() > IDS_IN_WORDS ? null : ids);
+    restrictions.put(
+        "number of letters ", ids == null || ids.size() <= IDS_IN_WORDS ? null : ids.size());
+    String words =
+        restrictions.entrySet().stream()
+            .filter(each -> each.getValue() != null)
+            .map(each -> each.getKey() + each.getValue())
+            .collect(Collectors.joining(", "));
+    return words.isEmpty() ? "all letters" : words;
+  }
+}

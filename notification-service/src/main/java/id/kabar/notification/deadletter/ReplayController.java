@@ -1,0 +1,182 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.deadletter.ReplayJob.Refused;
+import id.kabar.notification.deadletter.ReplayJob.Request;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import java.net.URI;
+import java.security.Principal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Many letters at once: replays and discards. */
+@RestController
+@RequestMapping("/dead-letters")
+record ReplayController(Letters letters, Replays replays, NotificationSettings settings) {
+
+  private static final int LARGEST_PAGE = 100;
+  private static final int FASTEST = 500;
+
+  /**
+   * Which open letters, and what to do with them.
+   *
+   * @param perSecond for a replay
+   * @param dryRun only to say what would happen
+   */
+  record Many(
+      @Nullable Cause cause,
+      Letter.@Nullable State state,
+      @Nullable UUID orderId,
+      @Nullable Instant since,
+      @Nullable Instant until,
+      @Nullable List<Long> ids,
+      @Nullable Integer limit,
+      @Nullable Integer perSecond,
+      @Nullable String reason,
+      @Nullable Boolean dryRun) {
+
+    LetterFilter filter() {
+      return new LetterFilter(cause, state, orderId, since, until, ids);
+    }
+
+    boolean isDryRun() {
+      return Boolean.TRUE.equals(dryRun);
+    }
+  }
+
+  private List<Letter> matching(Many request) {
+    if (request.state() != null && request.state() != Letter.State.OPEN) {
+      throw Problems.badRequest("state: only open letters can be replayed or discarded");
+    }
+    int largest = settings.deadLetters().largestReplay();
+    int most = request.limit() == null ? largest : request.limit();
+    Problems.within("limit", most, largest);
+    if (request.ids() != null) {
+      Problems.within("ids", request.ids().size(), largest);
+    }
+    return letters.open(request.filter(), most);
+  }
+
+  /**
+   * What becomes of a request to replay.
+   *
+   * @param matched open letters
+   * @param replayed so far; in a dry run: as many would be
+   * @param refused the first of those that are not
+   * @param refusals how many are not, by reason
+   * @param notLookedAt letters beyond the limit
+   * @param job that does it; null if there is nothing to do, and in a dry run
+   */
+  record Report(
+      boolean dryRun,
+      long matched,
+      int replayed,
+      List<Refused> refused,
+      Map<Refusal, Long> refusals,
+      long notLookedAt,
+      @Nullable ReplayJob job) {}
+
+  /** Answers at once; the letters go by themselves. */
+  @PostMapping("/replay")
+  ResponseEntity<Report> replay(@RequestBody Many request, Principal operator) {
+    int usual = settings.deadLetters().replaysPerSecond();
+    int perSecond = request.perSecond() == null ? usual : request.perSecond();
+    Problems.within("perSecond", perSecond, FASTEST);
+    String reason = request.reason() == null ? null : Problems.reason(request.reason(), "replay");
+    List<Letter> found = matching(request);
+    long matched = letters.countOpen(request.filter());
+    ReplayJob job = null;
+    if (!request.isDryRun() && !found.isEmpty()) {
+      String filter = request.filter().inWords();
+      long id = replays.replay(found, new Request(operator.getName(), reason, filter, perSecond));
+      job = existing(id);
+    }
+    List<Refused> refused = Replays.refused(found);
+    Report report =
+        new Report(
+            request.isDryRun(),
+            matched,
+            request.isDryRun() ? found.size() - refused.size() : 0,
+            refused.stream().limit(Replays.EXAMPLES).toList(),
+            refused.stream()
+                .collect(
+                    Collectors.groupingBy(Refused::reason, TreeMap::new, Collectors.counting())),
+            Math.max(0, matched - found.size()),
+            job);
+    return job == null
+        ? ResponseEntity.ok(report)
+        : ResponseEntity.accepted()
+            .location(URI.create("/dead-letters/jobs/" + job.id()))
+            .body(report);
+  }
+
+  /** What became of a request to discard. */
+  record Discarded(boolean dryRun, long matched, int discarded, long notLookedAt) {}
+
+  @PostMapping("/discard")
+  Discarded discard(@RequestBody Many request, Principal operator) {
+    String reason = request.isDryRun() ? "" : Problems.reason(request.reason(), "discard");
+    long matched = letters.countOpen(request.filter());
+    List<Long> ids = matching(request).stream().map(Letter::id).toList();
+    int discarded =
+        request.isDryRun()
+            ? ids.size()
+            : letters.discard(ids, operator.getName(), reason, request.filter().inWords());
+    long notLookedAt = Math.max(0, matched - ids.size());
+    return new Discarded(request.isDryRun(), matched, discarded, notLookedAt);
+  }
+
+  /** One page; the next one starts after {@code next}, if there is any. */
+  record Page(List<ReplayJob> jobs, @Nullable Long next) {}
+
+  @GetMapping("/jobs")
+  Page jobs(@RequestParam @Nullable Long after, @RequestParam(defaultValue = "20") int limit) {
+    Problems.within("limit", limit, LARGEST_PAGE);
+    List<ReplayJob> found = replays.list(after, limit);
+    return new Page(found, found.size() < limit ? null : found.getLast().id());
+  }
+
+  @GetMapping("/jobs/{id}")
+  ReplayJob job(@PathVariable long id) {
+    return existing(id);
+  }
+
+  record Cancel(@Nullable String reason) {}
+
+  @PostMapping("/jobs/{id}/cancel")
+  ReplayJob cancel(
+      @PathVariable long id,
+      @RequestBody(required = false) @Nullable Cancel request,
+      Principal operator) {
+    String reason =
+        request == null || request.reason() == null
+            ? null
+            : Problems.reason(request.reason(), "cancel the replay of");
+    if (!replays.cancel(existing(id).id(), operator.getName(), reason)) {
+      throw Problems.of(
+          HttpStatus.CONFLICT, "replay-ended", "Replay " + id + " has ended already.");
+    }
+    return existing(id);
+  }
+
+  private ReplayJob existing(long id) {
+    return replays
+        .find(id)
+        .orElseThrow(() -> Problems.of(HttpStatus.NOT_FOUND, "no-such-replay", "No replay " + id));
+  }
+}

@@ -1,0 +1,5 @@
+/** Lists, replays and discards dead letters, and copies them to the dead-letter topic. */
+@NullMarked
+package id.kabar.notification.deadletter;
+
+import org.jspecify.annotations.NullMarked;

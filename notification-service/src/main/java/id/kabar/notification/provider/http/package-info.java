@@ -1,0 +1,5 @@
+/** Sends emails through a generic JSON API. */
+@NullMarked
+package id.kabar.notification.provider.http;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,128 @@
+package id.kabar.notification.deadletter;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.deadletter.Letters.NewLetter;
+import id.kabar.notification.event.Origin;
+import id.kabar.notification.store.Cause;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.junit.jupiter.api.Test;
+import org.springframework.kafka.support.KafkaHeaders;
+
+/** Whatever lies in the dead-letter topic becomes a letter the database can hold. */
+class DeadLetterListenerTest {
+
+  private static final Instant WRITTEN = Instant.parse("2026-11-30T10:00:00Z");
+  private static final UUID EVENT = UUID.fromString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01");
+  private static final UUID ORDER = UUID.fromString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02");
+  private static final Origin ORIGIN = new Origin("order.paid", 2, 17, WRITTEN);
+
+  private final Headers headers = new RecordHeaders();
+
+  @Test
+  void aDeadLetterTellsItsStory() {
+    Instant first = Instant.parse("2026-11-30T09:00:00.123456Z");
+    Instant last = Instant.parse("2026-11-30T09:01:00.654321Z");
+    put(DeadLetterHeaders.CAUSE, "REJECTED");
+    put(DeadLetterHeaders.DETAIL, "rejected with 422");
+    put(DeadLetterHeaders.EVENT_ID, EVENT.toString());
+    put(DeadLetterHeaders.ORDER_ID, ORDER.toString());
+    put(DeadLetterHeaders.ATTEMPTS, "3");
+    put(DeadLetterHeaders.FIRST_FAILED_AT, first.toString());
+    put(DeadLetterHeaders.LAST_FAILED_AT, last.toString());
+    put("ce_source", "/order-service");
+    DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
+
+    NewLetter letter = letter("key", "{}");
+
+    assertThat(letter)
+        .usingRecursiveComparison()
+        .isEqualTo(
+            new NewLetter(
+                "event:" + EVENT,
+                EVENT,
+                ORDER,
+                Cause.REJECTED,
+                "rejected with 422",
+                3,
+                first,
+                last,
+                ORIGIN,
+                1,
+                5L,
+                "key".getBytes(UTF_8),
+                "{}".getBytes(UTF_8),
+                "[[\"ce_source\",\"L29yZGVyLXNlcnZpY2U=\"]]"));
+  }
+
+  @Test
+  void whatCouldNotBeReadIsKnownByItsRecordAndFoundAgainWhenItIsReplayed() {
+    DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
+    NewLetter letter = letter(ORDER.toString(), "poison");
+    assertThat(letter.reference()).isEqualTo("record:order.paid-2@17/" + WRITTEN.toEpochMilli());
+    assertThat(letter.orderId()).isEqualTo(ORDER);
+
+    put("dead-letter-reference", "record:order.paid-2@1/1");
+    assertThat(letter("key", "poison").reference()).isEqualTo("record:order.paid-2@1/1");
+  }
+
+  @Test
+  void aRecordNobodyOfUsWroteIsALetterToo() {
+    NewLetter letter = letter(null, null);
+    assertThat(letter.cause()).isEqualTo(Cause.UNEXPECTED);
+    assertThat(letter.origin()).isNull();
+    assertThat(letter.reference()).isEqualTo("record:order.paid.DLT-1@5/" + WRITTEN.toEpochMilli());
+    assertThat(letter.lastFailedAt()).isEqualTo(WRITTEN);
+  }
+
+  @Test
+  void nonsenseInHeadersDoesNotReachTheDatabase() {
+    put(DeadLetterHeaders.CAUSE, "NEW_KIND_OF_CAUSE");
+    put(DeadLetterHeaders.DETAIL, "a\u0000b\n" + "x".repeat(10_000));
+    put(DeadLetterHeaders.EVENT_ID, "1-2");
+    put(DeadLetterHeaders.ATTEMPTS, "-7");
+    put(DeadLetterHeaders.FIRST_FAILED_AT, "+999999999-12-31T23:59:59Z");
+    put(DeadLetterHeaders.LAST_FAILED_AT, "yesterday");
+    put(KafkaHeaders.DLT_ORIGINAL_TOPIC, "order.paid");
+    headers.add(KafkaHeaders.DLT_ORIGINAL_PARTITION, new byte[] {1});
+    headers.add("nothing", null);
+    headers.add("strange\u0000name", new byte[] {0});
+
+    NewLetter letter = letter("key", "{}");
+
+    assertThat(letter.cause()).isEqualTo(Cause.UNEXPECTED);
+    assertThat(letter.detail()).hasSize(500).startsWith("a b x");
+    assertThat(letter.eventId()).isNull();
+    assertThat(letter.attempts()).isEqualTo(1);
+    assertThat(letter.firstFailedAt()).isEqualTo(WRITTEN);
+    assertThat(letter.lastFailedAt()).isEqualTo(WRITTEN);
+    assertThat(letter.origin()).isNull();
+  }
+
+  private void put(String name, String value) {
+    headers.add(name, value.getBytes(UTF_8));
+  }
+
+  private NewLetter letter(String key, String value) {
+    return DeadLetterListener.letterIn(
+        new ConsumerRecord<>(
+            "order.paid.DLT",
+            1,
+            5,
+            WRITTEN.toEpochMilli(),
+            TimestampType.CREATE_TIME,
+            0,
+            0,
+            key == null ? null : key.getBytes(UTF_8),
+            value == null ? null : value.getBytes(UTF_8),
+            headers,
+            Optional.empty()));
+  }
+}
