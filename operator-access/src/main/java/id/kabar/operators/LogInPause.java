@@ -31,7 +31,7 @@ final class LogInPause extends OncePerRequestFilter {
       new Refusal(
           HttpStatus.TOO_MANY_REQUESTS,
           "too-many-log-ins",
-          "Too many log-ins from this address have failed. Wait a moment.");
+          "Too many logins from this address have failed. Retry in 10 seconds.");
 
   private final Duration pause;
 
@@ -73,7 +73,7 @@ final class LogInPause extends OncePerRequestFilter {
       Thread.sleep(wait);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the service stops");
+      throw new InterruptedIOException("The service is shutting down");
     }
     chain.doFilter(request, response);
     if (response.getStatus() != HttpStatus.UNAUTHORIZED.value()) {

@@ -40,13 +40,10 @@ public final class OperatorDoor {
           new Refusal(
                   HttpStatus.UNAUTHORIZED,
                   refusal,
-                  "This needs an operator's credentials: HTTP Basic, as user operator with the"
-                      + " password of operator.password (OPERATOR_PASSWORD).")
+                  "Operator credentials are required: use HTTP Basic with the user operator and operator.password (OPERATOR_PASSWORD), or with an account from operator.users.")
               .answer(response);
         };
-    var onlyLooks =
-        new Refusal(
-            HttpStatus.FORBIDDEN, "read-only", "This account may look, and change nothing.");
+    var onlyLooks = new Refusal(HttpStatus.FORBIDDEN, "read-only", "This account is read-only.");
     return http.authorizeHttpRequests(
             requests -> {
               if (open.length > 0) {

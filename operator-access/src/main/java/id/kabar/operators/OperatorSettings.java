@@ -9,12 +9,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * The operators. A password is plain text, or a hash behind its kind: <code>{bcrypt}$2a$10$…</code>
+ * Operator accounts. A password is plain text or a prefixed hash: <code>{bcrypt}$2a$10$…</code>
  *
- * @param password of the user {@code operator}, who may do everything; empty: there is no such user
- * @param users further ones by name, so that an audit shows who did what
- * @param pauseAfterFailure between two log-ins from one address by credentials that were never
- *     right
+ * @param password Password of the user {@code operator}, who has all rights. If unset, that user
+ *     does not exist.
+ * @param users Additional accounts by name, so that audit records show who acted.
+ * @param pauseAfterFailure Minimum delay between login attempts from one address with credentials
+ *     that have not been accepted before.
  */
 @ConfigurationProperties("operator")
 record OperatorSettings(
@@ -27,7 +28,8 @@ record OperatorSettings(
   /**
    * One operator.
    *
-   * @param readOnly may look, and change nothing
+   * @param password Password of the account, as plain text or a prefixed hash.
+   * @param readOnly Whether the account is limited to reading.
    */
   record User(@DefaultValue("") String password, @DefaultValue("false") boolean readOnly) {
 

@@ -25,7 +25,7 @@ final class OwnPagesOnly extends OncePerRequestFilter {
       new Refusal(
           HttpStatus.FORBIDDEN,
           "cross-site",
-          "A page of another site may not act for the operator.");
+          "Cross-site requests are not allowed. Open the operator page directly.");
 
   @Override
   protected void doFilterInternal(

@@ -1,0 +1,113 @@
+package id.kabar.operators.diagnostics;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import javax.sql.DataSource;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Checks that PostgreSQL is a supported version, accepts writes, and cannot lose a commit. */
+public final class DatabaseDiagnostic implements Diagnostic {
+
+  private static final int OLDEST_VERSION = 15;
+  private static final int NEWEST_VERSION = 18;
+
+  /** Any role can count the rows of pg_stat_replication; only their details are hidden. */
+  private static final String SERVER =
+      """
+      select current_setting('server_version_num')::int / 10000 as version,
+             current_setting('transaction_read_only')::boolean as read_only,
+             current_setting('fsync')::boolean as fsync,
+             current_setting('synchronous_commit') as synchronous_commit,
+             current_setting('synchronous_standby_names') <> '' as requires_standby,
+             (select count(*) from pg_stat_replication) as standbys
+      """;
+
+  private final DataSource database;
+
+  DatabaseDiagnostic(DataSource database) {
+    this.database = database;
+  }
+
+  /** What the server reports to this service's sessions. */
+  record Server(
+      int version,
+      boolean readOnly,
+      boolean fsync,
+      String synchronousCommit,
+      boolean requiresStandby,
+      int standbys) {}
+
+  @Override
+  public String name() {
+    return "database";
+  }
+
+  @Override
+  public List<Finding> run() {
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(SERVER)) {
+      row.next();
+      return assess(
+          new Server(
+              row.getInt("version"),
+              row.getBoolean("read_only"),
+              row.getBoolean("fsync"),
+              row.getString("synchronous_commit"),
+              row.getBoolean("requires_standby"),
+              row.getInt("standbys")));
+    } catch (SQLException e) {
+      return List.of(
+          Finding.error(
+              "PostgreSQL is unavailable: "
+                  + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
+              "Check the server, and spring.datasource.url, .username and .password."));
+    }
+  }
+
+  static List<Finding> assess(Server server) {
+    return List.of(version(server.version()), durability(server));
+  }
+
+  private static Finding version(int version) {
+    String name = "PostgreSQL " + version;
+    String fix = "Use PostgreSQL " + OLDEST_VERSION + " to " + NEWEST_VERSION + ".";
+    if (version < OLDEST_VERSION) {
+      return Finding.error(name + " is not supported.", fix);
+    }
+    return version > NEWEST_VERSION
+        ? Finding.warning(name + " has not been tested with this version of Kabar.", fix)
+        : Finding.ok(name + " is supported.");
+  }
+
+  private static Finding durability(Server server) {
+    if (server.readOnly()) {
+      return Finding.error(
+          "The database is read-only.",
+          "Point spring.datasource.url at the primary, or turn default_transaction_read_only off.");
+    }
+    if (!server.fsync() || server.synchronousCommit().equals("off")) {
+      String setting = server.fsync() ? "synchronous_commit" : "fsync";
+      return Finding.error(
+          setting + " is off: a crash can lose committed transactions.",
+          "Set " + setting + " = on.");
+    }
+    if (server.requiresStandby() && !server.synchronousCommit().equals("local")) {
+      return server.standbys() > 0
+          ? Finding.ok("Replication is synchronous.")
+          : Finding.error(
+              "Commits wait for a synchronous standby, but none is connected.",
+              "Start the standby, or clear synchronous_standby_names.");
+    }
+    return server.standbys() > 0
+        ? Finding.warning(
+            "Replication is asynchronous: a failover can lose the latest commits.",
+            "Set synchronous_standby_names and synchronous_commit = on.")
+        : Finding.warning(
+            "No standby is connected: losing the disk loses all commits since the last backup.",
+            "Add a synchronous standby, unless your database service replicates its storage.");
+  }
+}

@@ -1,0 +1,64 @@
+package id.kabar.operators.diagnostics;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Runs all checks in parallel. A service that imports it must restrict the route to operators. */
+@RestController
+public class DiagnosticsController {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private final List<Diagnostic> diagnostics;
+
+  DiagnosticsController(List<Diagnostic> diagnostics) {
+    this.diagnostics = diagnostics.stream().sorted(Comparator.comparing(Diagnostic::name)).toList();
+  }
+
+  record DiagnosticsReport(List<CheckResult> checks) {}
+
+  record CheckResult(String name, List<Finding> findings) {}
+
+  @GetMapping(path = "/diagnostics", produces = MediaType.APPLICATION_JSON_VALUE)
+  DiagnosticsReport diagnostics() {
+    return runAll(TIMEOUT);
+  }
+
+  DiagnosticsReport runAll(Duration timeout) {
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    try {
+      List<CompletableFuture<CheckResult>> running =
+          diagnostics.stream().map(diagnostic -> start(diagnostic, timeout, threads)).toList();
+      return new DiagnosticsReport(running.stream().map(CompletableFuture::join).toList());
+    } finally {
+      threads.shutdownNow(); // close() would wait for a check that hangs
+    }
+  }
+
+  private static CompletableFuture<CheckResult> start(
+      Diagnostic diagnostic, Duration timeout, ExecutorService threads) {
+    Finding timedOut =
+        Finding.error(
+            "The check timed out after " + timeout.toSeconds() + " s.",
+            "Make sure that the service can reach the server concerned, and see the service's log.");
+    return CompletableFuture.supplyAsync(diagnostic::run, threads)
+        .completeOnTimeout(List.of(timedOut), timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(failure -> List.of(failed(failure)))
+        .thenApply(findings -> new CheckResult(diagnostic.name(), findings));
+  }
+
+  private static Finding failed(Throwable failure) {
+    return Finding.error(
+        "The check failed: " + NestedExceptionUtils.getMostSpecificCause(failure),
+        "Fix the other errors first, then see the service's log.");
+  }
+}

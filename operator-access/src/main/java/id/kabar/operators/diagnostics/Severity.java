@@ -1,0 +1,10 @@
+package id.kabar.operators.diagnostics;
+
+/** How serious a finding is. */
+public enum Severity {
+  OK,
+  /** Kabar works, but a guarantee or the customers' data is at risk. */
+  WARNING,
+  /** Part of Kabar does not work. */
+  ERROR
+}

@@ -1,0 +1,49 @@
+package id.kabar.operators.diagnostics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class DiagnosticsControllerTest {
+
+  private record Check(String name, Supplier<Finding> result) implements Diagnostic {
+    @Override
+    public List<Finding> run() {
+      return List.of(result.get());
+    }
+  }
+
+  @Test
+  void failingCheckIsAnErrorAndDoesNotHideTheOthers() {
+    var broken =
+        new Check(
+            "broken",
+            () -> {
+              throw new IllegalStateException("outer", new IOException("disk full"));
+            });
+    var controller =
+        new DiagnosticsController(List.of(new Check("working", () -> Finding.ok("Fine.")), broken));
+
+    var checks = controller.diagnostics().checks();
+
+    assertThat(checks.getFirst().findings().getFirst().severity()).isEqualTo(Severity.ERROR);
+    assertThat(checks.getFirst().findings().getFirst().message()).contains("disk full");
+    assertThat(checks.getLast().findings()).containsExactly(Finding.ok("Fine."));
+  }
+
+  @Test
+  void hangingCheckTimesOut() {
+    CompletableFuture<Finding> late = new CompletableFuture<>();
+    var controller = new DiagnosticsController(List.of(new Check("hanging", late::join)));
+
+    var checks = controller.runAll(Duration.ofMillis(10)).checks();
+    late.complete(Finding.ok("Too late."));
+
+    assertThat(checks.getFirst().findings().getFirst().message()).contains("timed out");
+  }
+}
