@@ -1,8 +1,14 @@
 package id.kabar.localstack;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import id.kabar.localstack.servers.Folders;
+import id.kabar.localstack.servers.ServerFailed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,16 +17,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HashMap;
+import java.util.Date;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Issues tokens for the orders API of a local stack, in place of a shop's own log-in service.
@@ -29,7 +32,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record TestIssuer(Path folder) {
 
-  private static final Duration GOOD_FOR = Duration.ofHours(12);
+  private static final String AUDIENCE = "kabar-orders";
+  private static final Duration LIFETIME = Duration.ofHours(12);
+
+  /** The token file is written only when notification-service starts. */
+  private static final Duration SERVICE_LIFETIME = Duration.ofDays(3650);
 
   static Path create(Path folder) throws IOException {
     try {
@@ -50,58 +57,60 @@ record TestIssuer(Path folder) {
     }
   }
 
-  /** What makes order-service believe its tokens. */
+  /** The settings with which order-service accepts these tokens. */
   Map<String, String> settings() {
     return Map.of(
         "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLICKEYLOCATION",
         folder.resolve("public.pem").toUri().toString(),
+        "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES",
+        AUDIENCE,
         "ORDERS_ACCESS_CUSTOMERCLAIM",
         "email");
   }
 
-  /** A new token for notification-service, which asks about orders. */
+  /** Writes a read-only token for notification-service. */
   Path tokenFile() {
+    String token = sign(claims("notification-service", "orders:read orders:all", SERVICE_LIFETIME));
     try {
-      return Files.writeString(folder.resolve("notification-service.token"), token(null));
+      return Files.writeString(folder.resolve("notification-service.token"), token);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /**
-   * A token to place, pay, cancel and look.
+   * A token to read, place, pay and cancel orders.
    *
-   * @param customer whose orders it is good for; null for all
+   * @param customer the address whose orders it is limited to; null for all orders
    */
   String token(@Nullable String customer) {
-    Map<String, Object> claims = new HashMap<>();
-    claims.put("iss", "kabar");
-    claims.put("sub", customer == null ? "shop" : customer);
-    claims.put("scope", "orders:read orders:write" + (customer == null ? " orders:all" : ""));
-    claims.put("exp", Instant.now().plus(GOOD_FOR).getEpochSecond());
-    if (customer != null) {
-      claims.put("email", customer);
-    }
-    String signed = part(Map.of("alg", "RS256", "typ", "JWT")) + "." + part(claims);
+    return sign(
+        customer == null
+            ? claims("shop", "orders:read orders:write orders:all", LIFETIME)
+            : claims(customer, "orders:read orders:write", LIFETIME).claim("email", customer));
+  }
+
+  private static JWTClaimsSet.Builder claims(String subject, String scope, Duration lifetime) {
+    return new JWTClaimsSet.Builder()
+        .issuer("kabar")
+        .audience(AUDIENCE)
+        .subject(subject)
+        .claim("scope", scope)
+        .expirationTime(Date.from(Instant.now().plus(lifetime)));
+  }
+
+  private String sign(JWTClaimsSet.Builder claims) {
+    var token =
+        new SignedJWT(
+            new JWSHeader.Builder(JWSAlgorithm.RS256).type(JOSEObjectType.JWT).build(),
+            claims.build());
     try {
-      PrivateKey key =
-          KeyFactory.getInstance("RSA")
-              .generatePrivate(
-                  new PKCS8EncodedKeySpec(Files.readAllBytes(folder.resolve("private.der"))));
-      Signature signature = Signature.getInstance("SHA256withRSA");
-      signature.initSign(key);
-      signature.update(signed.getBytes(UTF_8));
-      return signed + "." + encoded(signature.sign());
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("no token can be signed with the keys in " + folder, e);
+      var key = new PKCS8EncodedKeySpec(Files.readAllBytes(folder.resolve("private.der")));
+      token.sign(new RSASSASigner(KeyFactory.getInstance("RSA").generatePrivate(key)));
+      return token.serialize();
+    } catch (GeneralSecurityException | IOException | JOSEException e) {
+      throw new ServerFailed(
+          "Failed to sign a token with the key in %s: %s".formatted(folder, e), e);
     }
-  }
-
-  private static String part(Map<String, Object> json) {
-    return encoded(JsonMapper.shared().writeValueAsBytes(json));
-  }
-
-  private static String encoded(byte[] bytes) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 }
