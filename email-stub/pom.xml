@@ -20,11 +20,18 @@
 		<dependency>
 			<groupId>com.github.davidmoten</groupId>
 			<artifactId>subethasmtp</artifactId>
-			<version>7.2.0</version>
 		</dependency>
 		<dependency>
 			<groupId>org.eclipse.angus</groupId>
 			<artifactId>angus-mail</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>com.standardwebhooks</groupId>
+			<artifactId>standardwebhooks</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>com.squareup.okhttp3</groupId>
+			<artifactId>okhttp-tls</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>info.picocli</groupId>
