@@ -33,6 +33,7 @@
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
 		<module>operator-access</module>
+		<module>service-support</module>
 		<module>notification-service</module> <!-- tested longest, so it begins first -->
 		<module>order-service</module>
 		<module>outbox-relay</module>
@@ -51,6 +52,7 @@
 		<revision>0.1.0</revision>
 		<java.version>25</java.version>
 		<surefire.skip>false</surefire.skip>
+		<static-analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</static-analysis>
 		<!-- C1 alone: what runs for seconds has no time to optimise itself, and less to do without -->
 		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.options>
 		<project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
@@ -106,6 +108,11 @@
 			<dependency>
 				<groupId>id.kabar</groupId>
 				<artifactId>test-servers</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>service-support</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -361,7 +368,7 @@
 							<id>default-compile</id>
 							<configuration>
 								<compilerArgs combine.children="append">
-									<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+									<arg>${static-analysis}</arg>
 								</compilerArgs>
 							</configuration>
 						</execution>
@@ -516,6 +523,19 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Builds that only run Kabar (./kabar, the images) skip Error Prone, which takes most of the compile time -->
+			<id>without-checks</id>
+			<activation>
+				<property>
+					<name>maven.test.skip</name>
+					<value>true</value>
+				</property>
+			</activation>
+			<properties>
+				<static-analysis>-g</static-analysis> <!-- a default option: the argument must not be empty -->
+			</properties>
+		</profile>
 		<profile>
 			<!-- What others install: ./mvnw clean package -Prelease. It is not tested here; `verify` does that. All builds of a
 			     commit are equal if their umask is, as jars keep the modes of files -->

@@ -19,6 +19,11 @@
 			<artifactId>local-stack</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>test-servers</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- Only so that Maven compiles them first: what they say of their settings is read from their folders -->
 		<dependency>
 			<groupId>id.kabar</groupId>

@@ -39,6 +39,11 @@
 			<artifactId>local-stack</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>test-servers</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- Only so that Maven builds them first: their processes are started, their classes are not used -->
 		<dependency>
 			<groupId>id.kabar</groupId>

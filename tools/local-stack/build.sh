@@ -10,12 +10,10 @@ stale() {
   case $1 in tools/benchmarks/*) built=$checkout/$1/target/benchmark-${1##*/}.jar ;; *) built=$checkout/$1/target/${1##*/}.jar ;; esac
   [ -f "$built" ] || return 0
   [ ! -f "$built.original" ] || built=$built.original
-  set -- "$checkout/$1/src/main" "$checkout/$1/pom.xml" "$checkout/pom.xml" "$checkout/operator-access/src/main" "$checkout/$1/target/kabar-built"
-  if [ -f "$5" ]; then
-    [ -n "$(find "$1" "$2" "$3" "$4" -newer "$built" -newer "$5" 2>/dev/null | head -n 1)" ]
-  else
-    [ -n "$(find "$1" "$2" "$3" "$4" -newer "$built" 2>/dev/null | head -n 1)" ]
-  fi
+  marker=$checkout/$1/target/kabar-built
+  [ -f "$marker" ] || marker=$built
+  [ -n "$(cd "$checkout" && find "$1/src/main" "$1/pom.xml" pom.xml operator-access/src/main service-support/src/main \
+    tools/embedded-servers/src/main -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
 }
 
 build() {

@@ -1,0 +1,1 @@
+select pg_sleep(2); -- as an index on a large table
