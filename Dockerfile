@@ -7,7 +7,7 @@ ARG COMMIT=unknown
 # All jars in one Maven run. An image copies only its own, and jars are the same bytes whenever their sources are: a change
 # to one service leaves the other images as they are.
 FROM eclipse-temurin:25-jdk AS jars
-ENV MAVEN_ARGS="--batch-mode --no-transfer-progress --quiet -P image"
+ENV MAVEN_ARGS="--batch-mode --no-transfer-progress --quiet -P image,without-checks"
 # With the optimising compiler: the bill of materials has eight checksums of every library.
 ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4"
 WORKDIR /build
@@ -38,7 +38,7 @@ EOF
 # Why not FROM eclipse-temurin:25-jre, and how to look into a container: docs/decisions/why-images-without-a-base.md
 FROM eclipse-temurin:25-jdk AS java
 RUN jlink --output /java --no-header-files --no-man-pages --add-modules \
-      java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
+      java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
 RUN /java/bin/java -Xshare:dump # a quick start for what has no cache of its own, the health check above all
 COPY <<EOF HealthCheck.java
 /** Succeeds if this container answers 200 at the port and path in HEALTH; neither a shell nor curl is needed. */
