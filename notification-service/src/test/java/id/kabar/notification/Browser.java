@@ -1,8 +1,8 @@
 package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import id.kabar.testservers.ExternalProgram;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,14 +41,8 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
     Optional<Path> chromium = onPath("chromium", "chromium-browser", "google-chrome");
     Optional<Path> chromedriver = onPath("chromedriver");
     if (chromium.isEmpty() || chromedriver.isEmpty()) {
-      System.out.println(
-          tests.getDisplayName()
-              + " is skipped: chromium and chromedriver are not on the path"
-              + " (Debian: apt-get install chromium chromium-driver)");
+      throw ExternalProgram.missing("chromium and chromedriver are not on the PATH");
     }
-    assumeTrue(
-        chromium.isPresent() && chromedriver.isPresent(),
-        "chromium and chromedriver are not on the path");
     var options = new ChromeOptions();
     options.setBinary(chromium.get().toFile());
     options.addArguments(

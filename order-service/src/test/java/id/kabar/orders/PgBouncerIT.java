@@ -1,14 +1,11 @@
 package id.kabar.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.testservers.Database;
 import id.kabar.testservers.PgBouncer;
 import id.kabar.testservers.TestPostgres;
-import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -17,12 +14,8 @@ class PgBouncerIT {
 
   @Test
   void behindAPoolOfTransactionsEveryOrderIsPaidAndTheBellRings() throws Exception {
-    Optional<Path> program = PgBouncer.program();
-    assumeThat(program)
-        .as("no pgbouncer to be found, install the package: apt-get install pgbouncer")
-        .isPresent();
     Database database = TestPostgres.shared().freshDatabase("pooled", "order_service");
-    try (PgBouncer bouncer = PgBouncer.start(program.orElseThrow(), database, "transaction");
+    try (PgBouncer bouncer = PgBouncer.start(database, "transaction");
         ConfigurableApplicationContext service = Shop.start(bouncer.database());
         Shop shop = new Shop(service.getEnvironment(), database)) {
       for (int round = 0; round < 20; round++) {

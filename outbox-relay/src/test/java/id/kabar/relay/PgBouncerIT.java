@@ -1,12 +1,9 @@
 package id.kabar.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.testservers.PgBouncer;
-import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A relay whose database lies behind a real PgBouncer; needs Debian's package pgbouncer. */
@@ -17,11 +14,7 @@ class PgBouncerIT {
 
   @Test
   void relayBehindATransactionPoolFindsItsDoorbellDeafAndRelaysAllTheSame() {
-    Optional<Path> program = PgBouncer.program();
-    assumeThat(program)
-        .as("no pgbouncer to be found, install the package: apt-get install pgbouncer")
-        .isPresent();
-    try (PgBouncer bouncer = PgBouncer.start(program.orElseThrow(), outbox.relay(), "transaction");
+    try (PgBouncer bouncer = PgBouncer.start(outbox.relay(), "transaction");
         GivenRelay relay =
             new GivenRelay(
                     outbox.through(address(bouncer)),

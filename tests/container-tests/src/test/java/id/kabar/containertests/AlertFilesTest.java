@@ -2,7 +2,7 @@ package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,18 +14,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Prometheus takes the alert rules as they are in docs. */
 class AlertFilesTest {
 
-  private static final boolean PROMTOOL = Programs.isInstalled("promtool");
-
   @ParameterizedTest
   @ValueSource(strings = {"docs/outbox-alerts.yaml", "docs/notification-alerts.yaml"})
   void prometheusTakesTheRules(String file) {
-    Checkout.assume(PROMTOOL, "there is no promtool, so %s was not checked".formatted(file));
+    ExternalProgram.require("promtool");
     assertThat(Checkout.run("promtool", "check", "rules", file)).contains("SUCCESS");
   }
 
   @Test
   void alertsOfTheEmailsFireWhenSomebodyIsNeeded() {
-    Checkout.assume(PROMTOOL, "there is no promtool, so no alert was tried");
+    ExternalProgram.require("promtool");
     String test = "tests/container-tests/src/test/resources/notification-alerts-test.yaml";
     assertThat(Checkout.run("promtool", "test", "rules", test)).contains("SUCCESS");
   }
@@ -33,7 +31,7 @@ class AlertFilesTest {
   /** Only the paths of its container differ. */
   @Test
   void prometheusTakesItsConfiguration(@TempDir Path folder) throws IOException {
-    Checkout.assume(PROMTOOL, "there is no promtool, so observe/prometheus.yaml was not checked");
+    ExternalProgram.require("promtool");
     Path file = folder.resolve("prometheus.yaml");
     String docs = Checkout.ROOT.resolve("docs").toString();
     Files.writeString(

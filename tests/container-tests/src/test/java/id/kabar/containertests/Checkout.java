@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
 /** The folder with compose.yaml, the manifests and the services' sources; commands run in it. */
 final class Checkout {
@@ -25,14 +24,6 @@ final class Checkout {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Skips the calling test, aloud, where something is missing. */
-  static void assume(boolean itIsThere, String otherwise) {
-    if (!itIsThere) {
-      System.out.println("container-tests: " + otherwise);
-    }
-    Assumptions.assumeTrue(itIsThere, otherwise);
   }
 
   static String run(String... command) {

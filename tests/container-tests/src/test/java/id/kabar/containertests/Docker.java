@@ -1,8 +1,10 @@
 package id.kabar.containertests;
 
 import id.kabar.localstack.servers.Programs;
+import id.kabar.testservers.ExternalProgram;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /** The Docker engine of this machine, by its command line. */
 final class Docker {
@@ -13,7 +15,11 @@ final class Docker {
   private Docker() {}
 
   static void assumeItAnswers() {
-    Checkout.assume(ANSWERS, "no Docker engine answers, so no container was started");
+    String servers = System.getProperty("kabar.test-servers", "");
+    Assumptions.assumeFalse(servers.equals("embedded"), "-Dkabar.test-servers=embedded is set");
+    if (!ANSWERS) {
+      throw ExternalProgram.missing("no Docker engine is running");
+    }
   }
 
   /** Builds every image of compose.yaml that is not up to date. */

@@ -1,6 +1,6 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,12 +27,10 @@ record Manifests(List<JsonNode> objects) {
   static final String KIND = "k8s/overlays/kind";
   static final String PRODUCTION = "k8s/overlays/production";
 
-  private static final boolean KUBECTL = Programs.isInstalled("kubectl");
-
   private static final Map<String, Manifests> RENDERED = new ConcurrentHashMap<>();
 
   static Manifests rendered(String folder) {
-    Checkout.assume(KUBECTL, "there is no kubectl, so %s was not read".formatted(folder));
+    ExternalProgram.require("kubectl");
     return RENDERED.computeIfAbsent(folder, it -> of(Checkout.run("kubectl", "kustomize", it)));
   }
 

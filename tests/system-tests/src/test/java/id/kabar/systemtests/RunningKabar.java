@@ -6,6 +6,7 @@ import static java.util.Map.entry;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.Ports;
+import id.kabar.testservers.TestReports;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -63,8 +65,7 @@ final class RunningKabar
   public Kabar resolveParameter(ParameterContext parameter, ExtensionContext context) {
     Class<?> test = context.getRequiredTestClass();
     Kabar kabar = USED.containsKey(test) ? USED.get(test) : FREE.poll();
-    // A second try of failed tests finds those of the first closed.
-    if (kabar == null || !kabar.stack().isRunning()) {
+    if (kabar == null) {
       kabar = start();
       context.getRoot().getStore(Namespace.GLOBAL).put(kabar, kabar); // which closes it in the end
     }
@@ -81,9 +82,13 @@ final class RunningKabar
     String test = context.getRequiredTestClass().getSimpleName() + ", " + context.getDisplayName();
     boolean settled = false;
     try {
-      if (context.getExecutionException().isEmpty()) {
+      Throwable failure = context.getExecutionException().orElse(null);
+      if (failure == null) {
         System.out.println(test + "\n" + kabar.settle());
         settled = true;
+      } else if (failure instanceof ConditionTimeoutException) {
+        kabar.settle(); // throws if the wait timed out because an email was lost
+        failure.addSuppressed(new Exception(TestReports.HISTORY_INTACT));
       }
     } finally {
       if (!settled) {

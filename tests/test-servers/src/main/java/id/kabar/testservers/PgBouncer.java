@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A real PgBouncer in front of a database. It knows no prepared statements. */
 public final class PgBouncer extends ServerProcess {
@@ -31,21 +29,13 @@ public final class PgBouncer extends ServerProcess {
     this.pooling = pooling;
   }
 
-  /** The installed program; Debian's package puts it where not every PATH leads. */
-  public static Optional<Path> program() {
-    return Stream.concat(
-            Stream.of(System.getenv("PATH").split(":")), Stream.of("/usr/sbin", "/usr/local/sbin"))
-        .map(folder -> Path.of(folder, "pgbouncer"))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
   /**
    * Between clients and this database.
    *
    * @param pooling {@code transaction} or {@code session}
    */
-  public static PgBouncer start(Path program, Database database, String pooling) {
+  public static PgBouncer start(Database database, String pooling) {
+    Path program = ExternalProgram.require("pgbouncer");
     return Embedded.started(
         "pgbouncer", home -> new PgBouncer(program, home, database, Ports.free(), pooling));
   }

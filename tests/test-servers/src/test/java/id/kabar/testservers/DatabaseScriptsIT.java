@@ -3,11 +3,9 @@ package id.kabar.testservers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
-import id.kabar.localstack.servers.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +29,7 @@ class DatabaseScriptsIT {
 
   @Test
   void administratorWhoIsNoSuperuserMakesDatabasesForRolesWithAnyPassword() throws Exception {
-    assumeThat(Programs.isInstalled("psql")).as("psql is installed").isTrue();
+    ExternalProgram.require("psql");
     PostgresServer server =
         Embedded.started(
             "managed",

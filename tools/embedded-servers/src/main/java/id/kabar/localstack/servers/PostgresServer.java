@@ -24,6 +24,9 @@ public class PostgresServer extends ServerProcess {
   /** Its password is the same. */
   public static final String SUPERUSER = "postgres";
 
+  /** An installed PostgreSQL to run instead of the embedded one, to test another version. */
+  private static final String INSTALLATION = System.getProperty("kabar.postgres.home", "");
+
   private final Path data;
   private final Map<String, String> settings;
 
@@ -127,8 +130,10 @@ public class PostgresServer extends ServerProcess {
     List<String> command = new ArrayList<>(program("initdb"));
     command.addAll(List.of("-D", data.toString(), "-U", SUPERUSER, "-E", "UTF8"));
     command.addAll(List.of("-A", "scram-sha-256", "--pwfile", password.toString()));
-    command.addAll(List.of("--locale=C", "--locale-provider=builtin"));
-    command.add("--builtin-locale=C.UTF-8");
+    command.addAll(
+        INSTALLATION.isEmpty()
+            ? List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8")
+            : List.of("--locale=C.UTF-8")); // the builtin provider needs PostgreSQL 17
     Programs.Result initdb = Programs.run(command);
     if (initdb.code() != 0) {
       throw new ServerFailed(
@@ -146,7 +151,10 @@ public class PostgresServer extends ServerProcess {
   private static List<String> program(String name) {
     String system = System.getProperty("os.name").startsWith("Mac") ? "Darwin" : "Linux";
     try {
-      Path folder = unpacked(system, System.getProperty("os.arch"));
+      Path folder =
+          INSTALLATION.isEmpty()
+              ? unpacked(system, System.getProperty("os.arch"))
+              : Path.of(INSTALLATION);
       String path = folder.resolve("bin").resolve(name).toString();
       return isRoot() ? List.of("unshare", "-U", path) : List.of(path);
     } catch (IOException e) {

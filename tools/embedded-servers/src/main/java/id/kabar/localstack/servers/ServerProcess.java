@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ServerProcess implements AutoCloseable {
 
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
-  private static final Duration READY_PATIENCE = Duration.ofSeconds(90);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration READY_POLL = Duration.ofMillis(50);
   private static final long LOG_LIMIT = 20_000_000;
 
@@ -133,17 +133,17 @@ public abstract class ServerProcess implements AutoCloseable {
       throw new ServerFailed(name + " was not started.");
     }
     boolean ready =
-        Polling.until(READY_PATIENCE, READY_POLL, () -> !started.isAlive() || isReady(started));
+        Polling.until(READY_TIMEOUT, READY_POLL, () -> !started.isAlive() || isReady(started));
     if (!started.isAlive()) {
       Process ours = child;
       String code = ours == null ? "" : " with exit code " + ours.onExit().join().exitValue();
-      throw new ServerFailed(
+      throw new ServerStartFailed(
           "%s ended while starting%s. %s".formatted(name, code, LogTail.quote(log)));
     }
     if (!ready) {
-      throw new ServerFailed(
+      throw new ServerStartFailed(
           "%s (process %s) runs but is not ready after %s s. %s"
-              .formatted(name, started.pid(), READY_PATIENCE.toSeconds(), LogTail.quote(log)));
+              .formatted(name, started.pid(), READY_TIMEOUT.toSeconds(), LogTail.quote(log)));
     }
   }
 
@@ -153,7 +153,7 @@ public abstract class ServerProcess implements AutoCloseable {
         running -> {
           running.signal(stopSignal());
           running.signalTree(Signal.CONT); // a frozen one hears nothing before
-          if (!running.exitsWithin(STOP_PATIENCE)) {
+          if (!running.exitsWithin(STOP_TIMEOUT)) {
             running.killTree();
           }
         });

@@ -1,0 +1,68 @@
+# shellcheck shell=bash
+# Sourced by .ci/run, which sets $scratch: runs stages, retries what TestReports allows, and prints the summary.
+
+results=${scratch:?}/results # one line per test: outcome, module, class, test, message
+retried=$scratch/retried
+durations=$scratch/durations
+touch "$results" "$retried" "$durations"
+
+# stage NAME COMMAND…: does nothing after a failure. A failed command counts as one failed test.
+stage() {
+  local name=$1 begin=$SECONDS
+  shift
+  if grep -q '^FAILED' "$results"; then
+    printf '     -  %s (not run)\n' "$name" >>"$durations"
+    return
+  fi
+  printf '\n=== %s %s\n' "$(date +%T)" "$name"
+  "$@" || printf 'FAILED\tstage\t%s\t\texit code %s\n' "$name" $? >>"$results"
+  printf '%3d:%02d  %s\n' $(((SECONDS - begin) / 60)) $(((SECONDS - begin) % 60)) "$name" >>"$durations"
+}
+
+reports() { find . -path '*/target/*-reports/TEST-*.xml' "$@"; }
+
+# maven_verify MODULES TESTS OPTION…: writes the outcomes to $scratch/latest. Empty MODULES and TESTS select everything.
+# Maven continues after a failed test, so that a retryable failure does not skip the modules that depend on it.
+maven_verify() {
+  local selection=() code
+  [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false -Dspotless.skip)
+  shift 2
+  reports -delete
+  ./mvnw verify -B -ntp -Dmaven.test.failure.ignore "${selection[@]}" "$@"
+  code=$?
+  reports -exec "$JAVA_HOME/bin/java" tests/test-servers/src/main/java/id/kabar/testservers/TestReports.java {} + >"$scratch/latest" &&
+    grep -qv '^SKIPPED' "$scratch/latest" && return "$code"
+}
+
+# verify MODULES TESTS OPTION…: runs a class once more if every failure of the run is retryable.
+verify() {
+  local code retry=$scratch/retry
+  maven_verify "$@"
+  code=$?
+  shift 2
+  if [ "$code" = 0 ] && ! grep -q '^FAILED' "$scratch/latest" && grep '^RETRY' "$scratch/latest" >"$retry"; then
+    cat "$retry" >>"$retried"
+    awk -F'\t' 'NR == FNR { again[$3]; next } !($3 in again)' "$retry" "$scratch/latest" >>"$results"
+    maven_verify "$(cut -f2 "$retry" | sort -u | sed 's/^/:/' | paste -sd,)" "$(cut -f3 "$retry" | sort -u | paste -sd,)" "$@"
+    code=$?
+  fi
+  sed 's/^RETRY/FAILED/' "$scratch/latest" >>"$results"
+  return "$code"
+}
+
+section() { cut -f3- | cut -c1-1500 | sed "1i\\\\n=== $1"; }
+
+summary() {
+  local failed skipped=$scratch/skipped
+  # A test that one stage skips and another runs does not count as skipped.
+  awk -F'\t' '{ sub(/[(\[{].*/, "", $4); test = $3 "#" $4 }
+    NR == FNR { if ($1 != "SKIPPED") { ran[test]; ran[$3 "#"] } next }
+    $1 == "SKIPPED" && !(test in ran)' OFS='\t' "$results" "$results" | sort -u >"$skipped"
+  section 'Duration of each stage, min:s' <"$durations"
+  section 'Skipped' <"$skipped"
+  section 'Retried after a failed start or a timeout' <"$retried"
+  grep '^FAILED' "$results" | section 'Failed'
+  failed=$(grep -c '^FAILED' "$results")
+  printf '\n%d passed, %d failed, %d skipped\n' "$(grep -c '^PASSED' "$results")" "$failed" "$(wc -l <"$skipped")"
+  [ "$failed" = 0 ]
+}

@@ -1,1 +1,0 @@
-select pg_sleep(2); -- as an index on a large table
