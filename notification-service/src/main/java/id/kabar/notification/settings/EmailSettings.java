@@ -9,31 +9,35 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * The email provider, and what the shop's emails look like.
+ * The email provider and the sender.
  *
- * @param provider the way to send, {@code http}, {@code resend} or {@code smtp}: the name of an
- *     {@code EmailProvider}
- * @param url of a provider with an HTTP API
- * @param from the sender's address
- * @param connectTimeout how long a connection may take
- * @param deadline how long one call may take in all, the last byte of the answer included; a stop
- *     waits for it, so with more than 10 s give the process more than 30 s to end
- * @param remembersKeys whether the provider sends one email for one key, however often it is asked;
- *     null stands for what is usual with this way to send
- * @param keyWindow how long it remembers them; past it, a call whose outcome is unknown is never
- *     repeated blindly
- * @param repeatUnknownAfter when an email that may have been accepted is sent once more although
- *     the provider would not notice a second one; null leaves it to a person
- * @param rateLimit calls a second that all instances together may make; 0 for no limit
- * @param templates a folder with the shop's own texts; null for the built-in ones
- * @param language for customers whose orders name none, and for texts that do not exist in theirs
- * @param timeZone in which emails tell the time
+ * @param provider Provider that sends the emails: {@code http}, {@code smtp}, {@code resend},
+ *     {@code ses}, {@code postmark}, {@code sendgrid}, or the bean name of a custom provider.
+ * @param fallbackProvider Provider for emails that are known to be unsent while the primary
+ *     provider is unavailable or its quota is spent.
+ * @param url Base URL of the {@code http} provider.
+ * @param from Sender, as {@code address} or {@code Name <address>}.
+ * @param connectTimeout Maximum time to connect to the provider.
+ * @param deadline Maximum time for one call, including the whole response. SMTP has a longer
+ *     default; see {@code email.smtp.timeout}.
+ * @param remembersKeys Whether the provider supports idempotency keys, so that a call with an
+ *     unknown outcome can be retried safely. If unset, it depends on the provider.
+ * @param keyWindow Time for which the provider keeps an idempotency key. After it, a call with an
+ *     unknown outcome is not retried.
+ * @param repeatUnknownAfter Delay after which an email with an unknown outcome is sent once more,
+ *     at the risk of a duplicate. If unset, an operator decides.
+ * @param rateLimit Maximum calls per second of all instances together; 0 for no limit.
+ * @param templates Folder with the shop's templates. If unset, the built-in templates are used.
+ * @param language Locale for orders that specify none, or one without templates.
+ * @param timeZone Time zone of the dates in emails, such as {@code Asia/Jakarta}.
  */
 @ConfigurationProperties("email")
 public record EmailSettings(
     @DefaultValue("http") String provider,
+    @Nullable String fallbackProvider,
     @DefaultValue("http://localhost:8089") URI url,
     @DefaultValue("no-reply@kabar.id") String from,
     @DefaultValue("2s") Duration connectTimeout,
@@ -51,6 +55,21 @@ public record EmailSettings(
     @DefaultValue("UTC") ZoneId timeZone) {
 
   private static final Set<String> USUALLY_REMEMBER = Set.of("http", "resend");
+
+  public EmailSettings {
+    from = validSender(from);
+  }
+
+  private static String validSender(String from) {
+    try {
+      return Mailbox.parse(from).quoted();
+    } catch (IllegalArgumentException e) {
+      throw new InvalidConfigurationPropertyValueException(
+          "email.from",
+          from,
+          e.getMessage() + " Set one sender, such as Toko Sari <no-reply@toko.example>.");
+    }
+  }
 
   /**
    * A provider that takes what {@code email-stub} takes.
@@ -78,11 +97,6 @@ public record EmailSettings(
     }
   }
 
-  /**
-   * An SMTP server; where it is and how to log in say Spring's own settings, {@code spring.mail}.
-   *
-   * @param keyHeader by which the server knows an email again; null if it does not
-   */
   public record Smtp(@Nullable String keyHeader) {}
 
   /**

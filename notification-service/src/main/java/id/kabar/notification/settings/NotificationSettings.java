@@ -9,9 +9,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * Everything under {@code notification}; the provider and the emails are in {@link EmailSettings}.
+ * Consuming events, retries and retention.
  *
- * @param inFlight calls to the provider at the same time, per instance
+ * @param inFlight Maximum concurrent provider calls per instance. Unless it is set, a provider
+ *     without idempotency keys gets at most 10.
  */
 @ConfigurationProperties("notification")
 public record NotificationSettings(
@@ -26,22 +27,24 @@ public record NotificationSettings(
     @DefaultValue Orders orders) {
 
   /**
-   * While the provider is down.
+   * Provider outages.
    *
-   * @param hold how long emails wait, from the first sign of the outage, before each is reported as
-   *     a dead letter; they are sent all the same once the provider is back. {@code forever}
-   *     reports none
+   * @param hold Time from the start of an outage until waiting emails become dead letters, or
+   *     {@code forever}. They are still sent automatically when the provider recovers.
    */
   public record Outage(@DefaultValue("60s") Hold hold) {}
 
   /** A duration, or {@code forever}. */
   public record Hold(@Nullable Duration atMost) {
 
-    /** Reads a setting. */
+    /** Parses the setting. A small number without a unit was hardly meant as milliseconds. */
     public static Hold of(String text) {
-      return "forever".equals(text.strip().toLowerCase(Locale.ROOT))
-          ? new Hold(null)
-          : new Hold(DurationStyle.detectAndParse(text.strip()));
+      String value = text.strip().toLowerCase(Locale.ROOT);
+      if (value.matches("[1-9]\\d{0,2}")) {
+        throw new IllegalArgumentException(
+            "The duration has no unit. Add one, as in " + value + "s.");
+      }
+      return new Hold(value.equals("forever") ? null : DurationStyle.detectAndParse(text.strip()));
     }
 
     public boolean isOver(Duration waited) {
@@ -50,12 +53,13 @@ public record NotificationSettings(
   }
 
   /**
-   * The two topics of this service; outbox-relay creates the first, this service the second.
+   * Kafka topics.
    *
-   * @param orderPaid where the events come from
-   * @param deadLetters where goes what failed for good
-   * @param retention how long the broker keeps an event, unless it says that it is longer
-   * @param deadLetterRetention how long the broker keeps a dead letter
+   * @param orderPaid Topic of payment events, which outbox-relay creates.
+   * @param deadLetters Topic that receives a copy of each dead letter.
+   * @param retention Assumed retention of events in Kafka. A longer retention on the topic takes
+   *     precedence.
+   * @param deadLetterRetention Retention of the dead-letter topic.
    */
   public record Topics(
       @DefaultValue("order.paid") String orderPaid,
@@ -64,63 +68,76 @@ public record NotificationSettings(
       @DefaultValue("30d") Duration deadLetterRetention) {}
 
   /**
-   * How events are delivered.
+   * The Kafka consumer and retries.
    *
-   * @param group of consumers, which share the topic's partitions
-   * @param backoff between two attempts at the same email
-   * @param redeliveries after the first attempt; then the email becomes a dead letter
-   * @param progressBound how long work may be due, and none be finished, before this instance calls
-   *     itself not ready
+   * @param group Kafka consumer group.
+   * @param backoff Delay between two attempts at the same email.
+   * @param redeliveries Retries after the first attempt, before the email becomes a dead letter.
+   * @param progressBound Time without progress on due work after which the instance reports that it
+   *     is not ready.
+   * @param concurrency Consumer threads per instance. One thread stores thousands of events per
+   *     second.
+   * @param lookEvery Interval between checks of the topics and consumers.
    */
   public record Listener(
       @DefaultValue("notification-service") String group,
       @DefaultValue("2s") Duration backoff,
       @DefaultValue("4") int redeliveries,
-      @DefaultValue("3m") Duration progressBound) {}
+      @DefaultValue("3m") Duration progressBound,
+      @DefaultValue("1") int concurrency,
+      @DefaultValue("10s") Duration lookEvery) {}
 
   /**
-   * How long the database remembers.
+   * Claims and retention in the database.
    *
-   * @param claimLifetime after which a claim whose owner is silent may be taken over; longer than a
-   *     delivery can take
-   * @param retention of the record that an event was sent; as long as that event may come again
-   * @param settledLetterRetention of dead letters that were resolved or discarded
-   * @param addressRetention of what such a letter tells of the customer
-   * @param pruneBatch rows deleted by one statement
+   * @param claimLifetime Minimum time before another instance takes over an email in flight. It is
+   *     extended automatically to cover the provider's timeout.
+   * @param retention Time for which a sent event is recorded, to detect duplicates. It must cover
+   *     the retention of the event and dead-letter topics together.
+   * @param settledLetterRetention Retention of resolved and discarded dead letters.
+   * @param addressRetention Retention of customer data in resolved and discarded dead letters.
+   * @param pruneBatch Maximum rows that one statement prunes.
+   * @param pruneEvery Interval between pruning runs.
    */
   public record Ledger(
       @DefaultValue("15s") Duration claimLifetime,
       @DefaultValue("45d") Duration retention,
       @DefaultValue("90d") Duration settledLetterRetention,
       @DefaultValue("30d") Duration addressRetention,
-      @DefaultValue("1000") int pruneBatch) {}
+      @DefaultValue("1000") int pruneBatch,
+      @DefaultValue("10m") Duration pruneEvery) {}
 
   /**
-   * Dead letters and their replay.
+   * Dead letters and manual replays.
    *
-   * @param publishTimeout how long the broker may take to confirm the copies of dead letters
-   * @param pause after a copy could not be published
-   * @param maxReplays how often one letter may be replayed before only force helps
-   * @param replaysPerSecond of one request, over all instances, unless it asks for another pace
-   * @param largestReplay letters one request may replay or discard
+   * @param publishTimeout Maximum time for Kafka to acknowledge copies of dead letters.
+   * @param pause Delay before a failed copy is published again.
+   * @param maxReplays Replays of one dead letter after which a replay must be forced.
+   * @param replaysPerSecond Default rate of a bulk replay, for all instances together.
+   * @param largestReplay Maximum dead letters that one request replays or discards.
+   * @param group Kafka consumer group that reads the dead-letter topic.
+   * @param sampleEvery Interval between updates of the dead-letter metrics.
    */
   public record DeadLetters(
       @DefaultValue("10s") Duration publishTimeout,
       @DefaultValue("2s") Duration pause,
       @DefaultValue("5") int maxReplays,
       @DefaultValue("50") int replaysPerSecond,
-      @DefaultValue("10000") int largestReplay) {}
+      @DefaultValue("10000") int largestReplay,
+      @DefaultValue("notification-service-dead-letters") String group,
+      @DefaultValue("15s") Duration sampleEvery) {}
 
   /**
-   * How what an outage has left is sent again, by itself.
+   * Automatic replay after an outage.
    *
-   * @param enabled whether it is
-   * @param rate letters per second at most, over all instances
-   * @param rounds in which a letter may come back from a working provider before it is left to
-   *     people
-   * @param pause after the first such round, doubled with every further one
-   * @param longestPause between two rounds
-   * @param batch letters that are sent again at once
+   * @param enabled Whether dead letters caused by an outage are replayed automatically.
+   * @param rate Maximum dead letters per second, for all instances together.
+   * @param rounds Automatic replays that may fail while the provider works, before the dead letter
+   *     is left to an operator.
+   * @param pause Delay after the first failed automatic replay. It doubles with each failure.
+   * @param longestPause Maximum delay between automatic replays.
+   * @param batch Maximum dead letters in one automatic replay.
+   * @param lookEvery Interval between polls for dead letters to replay.
    */
   public record Redrive(
       @DefaultValue("true") boolean enabled,
@@ -128,13 +145,14 @@ public record NotificationSettings(
       @DefaultValue("10") int rounds,
       @DefaultValue("30s") Duration pause,
       @DefaultValue("10m") Duration longestPause,
-      @DefaultValue("10000") int batch) {}
+      @DefaultValue("10000") int batch,
+      @DefaultValue("2s") Duration lookEvery) {}
 
   /**
-   * How often operators may send emails again.
+   * Limits on resending by operators.
    *
-   * @param perOrder emails of one order, as long as it is remembered
-   * @param perHour emails of all orders
+   * @param perOrder Maximum resent emails per order.
+   * @param perHour Maximum resent emails per hour, for all orders together.
    */
   public record Resend(@DefaultValue("5") int perOrder, @DefaultValue("100") int perHour) {}
 

@@ -10,96 +10,99 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/**
- * Refuses to start when a promise would not hold under the settings; the message says which value
- * to change. Settings of earlier versions that have lost their purpose are named, and do no harm.
- */
+/** Rejects settings that would break a guarantee, and logs settings that are obsolete. */
 @Component
 class SettingsCheck {
 
   private static final Logger log = LoggerFactory.getLogger(SettingsCheck.class);
 
-  /** For the statements around the calls. */
-  private static final Duration DATABASE = Duration.ofSeconds(2);
-
-  private static final Map<String, String> RETIRED =
+  private static final Map<String, String> OBSOLETE =
       Map.of(
-          "notification.listener.hold", "nothing: no event holds its partition any more",
-          "notification.dead-letters.replay-horizon",
-              "nothing: a letter can be replayed while it is open",
-          "notification.dead-letters.replays-under-way", "nothing: replays no longer pass Kafka",
+          "notification.listener.hold", "events no longer block their partition",
+          "notification.dead-letters.replay-horizon", "every open dead letter can be replayed",
+          "notification.dead-letters.replays-under-way", "replays no longer pass through Kafka",
           "notification.redrive.probe-pause",
-              "resilience4j.circuitbreaker.instances.email.wait-duration-in-open-state",
-          "notification.redrive.report-every", "nothing: instances share one circuit breaker",
-          "notification.topics.partitions", "relay.topics.partitions of outbox-relay");
+              "use resilience4j.circuitbreaker.instances.email.wait-duration-in-open-state",
+          "notification.redrive.report-every", "instances share one circuit breaker",
+          "notification.topics.partitions", "use relay.topics.partitions of outbox-relay");
 
-  SettingsCheck(
-      NotificationSettings settings, EmailSettings email, CallTimes calls, Environment given) {
-    require(
-        settings.inFlight() >= 1,
-        "notification.in-flight",
-        settings.inFlight(),
-        "Nothing would ever be sent: set at least 1.");
-    require(
-        email.rateLimit() >= 0,
-        "email.rate-limit",
-        email.rateLimit(),
-        "Set calls a second, or 0 for no limit.");
-    require(
-        email.connectTimeout().compareTo(email.deadline()) < 0,
-        "email.connect-timeout",
-        email.connectTimeout(),
-        "A connection must not take longer than the whole call (email.deadline="
-            + text(email.deadline())
-            + "): lower it.");
-    Duration claim = calls.longest().plus(DATABASE);
-    require(
-        settings.ledger().claimLifetime().compareTo(claim) >= 0,
-        "notification.ledger.claim-lifetime",
-        settings.ledger().claimLifetime(),
-        "An email's calls may take "
-            + text(calls.longest())
-            + ", and its claim would expire under them: set at least "
-            + text(claim)
-            + ".");
+  SettingsCheck(NotificationSettings settings, EmailSettings email, Environment environment) {
+    Binder explicit = Binder.get(environment);
+    checkProvider(email, explicit);
+    checkCounts(settings);
     require(
         settings.deadLetters().publishTimeout().toSeconds() >= 1,
         "notification.dead-letters.publish-timeout",
         settings.deadLetters().publishTimeout(),
-        "A broker that works would seem not to: set at least 1 s.");
-    Duration comesAgain =
+        "A healthy broker would time out: set at least 1s.");
+    Duration redelivery =
         settings.topics().retention().plus(settings.topics().deadLetterRetention());
     require(
-        settings.ledger().retention().compareTo(comesAgain) >= 0,
+        settings.ledger().retention().compareTo(redelivery) >= 0,
         "notification.ledger.retention",
         settings.ledger().retention(),
-        "An event may come again for "
-            + comesAgain.toDays()
-            + " days (notification.topics.retention and notification.topics.dead-letter-retention"
-            + " together), and would be sent again once it is forgotten: set at least that.");
-    nameRetired(Binder.get(given));
-    log.info("An email's calls take at most {}", text(calls.longest()));
+        "Kafka can redeliver an event for "
+            + redelivery.toDays()
+            + " days (notification.topics.retention plus notification.topics.dead-letter-retention),"
+            + " and a pruned event would be sent again: set at least that.");
+    logObsolete(explicit);
   }
 
-  private static void require(boolean holds, String property, Object value, String reason) {
-    if (!holds) {
+  private static void checkProvider(EmailSettings email, Binder explicit) {
+    require(
+        email.rateLimit() >= 0,
+        "email.rate-limit",
+        email.rateLimit(),
+        "Set the calls per second, or 0 for no limit.");
+    require(
+        String.valueOf(email.url().getScheme()).matches("(?i)https?"),
+        "email.url",
+        email.url(),
+        "Set a URL that starts with https:// or http://.");
+    boolean usesSmtpDefault =
+        email.provider().equalsIgnoreCase("smtp")
+            && !explicit.bind("email.deadline", String.class).isBound();
+    require(
+        usesSmtpDefault || email.connectTimeout().compareTo(email.deadline()) < 0,
+        "email.connect-timeout",
+        email.connectTimeout(),
+        "It must be shorter than the "
+            + email.deadline().toMillis()
+            + " ms of a whole call: lower it, or raise email.timeout (email.deadline).");
+  }
+
+  private static void checkCounts(NotificationSettings settings) {
+    Map.of(
+            "in-flight", settings.inFlight(),
+            "listener.concurrency", settings.listener().concurrency(),
+            "ledger.prune-batch", settings.ledger().pruneBatch(),
+            "dead-letters.replays-per-second", settings.deadLetters().replaysPerSecond(),
+            "redrive.rate", settings.redrive().rate(),
+            "redrive.batch", settings.redrive().batch())
+        .forEach(
+            (name, count) ->
+                require(
+                    count >= 1,
+                    "notification." + name,
+                    count,
+                    "No work would be done: set at least 1."));
+  }
+
+  private static void require(boolean valid, String property, Object value, String reason) {
+    if (!valid) {
       throw new InvalidConfigurationPropertyValueException(property, value, reason);
     }
   }
 
-  private static void nameRetired(Binder given) {
+  private static void logObsolete(Binder explicit) {
     List<String> set =
-        RETIRED.entrySet().stream()
-            .filter(each -> given.bind(each.getKey(), String.class).isBound())
-            .map(each -> each.getKey() + " (replaced by " + each.getValue() + ")")
+        OBSOLETE.entrySet().stream()
+            .filter(each -> explicit.bind(each.getKey(), String.class).isBound())
+            .map(each -> each.getKey() + " (" + each.getValue() + ")")
             .sorted()
             .toList();
     if (!set.isEmpty()) {
-      log.warn("These settings have no effect any more: {}", String.join("; ", set));
+      log.warn("Ignoring obsolete settings: {}", String.join("; ", set));
     }
-  }
-
-  private static String text(Duration duration) {
-    return duration.toMillis() / 1000.0 + " s";
   }
 }

@@ -1,4 +1,4 @@
-/** What can be set, and what is refused at the start. */
+/** The settings that several packages share, and their validation at startup. */
 @NullMarked
 package id.kabar.notification.settings;
 

@@ -2,13 +2,10 @@ package id.kabar.notification.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.resilience4j.springboot.retry.autoconfigure.RetryAutoConfiguration;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
@@ -18,29 +15,56 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Settings under which a promise would not hold stop the service before it breaks it. */
+/** Settings that would break a guarantee stop the startup. */
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsCheckTest {
 
   @Configuration(proxyBeanMethods = false)
   @EnableConfigurationProperties({EmailSettings.class, NotificationSettings.class})
-  @Import({SettingsCheck.class, CallTimes.class})
+  @Import(SettingsCheck.class)
   static class SettingsOnly {}
 
   private final ApplicationContextRunner service =
       new ApplicationContextRunner()
           .withInitializer(new ConfigDataApplicationContextInitializer())
-          .withConfiguration(AutoConfigurations.of(RetryAutoConfiguration.class))
           .withUserConfiguration(SettingsOnly.class);
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          no-reply@localhost                    | no-reply@localhost
+          Café Müller <a@müller.example>        | Café Müller <a@xn--mller-kva.example>
+          Toko Sari, Inc.<a@toko.example>       | "Toko Sari, Inc." <a@toko.example>
+          "Toko Sari, Inc." <a@toko.example>    | "Toko Sari, Inc." <a@toko.example>
+          a@toko.example (Toko Sari)            | Toko Sari <a@toko.example>
+          """)
+  void normalizesTheSender(String setting, String sender) {
+    service
+        .withPropertyValues("email.from=" + setting)
+        .run(context -> assertThat(context.getBean(EmailSettings.class).from()).isEqualTo(sender));
+  }
+
   @Test
-  void theDefaultsKeepAClaimForAsLongAsItsCallsTake() {
-    service.run(
-        context -> {
-          assertThat(context).hasNotFailed();
-          assertThat(context.getBean(CallTimes.class).longest())
-              .isEqualTo(Duration.ofMillis(9_900));
-        });
+  void acceptsTimeoutsWithoutAMatchingClaimLifetime() {
+    service
+        .withPropertyValues("email.deadline=30s")
+        .run(context -> assertThat(context).hasNotFailed());
+    service
+        .withPropertyValues("email.provider=smtp", "email.connect-timeout=5s")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void rejectsAHoldWithoutAUnit() {
+    service
+        .withPropertyValues("notification.outage.hold=60")
+        .run(
+            context ->
+                assertThat(context.getStartupFailure())
+                    .hasStackTraceContaining("notification.outage.hold")
+                    .hasStackTraceContaining("as in 60s"));
   }
 
   @Test
@@ -49,8 +73,8 @@ class SettingsCheckTest {
         .withPropertyValues("notification.listener.hold=90s", "notification.redrive.probe-pause=2s")
         .run(context -> assertThat(context).hasNotFailed());
     assertThat(output.getAll())
-        .contains("notification.listener.hold (replaced by nothing")
-        .contains("notification.redrive.probe-pause (replaced by resilience4j.circuitbreaker");
+        .contains("notification.listener.hold (events no longer")
+        .contains("notification.redrive.probe-pause (use resilience4j.circuitbreaker");
   }
 
   @ParameterizedTest
@@ -58,12 +82,15 @@ class SettingsCheckTest {
       delimiter = '|',
       textBlock =
           """
-          email.deadline=5s                                        | notification.ledger.claim-lifetime | set at least 17.9 s
-          resilience4j.retry.instances.email.wait-duration=2s      | notification.ledger.claim-lifetime | calls may take 18.0 s
-          notification.ledger.claim-lifetime=11s                   | notification.ledger.claim-lifetime | its claim would expire under them
+          email.from=Toko Sari                                     | email.from                         | name@domain
+          email.from=Toko Sari a@toko.example                      | email.from                         | before the @
+          email.from=a@toko.example, b@toko.example                | email.from                         | Set one sender
+          email.from=Toko <a@toko..example>                        | email.from                         | invalid domain
+          email.url=mail.example:8089                              | email.url                          | https://
+          notification.redrive.rate=0                              | notification.redrive.rate          | set at least 1
           notification.in-flight=0                                 | notification.in-flight             | set at least 1
           email.rate-limit=-1                                      | email.rate-limit                   | or 0 for no limit
-          notification.dead-letters.publish-timeout=10ms           | notification.dead-letters.publish-timeout | set at least 1 s
+          notification.dead-letters.publish-timeout=10ms           | notification.dead-letters.publish-timeout | set at least 1s
           notification.ledger.retention=36d                        | notification.ledger.retention      | for 37 days
           notification.topics.retention=30d                        | notification.ledger.retention      | for 60 days
           email.connect-timeout=3s                                 | email.connect-timeout              | lower it
