@@ -1,6 +1,5 @@
 package id.kabar.notification.provider;
 
-import id.kabar.notification.provider.EmailNotSent.Failure;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -9,56 +8,54 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Bounds a call of many reads, each with a time-out of its own: interrupts the thread, and a
- * virtual thread's socket is closed by that.
+ * Limits the total time of a call, which socket timeouts cannot do. It interrupts the calling
+ * thread; on a virtual thread that closes the socket.
  */
 public final class Deadline {
 
-  private static final ScheduledExecutorService CLOCK =
+  private static final ScheduledExecutorService TIMER =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("deadlines").factory());
 
   private final Thread thread = Thread.currentThread();
-  private boolean over;
-  private boolean passed;
+  private boolean finished;
+  private boolean expired;
 
   private Deadline() {}
 
   /**
-   * Makes a call that ends in time.
+   * Runs a call with a time limit.
    *
-   * @throws EmailNotSent as the call does; it says so if that was because the time was over
+   * @throws EmailNotSent as the call does, naming the limit if that was the cause
    */
-  public static String within(Duration length, Supplier<String> call) {
+  public static <T> T within(Duration limit, Supplier<T> call) {
     Deadline deadline = new Deadline();
     long started = System.nanoTime();
-    Future<?> end = CLOCK.schedule(deadline::pass, length.toMillis(), TimeUnit.MILLISECONDS);
+    Future<?> timer = TIMER.schedule(deadline::expire, limit.toMillis(), TimeUnit.MILLISECONDS);
     try {
       return call.get();
     } catch (EmailNotSent e) {
-      throw e.failure().status() == null && System.nanoTime() - started >= length.toNanos()
-          ? new EmailNotSent(
-              Failure.noAnswer(
-                  "no whole answer within " + length.toMillis() + " ms",
-                  e.failure().outcomeUnknown()))
-          : e;
+      if (e.report().status() != null || System.nanoTime() - started < limit.toNanos()) {
+        throw e;
+      }
+      throw new EmailNotSent(
+          e.report().withText("No complete response within " + limit.toMillis() + " ms"));
     } finally {
-      end.cancel(false);
-      deadline.end();
+      timer.cancel(false);
+      deadline.finish();
     }
   }
 
-  private synchronized void pass() {
-    if (!over) {
-      passed = true;
+  private synchronized void expire() {
+    if (!finished) {
+      expired = true;
       thread.interrupt();
     }
   }
 
-  /** From here on the thread is interrupted no more. */
-  private synchronized void end() {
-    over = true;
-    if (passed) {
+  private synchronized void finish() {
+    finished = true;
+    if (expired) {
       var _ = Thread.interrupted();
     }
   }

@@ -1,9 +1,36 @@
 package id.kabar.notification.provider;
 
-/** A message as the provider takes it. */
-public record Email(String from, String to, String subject, String text, String html) {
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-  /** Without the address: this text may end up in a log. */
+/**
+ * A rendered email.
+ *
+ * @param headers additional headers such as {@code Auto-Submitted}; sorted by name, because a
+ *     request that is repeated under an idempotency key must be identical
+ */
+public record Email(
+    String from,
+    String to,
+    String subject,
+    String text,
+    String html,
+    @JsonInclude(Include.NON_EMPTY) @Nullable String replyTo,
+    @JsonInclude(Include.NON_EMPTY) Map<String, String> headers) {
+
+  public Email {
+    headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+  }
+
+  public Email(String from, String to, String subject, String text, String html) {
+    this(from, to, subject, text, html, null, Map.of());
+  }
+
+  /** Omits the address, because this text may be logged. */
   @Override
   public String toString() {
     return "Email[subject=" + subject + "]";

@@ -3,16 +3,32 @@ package id.kabar.notification.provider;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The provider did not say that it accepted an email. */
+/** The provider did not confirm that it accepted an email. */
 public final class EmailNotSent extends RuntimeException {
 
+  private final transient FailureReport report;
   private final transient Failure failure;
 
+  public EmailNotSent(FailureReport report) {
+    this(report, Failure.of(report));
+  }
+
+  /** For providers written for version 0.1.0. */
   public EmailNotSent(Failure failure) {
-    super(failure.why());
+    this(failure.toReport(), failure);
+  }
+
+  private EmailNotSent(FailureReport report, Failure failure) {
+    super(report.masked());
+    this.report = report;
     this.failure = failure;
   }
 
+  public FailureReport report() {
+    return report;
+  }
+
+  /** For providers written for version 0.1.0; use {@link #report()}. */
   public Failure failure() {
     return failure;
   }
@@ -47,7 +63,43 @@ public final class EmailNotSent extends RuntimeException {
       /** No email is accepted for now, as far as one call can tell. */
       UNAVAILABLE,
       /** No further call was made: the gate has closed meanwhile. */
-      NOT_CALLED
+      NOT_CALLED;
+
+      /** The hint for a report. Without the status, UNAVAILABLE may have been accepted. */
+      public FailureKind toFailureKind() {
+        return switch (this) {
+          case REJECTED -> FailureKind.REJECTED;
+          case DEFERRED -> FailureKind.DEFERRED;
+          case CREDENTIALS_REFUSED, NOT_AN_API -> FailureKind.ACCOUNT;
+          case THROTTLED -> FailureKind.RATE_LIMIT;
+          case KEY_IN_FLIGHT -> FailureKind.KEY_IN_FLIGHT;
+          case OTHER_TEXT -> FailureKind.KEY_CONFLICT;
+          case UNAVAILABLE -> FailureKind.UNKNOWN;
+          case NOT_CALLED -> FailureKind.BUSY;
+        };
+      }
+    }
+
+    private static Failure of(FailureReport report) {
+      Integer status = report.status();
+      boolean unknown =
+          report.stage() == Stage.HTTP_REQUEST
+              ? status == null || status == 409 || (status >= 500 && status != 503)
+              : status == null && report.stage() == Stage.END_OF_DATA;
+      Duration pause = report.retryAfter() == null ? Duration.ZERO : report.retryAfter();
+      return new Failure(Kind.UNAVAILABLE, report.masked(), status, unknown, pause);
+    }
+
+    private FailureReport toReport() {
+      FailureKind hint =
+          switch (kind) {
+            case KEY_IN_FLIGHT, OTHER_TEXT -> kind.toFailureKind();
+            case UNAVAILABLE -> outcomeUnknown ? FailureKind.UNKNOWN : FailureKind.UNAVAILABLE;
+            default -> outcomeUnknown ? FailureKind.UNKNOWN : kind.toFailureKind();
+          };
+      boolean neverConnected = status == null && hint == FailureKind.UNAVAILABLE;
+      Stage stage = neverConnected ? Stage.CONNECT : Stage.HTTP_REQUEST;
+      return new FailureReport(stage, status, null, why, pause.isZero() ? null : pause, hint, null);
     }
 
     public static Failure answered(Kind kind, int status, @Nullable Duration pause) {

@@ -1,19 +1,70 @@
 package id.kabar.notification.provider;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A way to hand emails to a provider. Of all beans of this type the setting {@code email.provider}
- * names the one that is used.
+ * The protocol of one email provider. Implementations are lazy, thread-safe beans; {@code
+ * email.provider} and {@code email.fallback-provider} select them by bean name.
  */
 public interface EmailProvider {
 
   /**
-   * Asks the provider once to accept an email; comes back in finite time.
+   * Submits an email with exactly one request.
    *
-   * @param key the same for every attempt at the same email
-   * @return the provider's id of it
-   * @throws EmailNotSent unless the provider said that it accepted the email
+   * @param key the event id, which is the same for every attempt at the same email
+   * @return the provider's message id; empty if it accepted the email without returning one
+   * @throws EmailNotSent unless the provider confirmed that it accepted the email
    */
   String send(UUID key, Email email);
+
+  /**
+   * The method that Kabar calls. Override it to begin the handover later, so that a crash leaves
+   * fewer unknown outcomes.
+   */
+  default String send(UUID key, Email email, Handover handover) {
+    handover.begin();
+    return send(key, email);
+  }
+
+  /** Whether repeated calls with the same key result in one email. */
+  default boolean supportsIdempotencyKeys() {
+    return false;
+  }
+
+  /** How many calls may currently run at once. Read before every call, so it must not block. */
+  default int concurrencyLimit() {
+    return Integer.MAX_VALUE;
+  }
+
+  /** When a call is interrupted; empty for {@code email.deadline}. Read once at startup. */
+  default Optional<Duration> maxCallTime() {
+    return Optional.empty();
+  }
+
+  /**
+   * Connects and authenticates without sending an email.
+   *
+   * @return a description of what was verified; empty if the provider has no such check
+   * @throws EmailNotSent if the check failed
+   */
+  default Optional<String> checkLogin() {
+    return Optional.empty();
+  }
+
+  /** Whether {@link #findMessageId} is implemented. */
+  default boolean supportsLookup() {
+    return false;
+  }
+
+  /**
+   * Searches the provider's records for an accepted email.
+   *
+   * @return its message id; empty does not prove that the email was not accepted
+   * @throws EmailNotSent if the search failed
+   */
+  default Optional<String> findMessageId(UUID key) {
+    return Optional.empty();
+  }
 }

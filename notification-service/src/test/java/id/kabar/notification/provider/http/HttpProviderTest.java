@@ -183,7 +183,7 @@ public class HttpProviderTest {
     long started = System.nanoTime();
     EmailProvider unhurried = provider();
     assertThat(failureOf((key, email) -> onVirtualThread(() -> unhurried.send(key, email))))
-        .isEqualTo(Failure.noAnswer("no whole answer within 700 ms", true));
+        .isEqualTo(Failure.noAnswer("No complete response within 700 ms", true));
     assertThat(Duration.ofNanos(System.nanoTime() - started))
         .isBetween(SHORT.minusMillis(50), UNHURRIED.dividedBy(2));
   }

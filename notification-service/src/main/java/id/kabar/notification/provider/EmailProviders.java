@@ -1,0 +1,96 @@
+package id.kabar.notification.provider;
+
+import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.settings.NotificationSettings;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.stereotype.Component;
+
+/** The providers that {@code email.provider} and {@code email.fallback-provider} select. */
+@Component
+public class EmailProviders {
+
+  /** For the wait before a call and the statements around it. */
+  private static final Duration CLAIM_MARGIN = Duration.ofSeconds(10);
+
+  private final SelectedProvider primary;
+  private final @Nullable SelectedProvider fallback;
+  private final Duration claimLifetime;
+
+  EmailProviders(ListableBeanFactory beans, EmailSettings email, NotificationSettings settings) {
+    this.primary = select(beans, "email.provider", email.provider(), email.remembers(), email);
+    this.fallback = null;
+    this.claimLifetime =
+        Stream.concat(
+                Stream.of(settings.ledger().claimLifetime()),
+                Stream.of(primary, fallback)
+                    .filter(Objects::nonNull)
+                    .map(each -> each.maxCallTime().plus(CLAIM_MARGIN)))
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+  }
+
+  private static SelectedProvider select(
+      ListableBeanFactory beans,
+      String setting,
+      String value,
+      @Nullable Boolean supportsKeys,
+      EmailSettings email) {
+    List<String> names =
+        Stream.of(beans.getBeanNamesForType(EmailProvider.class, true, false)).sorted().toList();
+    String name =
+        names.stream()
+            .filter(value.strip()::equalsIgnoreCase)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new InvalidConfigurationPropertyValueException(
+                        setting, value, "It must be one of " + String.join(", ", names) + "."));
+    EmailProvider provider = beans.getBean(name, EmailProvider.class);
+    boolean keys = supportsKeys == null ? provider.supportsIdempotencyKeys() : supportsKeys;
+    return new SelectedProvider(
+        name,
+        provider,
+        provider.maxCallTime().orElseGet(email::deadline),
+        keys ? email.keyWindow() : Duration.ZERO);
+  }
+
+  public SelectedProvider primary() {
+    return primary;
+  }
+
+  public Optional<SelectedProvider> fallback() {
+    return Optional.ofNullable(fallback);
+  }
+
+  /** The primary provider, then the fallback if there is one. */
+  public List<SelectedProvider> all() {
+    return fallback == null ? List.of(primary) : List.of(primary, fallback);
+  }
+
+  /**
+   * Finds the provider of an earlier attempt.
+   *
+   * @param name null for attempts of version 0.1.0, which are attributed to the primary provider
+   */
+  public Optional<SelectedProvider> named(@Nullable String name) {
+    return all().stream().filter(each -> name == null || each.name().equals(name)).findFirst();
+  }
+
+  /** How long an attempt at that provider can safely be repeated; zero if it is not in use. */
+  public Duration keyWindow(@Nullable String name) {
+    return named(name).map(SelectedProvider::keyWindow).orElse(Duration.ZERO);
+  }
+
+  /** {@code notification.ledger.claim-lifetime}, extended if the slowest call needs more. */
+  public Duration claimLifetime() {
+    return claimLifetime;
+  }
+}

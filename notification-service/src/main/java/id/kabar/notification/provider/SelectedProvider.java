@@ -1,0 +1,62 @@
+package id.kabar.notification.provider;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A provider in use, with its name and the settings applied. Every call has a deadline. */
+public final class SelectedProvider {
+
+  private final String name;
+  private final EmailProvider provider;
+  private final Duration maxCallTime;
+  private final Duration keyWindow;
+
+  public SelectedProvider(
+      String name, EmailProvider provider, Duration maxCallTime, Duration keyWindow) {
+    this.name = name;
+    this.provider = provider;
+    this.maxCallTime = maxCallTime;
+    this.keyWindow = keyWindow;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public Duration maxCallTime() {
+    return maxCallTime;
+  }
+
+  /** How long an idempotency key stays valid; zero if keys are not supported. */
+  public Duration keyWindow() {
+    return keyWindow;
+  }
+
+  public boolean supportsIdempotencyKeys() {
+    return keyWindow.isPositive();
+  }
+
+  public int concurrencyLimit() {
+    return Math.max(1, provider.concurrencyLimit());
+  }
+
+  /** See {@link EmailProvider#send(UUID, Email, Handover)}. */
+  public String send(UUID key, Email email, Handover handover) {
+    return Deadline.within(maxCallTime, () -> provider.send(key, email, handover));
+  }
+
+  /** See {@link EmailProvider#checkLogin()}. */
+  public Optional<String> checkLogin() {
+    return Deadline.within(maxCallTime, provider::checkLogin);
+  }
+
+  public boolean supportsLookup() {
+    return provider.supportsLookup();
+  }
+
+  /** See {@link EmailProvider#findMessageId(UUID)}. */
+  public Optional<String> findMessageId(UUID key) {
+    return Deadline.within(maxCallTime, () -> provider.findMessageId(key));
+  }
+}
