@@ -1,0 +1,143 @@
+package id.kabar.notification.orderservice;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.oauth2.client.endpoint.OAuth2ClientCredentialsGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.RestClientClientCredentialsTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.core.AuthorizationGrantType;
+import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.web.client.RestClient;
+
+/**
+ * Obtains access tokens with the client credentials grant. All callers share one token request, and
+ * a token is renewed in the background after half its lifetime, so a short outage of the issuer has
+ * no effect. Spring's authorized client manager does neither.
+ */
+final class ClientCredentials {
+
+  private static final Logger log = LoggerFactory.getLogger(ClientCredentials.class);
+
+  /** Keeps a wrong secret or audience from causing one token request per email. */
+  private static final Duration MINIMUM_INTERVAL = Duration.ofSeconds(5);
+
+  private record Token(String value, Instant renewAt, Instant usableUntil) {}
+
+  private final RestClientClientCredentialsTokenResponseClient issuer =
+      new RestClientClientCredentialsTokenResponseClient();
+  private final OAuth2ClientCredentialsGrantRequest grant;
+  private final InstantSource clock;
+
+  private @Nullable Token current;
+  private @Nullable CompletableFuture<Token> request;
+  private Instant requestedAt = Instant.EPOCH;
+
+  ClientCredentials(
+      OrderServiceSettings.OAuth2 settings, RestClient.Builder http, InstantSource clock) {
+    this.clock = clock;
+    this.grant =
+        new OAuth2ClientCredentialsGrantRequest(
+            ClientRegistration.withRegistrationId("order-service")
+                .authorizationGrantType(AuthorizationGrantType.CLIENT_CREDENTIALS)
+                .tokenUri(Objects.requireNonNull(settings.tokenUri()))
+                .clientId(settings.clientId())
+                .clientSecret(settings.clientSecret())
+                .clientAuthenticationMethod(
+                    settings.secretInBody()
+                        ? ClientAuthenticationMethod.CLIENT_SECRET_POST
+                        : ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+                .scope(settings.scopes())
+                .build());
+    issuer.setRestClient(
+        http.configureMessageConverters(
+                converters ->
+                    converters
+                        .addCustomConverter(new FormHttpMessageConverter())
+                        .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+            .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+            .build());
+    issuer.setParametersCustomizer(
+        parameters -> {
+          if (settings.resource() != null) {
+            parameters.set("resource", settings.resource());
+          }
+          if (settings.audience() != null) {
+            parameters.set("audience", settings.audience());
+          }
+        });
+  }
+
+  /**
+   * Returns a token. After a timeout the token request continues for later callers.
+   *
+   * @throws OrderServiceException if the issuer provides none in time
+   */
+  String token(Duration timeout) {
+    try {
+      return currentOrNext().get(timeout.toMillis(), TimeUnit.MILLISECONDS).value();
+    } catch (ExecutionException e) {
+      throw unavailable(NestedExceptionUtils.getMostSpecificCause(e).toString());
+    } catch (TimeoutException e) {
+      throw unavailable("no response from the issuer within " + timeout.toMillis() + " ms");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable("interrupted");
+    }
+  }
+
+  /** Drops the token after order-service rejected it, as it does after a key rotation. */
+  synchronized void invalidate() {
+    current = null;
+  }
+
+  private synchronized CompletableFuture<Token> currentOrNext() {
+    Instant now = clock.instant();
+    boolean due = current == null || now.isAfter(current.renewAt());
+    boolean allowed = Duration.between(requestedAt, now).abs().compareTo(MINIMUM_INTERVAL) >= 0;
+    if (request == null || (due && allowed && request.isDone())) {
+      requestedAt = now;
+      request = CompletableFuture.supplyAsync(() -> fetch(now), Thread::startVirtualThread);
+    }
+    return current != null && now.isBefore(current.usableUntil())
+        ? CompletableFuture.completedFuture(current)
+        : request;
+  }
+
+  private Token fetch(Instant now) {
+    try {
+      OAuth2AccessToken issued = issuer.getTokenResponse(grant).getAccessToken();
+      Duration lifetime = Duration.between(issued.getIssuedAt(), issued.getExpiresAt());
+      var token =
+          new Token(issued.getTokenValue(), now.plus(lifetime.dividedBy(2)), now.plus(lifetime));
+      synchronized (this) {
+        current = token;
+      }
+      return token;
+    } catch (RuntimeException e) {
+      log.warn("Failed to obtain a token for order-service: {}", e.getMessage());
+      throw e;
+    }
+  }
+
+  private static OrderServiceException unavailable(String cause) {
+    return new OrderServiceException(
+        0,
+        "no token for order-service ("
+            + cause
+            + "); check the issuer and notification.orders.oauth2.*");
+  }
+}

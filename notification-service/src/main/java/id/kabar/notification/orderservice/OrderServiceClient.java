@@ -1,0 +1,164 @@
+package id.kabar.notification.orderservice;
+
+import id.kabar.notification.provider.HttpApi;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.http.converter.HttpMessageConversionException;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+
+/** Reads from order-service with the configured credentials, and reports why that fails. */
+@Component
+public class OrderServiceClient {
+
+  private static final Logger log = LoggerFactory.getLogger(OrderServiceClient.class);
+
+  private static final Duration ISSUER_TIMEOUT = Duration.ofSeconds(10);
+  private static final int MAX_CONNECTIONS = 64;
+
+  private final OrderServiceSettings settings;
+  private final @Nullable ClientCredentials credentials;
+  private final Map<Duration, RestClient> clientsByTimeout = new ConcurrentHashMap<>();
+  private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
+
+  OrderServiceClient(OrderServiceSettings settings, InstantSource clock) {
+    this.settings = settings;
+    this.credentials =
+        settings.oauth2().tokenUri() == null
+            ? null
+            : new ClientCredentials(settings.oauth2(), http(ISSUER_TIMEOUT), clock);
+  }
+
+  /** Whether {@code notification.orders.url} is set. */
+  public boolean isConfigured() {
+    return settings.url() != null;
+  }
+
+  /** Why the latest request failed; empty if it succeeded or none was made. */
+  public Optional<String> failure() {
+    return Optional.ofNullable(failure.get());
+  }
+
+  /**
+   * Sends a GET request and maps the JSON response, ignoring unknown fields.
+   *
+   * @param timeout a constant; applies separately to obtaining a token, connecting and reading
+   * @param uriTemplate path and query, such as <code>/orders/{id}</code>
+   * @throws OrderServiceException unless the response is 2xx with a body of that type
+   */
+  public <T> T get(Class<T> type, Duration timeout, String uriTemplate, Object... variables) {
+    String url = settings.url();
+    if (url == null) {
+      throw new OrderServiceException(
+          0, "the URL of order-service is not configured; set notification.orders.url");
+    }
+    try {
+      T body = request(type, timeout, url.replaceFirst("/+$", "") + uriTemplate, variables);
+      recordSuccess();
+      return body;
+    } catch (OrderServiceException e) {
+      switch (e.status()) {
+        case 400, 404, 409, 410 -> recordSuccess(); // concerns only this request
+        default -> recordFailure(e);
+      }
+      throw e;
+    }
+  }
+
+  private <T> T request(Class<T> type, Duration timeout, String uri, Object... variables) {
+    try {
+      return clientsByTimeout
+          .computeIfAbsent(timeout, _ -> http(timeout).build())
+          .get()
+          .uri(uri, variables)
+          .headers(headers -> authenticate(headers, timeout))
+          .retrieve()
+          .onStatus(
+              status -> !status.is2xxSuccessful(),
+              (_, response) -> {
+                throw rejected(response);
+              })
+          .requiredBody(type);
+    } catch (ResourceAccessException e) {
+      throw new OrderServiceException(
+          0,
+          "order-service is unreachable ("
+              + e.getMostSpecificCause()
+              + "); check it and notification.orders.url");
+    } catch (RestClientException | HttpMessageConversionException | IllegalStateException e) {
+      // Not the message: a JSON parser quotes the body, which contains customer data.
+      throw new OrderServiceException(
+          0,
+          "order-service returned an empty or unreadable response ("
+              + NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName()
+              + "); check notification.orders.url");
+    }
+  }
+
+  private void authenticate(HttpHeaders headers, Duration timeout) {
+    if (credentials != null) {
+      headers.setBearerAuth(credentials.token(timeout));
+    } else if (settings.tokenFile() != null) {
+      try {
+        headers.setBearerAuth(Files.readString(settings.tokenFile()).strip());
+      } catch (IOException e) {
+        throw new OrderServiceException(
+            0, "notification.orders.token-file cannot be read (" + e + ")");
+      }
+    }
+  }
+
+  private OrderServiceException rejected(ClientHttpResponse response) throws IOException {
+    int status = response.getStatusCode().value();
+    String advice =
+        switch (status) {
+          case 401 -> "; " + adviceOnToken();
+          case 403 -> "; the token needs the scopes orders:read and orders:all";
+          default -> "";
+        };
+    return new OrderServiceException(status, "order-service returned HTTP " + status + advice);
+  }
+
+  private String adviceOnToken() {
+    if (credentials != null) {
+      return "check that notification.orders.oauth2.* yields a JWT with the issuer and audience that order-service expects";
+    }
+    return settings.tokenFile() == null
+        ? "it requires a token: set notification.orders.oauth2.token-uri and .client-secret"
+        : "the token in notification.orders.token-file is expired or invalid";
+  }
+
+  private void recordSuccess() {
+    if (failure.getAndSet(null) != null) {
+      log.info("Requests to order-service succeed again");
+    }
+  }
+
+  private void recordFailure(OrderServiceException e) {
+    if (e.status() == 401 && credentials != null) {
+      credentials.invalidate();
+    }
+    if (!e.getMessage().equals(failure.getAndSet(e.getMessage()))) {
+      log.warn("Request to order-service failed: {}", e.getMessage());
+    }
+  }
+
+  /** Not Spring Boot's builder, whose observations would record URLs that contain addresses. */
+  private static RestClient.Builder http(Duration timeout) {
+    return RestClient.builder().requestFactory(HttpApi.requests(timeout, timeout, MAX_CONNECTIONS));
+  }
+}

@@ -1,0 +1,73 @@
+package id.kabar.notification.orderservice;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * How to reach order-service, for reconciliation, order searches, resends, and events that carry no
+ * address.
+ *
+ * @param url Base URL of order-service, such as {@code http://order-service:8080}.
+ * @param tokenFile File with a bearer token that has the scopes {@code orders:read} and {@code
+ *     orders:all}. It is read for every request, so another process can renew it. Ignored if client
+ *     credentials are set.
+ */
+@ConfigurationProperties("notification.orders")
+record OrderServiceSettings(
+    @Nullable String url, @Nullable Path tokenFile, @DefaultValue OAuth2 oauth2) {
+
+  OrderServiceSettings {
+    requireHttpUrl("notification.orders.url", url);
+  }
+
+  /**
+   * The OAuth 2.0 client credentials grant.
+   *
+   * @param tokenUri Token endpoint of the issuer. Setting it enables client credentials.
+   * @param clientId Client id of notification-service at the issuer.
+   * @param clientSecret Secret of that client.
+   * @param scopes Scopes to request.
+   * @param resource Value of the token request's {@code resource} parameter (RFC 8707), for issuers
+   *     that derive the audience from it.
+   * @param audience Value of the token request's {@code audience} parameter, for issuers that
+   *     require it.
+   * @param secretInBody Whether to send the secret in the request body ({@code client_secret_post})
+   *     instead of with HTTP Basic.
+   */
+  record OAuth2(
+      @Nullable String tokenUri,
+      @DefaultValue("notification-service") String clientId,
+      @DefaultValue("") String clientSecret,
+      @DefaultValue({"orders:read", "orders:all"}) List<String> scopes,
+      @Nullable String resource,
+      @Nullable String audience,
+      @DefaultValue("false") boolean secretInBody) {
+
+    OAuth2 {
+      requireHttpUrl("notification.orders.oauth2.token-uri", tokenUri);
+      if ((tokenUri == null) != clientSecret.isEmpty()) {
+        throw new IllegalArgumentException(
+            "Set both notification.orders.oauth2.token-uri and notification.orders.oauth2.client-secret, or neither");
+      }
+      // OAuth separates scopes with spaces, Spring Boot with commas
+      scopes = scopes.stream().flatMap(Pattern.compile("\\s+")::splitAsStream).toList();
+    }
+
+    /** Omits the secret, because this text may be logged. */
+    @Override
+    public String toString() {
+      return "OAuth2[tokenUri=" + tokenUri + ", clientId=" + clientId + "]";
+    }
+  }
+
+  private static void requireHttpUrl(String setting, @Nullable String url) {
+    if (url != null && !url.matches("https?://\\S+")) {
+      throw new IllegalArgumentException(
+          setting + " must be a URL that starts with http:// or https://");
+    }
+  }
+}
