@@ -1,5 +1,6 @@
 package id.kabar.orders;
 
+import id.kabar.orders.order.TimeOrderedIds;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;

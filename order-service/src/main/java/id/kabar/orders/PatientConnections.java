@@ -12,9 +12,9 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  * The service's connections for work on whole tables, such as an index on all orders: it may take
  * longer than a request may. The pool gives them their limit back.
  */
-final class PatientConnections extends DelegatingDataSource {
+public final class PatientConnections extends DelegatingDataSource {
 
-  PatientConnections(DataSource connections) {
+  public PatientConnections(DataSource connections) {
     super(connections);
   }
 

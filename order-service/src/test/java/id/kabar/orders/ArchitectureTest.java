@@ -5,9 +5,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +38,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "id.kabar.orders", "id.kabar.orders.api", "id.kabar.orders.idempotency");
+              "id.kabar.orders.order", "id.kabar.orders.api", "id.kabar.orders.idempotency");
 
   @ArchTest
   static final ArchRule idempotencyKnowsNoOrders =
@@ -44,7 +47,7 @@ class ArchitectureTest {
           .resideInAPackage("id.kabar.orders.idempotency")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("id.kabar.orders", "id.kabar.orders.outbox");
+          .resideInAnyPackage("id.kabar.orders.order", "id.kabar.orders.outbox");
 
   @ArchTest
   static final ArchRule nothingKnowsKafka =
@@ -57,11 +60,18 @@ class ArchitectureTest {
   static final ArchRule publicIsOnlyWhatOtherPackagesUse =
       classes()
           .that()
-          .haveNameNotMatching(
-              ".*\\.(BodyLimit|Invalid(Field|Request)|Problem|EventTooLarge"
-                  + "|(Outbox|WaitingEvents)(\\$Event)?)")
-          .should()
-          .notBePublic();
+          .arePublic()
+          .and()
+          .areTopLevelClasses()
+          .should(
+              ArchCondition.from(
+                  DescribedPredicate.describe(
+                      "be used by another package", ArchitectureTest::isUsedByAnotherPackage)));
+
+  private static boolean isUsedByAnotherPackage(JavaClass type) {
+    return type.getDirectDependenciesToSelf().stream()
+        .anyMatch(use -> !use.getOriginClass().getPackageName().equals(type.getPackageName()));
+  }
 
   @Test
   void sqlHasOneHomePerFeature() throws IOException {

@@ -1,7 +1,0 @@
-package id.kabar.orders;
-
-enum OrderStatus {
-  PENDING,
-  PAID,
-  CANCELLED
-}

@@ -1,0 +1,142 @@
+package id.kabar.orders.customer;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.TypedText;
+import java.net.IDN;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.text.Normalizer.Form;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One plain address, which never shows in a log: its text is asked for by name. */
+public record EmailAddress(@JsonValue String value) {
+
+  private static final int MAX_BYTES = 254;
+  private static final int MAX_LOCAL_BYTES = 64;
+  private static final String NOT_IN_LOCAL_PART = "@,;:<>()[]\\";
+
+  // Domains in scripts that are younger than the JDK's tables are domains too.
+  private static final int IDNA = IDN.USE_STD3_ASCII_RULES | IDN.ALLOW_UNASSIGNED;
+
+  // The dots that IDNA reads as label separators and nobody else does.
+  private static final Pattern FOREIGN_DOT = Pattern.compile("[\u3002\uff0e\uff61]");
+
+  /** Spaces, controls, halves of characters, and what Unicode has not assigned. */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{C}]");
+
+  private static final Pattern DOMAIN =
+      Pattern.compile("(?=.{4,253}$)([^.]+\\.)+(?!\\d+$)[^.]{2,}");
+
+  /**
+   * The address in what somebody typed or pasted.
+   *
+   * @throws InvalidValue if it is none that a mail server would take
+   */
+  public static EmailAddress read(String typed) {
+    String text = TypedText.trimmed(typed);
+    int at = text.lastIndexOf('@');
+    if (isTooLong(text)) {
+      throw new InvalidValue("must be at most " + MAX_BYTES + " bytes long");
+    }
+    if (at < 1 || INVISIBLE.matcher(text).find()) {
+      throw notPlain();
+    }
+    requireLocalPart(text.substring(0, at));
+    String domain = text.substring(at + 1);
+    if (!isDomain(domain)) {
+      throw new InvalidValue("must end in the domain of its mailbox, such as example.com");
+    }
+    // One letter may be typed as different characters, such as full-width ones. One form is kept,
+    // so that a search finds the order.
+    EmailAddress address =
+        new EmailAddress(text.substring(0, at + 1) + Normalizer.normalize(domain, Form.NFKC));
+    if (isTooLong(address.value()) || isTooLong(address.forMailServers().value())) {
+      throw new InvalidValue(
+          "must be at most " + MAX_BYTES + " bytes long, its domain in Punycode");
+    }
+    return address;
+  }
+
+  /**
+   * The same mailbox as every mail server knows it: a domain of any script in Punycode, a name that
+   * ends in a dot in quotes.
+   */
+  public EmailAddress forMailServers() {
+    int at = value.lastIndexOf('@');
+    String local = value.substring(0, at);
+    return new EmailAddress(
+        (local.endsWith(".") ? '"' + local + '"' : local) + "@" + ascii(value.substring(at + 1)));
+  }
+
+  /** Every way to write the mailbox that orders may have kept, in small letters. */
+  public Set<String> spellings() {
+    int at = value.lastIndexOf('@');
+    String name = value.substring(0, at).replace("\"", "");
+    String domain = value.substring(at + 1);
+    String ascii = ascii(domain);
+    return Stream.of(domain, ascii, IDN.toUnicode(ascii))
+        .flatMap(each -> Stream.of(name + "@" + each, '"' + name + "\"@" + each))
+        .filter(spelling -> !isTooLong(spelling))
+        .map(spelling -> spelling.toLowerCase(Locale.ROOT))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static InvalidValue notPlain() {
+    return new InvalidValue(
+        "must be one plain address such as ani@example.com, without a name, spaces, quotes or"
+            + " invisible characters");
+  }
+
+  private static boolean isTooLong(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES;
+  }
+
+  private static void requireLocalPart(String local) {
+    if (local.getBytes(StandardCharsets.UTF_8).length > MAX_LOCAL_BYTES) {
+      throw new InvalidValue("must have at most " + MAX_LOCAL_BYTES + " bytes before the @");
+    }
+    boolean quoted = local.length() > 2 && local.startsWith("\"") && local.endsWith("\"");
+    String name = quoted ? local.substring(1, local.length() - 1) : local;
+    if (name.codePoints().anyMatch(c -> c == '"' || NOT_IN_LOCAL_PART.indexOf(c) >= 0)) {
+      throw notPlain();
+    }
+    // Mailboxes of some Japanese carriers are called so; a dot at the end alone does no harm.
+    if (!quoted && (name.startsWith(".") || name.contains(".."))) {
+      throw new InvalidValue(
+          "must not have a dot at its start, or two in a row, before the @; if the mailbox is"
+              + " really called so, put that part in quotes: \"ani..wijaya\"@example.com");
+    }
+  }
+
+  /** Names in any script, as long as IDNA can spell them for the mail servers. */
+  private static boolean isDomain(String domain) {
+    if (FOREIGN_DOT.matcher(domain).find()) {
+      return false;
+    }
+    try {
+      return DOMAIN.matcher(IDN.toASCII(domain, IDNA)).matches();
+    } catch (IllegalArgumentException notADomain) {
+      return false;
+    }
+  }
+
+  /**
+   * In Punycode, except for the few domains that the JDK's older IDNA would turn into somebody
+   * else's: stra\u00dfe.example is not strasse.example.
+   */
+  private static String ascii(String domain) {
+    String ascii = IDN.toASCII(domain, IDNA);
+    String same = Normalizer.normalize(domain, Form.NFKC).toLowerCase(Locale.ROOT);
+    return IDN.toUnicode(ascii, IDNA).toLowerCase(Locale.ROOT).equals(same) ? ascii : domain;
+  }
+
+  @Override
+  public String toString() {
+    return "(an address)";
+  }
+}

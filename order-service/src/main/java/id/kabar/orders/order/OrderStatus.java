@@ -1,0 +1,7 @@
+package id.kabar.orders.order;
+
+public enum OrderStatus {
+  PENDING,
+  PAID,
+  CANCELLED
+}

@@ -1,0 +1,148 @@
+package id.kabar.orders.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.http.HttpHeaders;
+
+@WholeService
+@ExtendWith(OutputCaptureExtension.class)
+class ErasureIT {
+
+  private static final String[] OPERATOR = {
+    "Authorization", "Basic " + HttpHeaders.encodeBasicAuth("operator", "secret", UTF_8)
+  };
+
+  @Autowired Shop shop;
+
+  @Test
+  void anErasedCustomerIsInNoTableAndInNoLogAndHisOrdersStay(CapturedOutput output) {
+    String order =
+        """
+        {"customerEmail": "Rina.Gone@b\u00fccher.example", "customerName": "Rina Gone", "totalAmount": 7}\
+        """;
+    String paid = shop.post("/orders", order, "Idempotency-Key", "key-1").text("id");
+    shop.pay(paid, "Idempotency-Key", "key-2");
+    String another = "karina.gone@b\u00fccher.example";
+    String[] anothersKey = {"Idempotency-Key", "key-3"};
+    String placed = "{\"customerEmail\": \"%s\", \"totalAmount\": 8}".formatted(another);
+    shop.post("/orders", placed, anothersKey);
+    String pending = shop.post("/orders", order).text("id");
+    shop.database()
+        .execute(
+            """
+            insert into outbox_archive (id, position, aggregate_type, aggregate_id, event_type, payload, headers,
+              created_at, partition, "offset")
+            select gen_random_uuid(), 0, aggregate_type, aggregate_id, event_type, payload, headers, created_at, 0, 1
+            from outbox_event
+            where aggregate_id = '%s'
+            """
+                .formatted(paid));
+    assertThat(shop.database().columnsWith("rina gone")).isNotEmpty();
+
+    Shop.Answer forgotten =
+        shop.post("/erasures", "{\"address\": \" rina.gone@xn--bcher-kva.example \"}", OPERATOR);
+
+    assertThat(forgotten.status()).as(forgotten.body()).isEqualTo(200);
+    assertThat(forgotten.json().get("orders").asInt()).isEqualTo(2);
+    assertThat(forgotten.json().get("events").asInt()).isEqualTo(2);
+    assertThat(forgotten.json().get("answers").asInt()).isEqualTo(2);
+    assertThat(shop.database().columnsWith("rina gone")).isEmpty();
+    assertThat(shop.database().columnsWith("\"rina.gone")).isEmpty();
+    assertThat(shop.post("/orders", placed, anothersKey).body())
+        .as("who is called much alike stays")
+        .contains(another);
+    assertThat(output.getAll()).doesNotContainIgnoringCase("rina");
+    assertThat(shop.statusOf(paid)).isEqualTo("PAID");
+    Shop.Answer again = shop.post("/orders", order, "Idempotency-Key", "key-1");
+    assertThat(again.header("Idempotency-Replayed")).hasValue("true");
+    assertThat(again.text("id")).isEqualTo(paid);
+    assertThat(shop.pay(pending).text("customerEmail")).isEqualTo("erased@kabar.invalid");
+  }
+
+  @Test
+  void anAnswerThatIsStoredDuringTheErasureIsErasedToo() throws Exception {
+    String order = shop.placeOrder("late.payer@example.com");
+    CompletableFuture<Shop.Answer> payment;
+    CompletableFuture<Shop.Answer> erasure;
+    try (Connection sameKey = shop.database().connect();
+        Statement answer = sameKey.createStatement()) {
+      sameKey.setAutoCommit(false);
+      answer.execute(
+          """
+          insert into idempotent_answer (key, fingerprint, status, body, expires_at)
+          values ('late', '', 200, '', now())
+          """);
+      payment = soon(() -> shop.pay(order, "Idempotency-Key", "late"));
+      shop.awaitLockWait("insert into idempotent_answer");
+      String address = "{\"address\": \"late.payer@example.com\"}";
+      erasure = soon(() -> shop.post("/erasures", address, OPERATOR));
+      shop.awaitLockWait("update orders");
+    }
+
+    assertThat(payment.get(30, SECONDS).text("customerEmail")).isEqualTo("late.payer@example.com");
+    assertThat(erasure.get(30, SECONDS).json().get("answers").asInt()).isEqualTo(1);
+    assertThat(shop.database().columnsWith("late.payer")).isEmpty();
+  }
+
+  @Test
+  void anErasureThatFailedIsDoneWholeByTheNext() {
+    String placed = "{\"customerEmail\": \"twice.asked@example.com\", \"totalAmount\": 9}";
+    String order = shop.post("/orders", placed, "Idempotency-Key", "key-4").text("id");
+    String address = "{\"address\": \"twice.asked@example.com\"}";
+    shop.sql()
+        .execute(
+            """
+            create function refuse_erasure() returns trigger language plpgsql as
+              $$ begin raise exception 'refused'; end $$;
+            create trigger refuse_erasure before update on idempotent_answer
+              for each row execute function refuse_erasure();
+            """);
+    try {
+      assertThat(shop.post("/erasures", address, OPERATOR).status()).isEqualTo(500);
+    } finally {
+      shop.sql().execute("drop function refuse_erasure cascade");
+    }
+
+    Shop.Answer erased = shop.post("/erasures", address, OPERATOR);
+
+    assertThat(erased.json().get("orderIds")).hasSize(1).first().hasToString('"' + order + '"');
+    assertThat(shop.database().columnsWith("twice.asked")).isEmpty();
+  }
+
+  private static CompletableFuture<Shop.Answer> soon(Supplier<Shop.Answer> request) {
+    return CompletableFuture.supplyAsync(request, Thread::startVirtualThread);
+  }
+
+  @Test
+  void onlyAnOperatorMayForget() {
+    String body = "{\"address\": \"ani@example.com\"}";
+
+    Shop.Answer refused = shop.post("/erasures", body);
+    assertThat(refused.status()).isEqualTo(401);
+    assertThat(refused.type()).isEqualTo("operator-credentials");
+
+    Shop.Answer nobody = shop.post("/erasures", "{\"address\": \"ani\"}", OPERATOR);
+    assertThat(nobody.status()).isEqualTo(400);
+    assertThat(nobody.fieldsAtFault()).containsExactly("address");
+  }
+
+  @Test
+  void withoutATokenToAskForTheApiIsOpenAndHealthSaysSo() {
+    assertThat(shop.manage("/actuator/health").json().at("/components/access/status"))
+        .hasToString("\"OPEN\"");
+    assertThat(shop.get("/orders?limit=1").status()).isEqualTo(200);
+  }
+}

@@ -1,0 +1,162 @@
+package id.kabar.orders.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.security.interfaces.RSAPrivateKey;
+import java.security.interfaces.RSAPublicKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.security.oauth2.jwt.JwtClaimsSet;
+import org.springframework.security.oauth2.jwt.JwtEncoder;
+import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
+import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** The API of a shop that asks for tokens, of which some belong to one customer. */
+@WholeService
+class ApiAccessIT {
+
+  private static final KeyPair KEYS = keys();
+  private static final JwtEncoder ISSUER =
+      NimbusJwtEncoder.withKeyPair(
+              (RSAPublicKey) KEYS.getPublic(), (RSAPrivateKey) KEYS.getPrivate())
+          .build();
+
+  @Autowired Shop shop;
+
+  @DynamicPropertySource
+  static void tokens(DynamicPropertyRegistry properties) throws IOException {
+    Path key = Files.createTempFile("issuer", ".pem");
+    Files.writeString(
+        key,
+        "-----BEGIN PUBLIC KEY-----\n"
+            + Base64.getMimeEncoder().encodeToString(KEYS.getPublic().getEncoded())
+            + "\n-----END PUBLIC KEY-----\n");
+    properties.add(
+        "spring.security.oauth2.resourceserver.jwt.public-key-location",
+        () -> key.toUri().toString());
+    properties.add("orders.access.customer-claim", () -> "email");
+  }
+
+  private static KeyPair keys() {
+    try {
+      return KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String[] token(String scope, Map<String, Object> claims) {
+    return token(scope, claims, Duration.ofHours(1));
+  }
+
+  private static String[] token(String scope, Map<String, Object> claims, Duration goodFor) {
+    JwtClaimsSet all =
+        JwtClaimsSet.builder()
+            .subject(String.valueOf(claims.get("email")))
+            .claim("scope", scope)
+            .expiresAt(Instant.now().plus(goodFor))
+            .claims(it -> it.putAll(claims))
+            .build();
+    String token = ISSUER.encode(JwtEncoderParameters.from(all)).getTokenValue();
+    return new String[] {"Authorization", "Bearer " + token};
+  }
+
+  private static String[] of(String customer) {
+    return token("orders:read orders:write", Map.of("email", customer));
+  }
+
+  private Shop.Answer order(String email, String... token) {
+    return shop.post("/orders", Shop.ORDER.replace("ani@example.com", email), token);
+  }
+
+  @Test
+  void aCustomerSeesAndPaysHisOwnOrdersAndTheOthersDoNotExist() {
+    String[] shopkeeper = token("orders:read orders:write orders:all", Map.of());
+    String[] ani = of("Ani@one.example");
+    String hers = order("ani@one.example", shopkeeper).text("id");
+    String his = order("budi@one.example", shopkeeper).text("id");
+
+    assertThat(shop.get("/orders/" + hers, ani).status()).isEqualTo(200);
+    for (Shop.Answer answer :
+        List.of(
+            shop.get("/orders/" + his, ani),
+            shop.get("/orders/" + his + "/customer", ani),
+            shop.pay(his, ani),
+            shop.cancel(his, ani))) {
+      assertThat(answer.status()).isEqualTo(404);
+      assertThat(answer.type()).isEqualTo("order-not-found");
+    }
+    assertThat(shop.get("/orders", ani).json().get("orders"))
+        .extracting(order -> order.get("id").stringValue())
+        .containsExactly(hers);
+    assertThat(shop.get("/orders?status=paid", ani).json().get("orders")).isEmpty();
+    assertThat(shop.get("/orders?customerEmail=budi@one.example", ani).status()).isEqualTo(403);
+    assertThat(shop.get("/orders/" + hers + "/event", ani).status()).isEqualTo(403);
+    assertThat(shop.get("/orders/" + hers + "/event", shopkeeper).status()).isEqualTo(200);
+    assertThat(shop.get("/orders", shopkeeper).body()).contains(hers, his);
+    assertThat(shop.pay(hers, ani).status()).isEqualTo(200);
+    assertThat(order("budi@one.example", ani).type()).isEqualTo("not-allowed");
+  }
+
+  @Test
+  void nobodyGetsAnothersAnswerUnderHisKey() {
+    String[] ani = of("ani@two.example");
+    String order = order("ani@two.example", ani).text("id");
+    String[] keyed = {"Idempotency-Key", "guessed", ani[0], ani[1]};
+    assertThat(shop.pay(order, keyed).status()).isEqualTo(200);
+
+    String[] budi = of("budi@two.example");
+    Shop.Answer guess = shop.pay(order, "Idempotency-Key", "guessed", budi[0], budi[1]);
+
+    assertThat(guess.type()).isEqualTo("idempotency-key-reused");
+    assertThat(guess.body()).doesNotContain("ani");
+  }
+
+  @Test
+  void whatTheTokenDoesNotAllowIsRefusedWithTheReason() {
+    Shop.Answer none = shop.get("/orders");
+    assertThat(none.status()).isEqualTo(401);
+    assertThat(none.type()).isEqualTo("token-missing");
+    assertThat(none.header("WWW-Authenticate").orElseThrow()).startsWith("Bearer");
+    String[] expired = token("orders:read", Map.of(), Duration.ofHours(-1));
+    assertThat(shop.get("/orders", expired).status()).isEqualTo(401);
+    assertThat(shop.get("/orders", "Authorization", "Bearer nonsense").status()).isEqualTo(401);
+
+    String[] reader = token("orders:read orders:all", Map.of());
+    assertThat(shop.get("/orders", reader).status()).isEqualTo(200);
+    assertThat(shop.send(shop.request(shop.port(), "/orders").HEAD().headers(reader)).status())
+        .isEqualTo(200);
+    Shop.Answer written = order("a@b.example", reader);
+    assertThat(written.status()).isEqualTo(403);
+    assertThat(written.text("detail")).contains("orders:write");
+    Shop.Answer nobodys = shop.get("/orders", token("orders:read", Map.of()));
+    assertThat(nobodys.status()).as("a customer's token that does not name him").isEqualTo(403);
+    assertThat(nobodys.text("detail")).contains("email", "orders:all");
+    String[] unverified =
+        token("orders:read", Map.of("email", "ani@one.example", "email_verified", false));
+    assertThat(shop.get("/orders", unverified).status()).isEqualTo(403);
+  }
+
+  @Test
+  void healthAndTheDescriptionStayOpen() {
+    assertThat(shop.manage("/actuator/health").json().at("/components/access/status"))
+        .hasToString("\"TOKENS\"");
+    assertThat(shop.manage("/actuator/prometheus").status()).isEqualTo(200);
+    assertThat(shop.get("/v3/api-docs").status()).isEqualTo(200);
+  }
+}
