@@ -131,11 +131,14 @@ class EmailProviderTest {
       strings = {
         "",
         "not json",
+        "[]",
         "{}",
+        "{\"to\": 7}",
         "{\"to\": \"nobody\"}",
         "{\"to\": \"ann@example.com, bob@example.com\"}",
         "{\"to\": \"ann@example.com\\r\\nBcc: bob@example.com\"}",
         "{\"to\": \"ann@example.com\", \"subject\": \"two\\nlines\"}",
+        "{\"to\": \"ann@example.com\", \"text\": {}}",
         "{\"to\": \"ann@example.com\", \"to\": \"bob@example.com\"}",
         "{\"to\": \"ann@example.com\"} and more"
       })
