@@ -26,6 +26,10 @@
 			<artifactId>operator-access</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>service-support</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-security-oauth2-resource-server</artifactId>
 		</dependency>

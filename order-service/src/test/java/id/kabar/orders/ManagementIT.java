@@ -33,7 +33,7 @@ class ManagementIT {
   @Test
   void readinessKnowsTheDatabaseAndLivenessDoesNot() {
     assertThat(shop.manage("/actuator/health/readiness").json().get("components").propertyNames())
-        .containsExactlyInAnyOrder("db", "readinessState");
+        .containsExactlyInAnyOrder("db", "dbWritable", "readinessState");
     assertThat(shop.manage("/actuator/health/liveness").body()).isEqualTo("{\"status\":\"UP\"}");
     assertThat(shop.manage("/actuator/health").body()).doesNotContain("details");
   }

@@ -3,9 +3,9 @@ package id.kabar.orders.erasure;
 import static java.util.stream.Collectors.toSet;
 
 import id.kabar.operators.StoredAddress;
-import id.kabar.orders.PatientConnections;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.OrderStatus;
+import id.kabar.support.database.LongRunningDataSource;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -33,9 +33,9 @@ class Erasures {
   private final TransactionTemplate transaction;
 
   Erasures(DataSource connections) {
-    DataSource patient = new PatientConnections(connections);
-    this.jdbc = JdbcClient.create(patient);
-    this.transaction = new TransactionTemplate(new JdbcTransactionManager(patient));
+    DataSource longRunning = new LongRunningDataSource(connections);
+    this.jdbc = JdbcClient.create(longRunning);
+    this.transaction = new TransactionTemplate(new JdbcTransactionManager(longRunning));
   }
 
   /**
