@@ -1,13 +1,16 @@
 package id.kabar.notification.content;
 
-import id.kabar.notification.delivery.EmailCalls;
-import id.kabar.notification.event.OrderPaid;
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import java.time.Instant;
-import java.util.Currency;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.Handover;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,55 +21,133 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Shows an operator what customers get, and tries whether the provider takes it. */
+/** Lets an operator preview emails, send a test email and export the built-in templates. */
 @RestController
 @RequestMapping("/email")
-record EmailController(PaymentEmails emails, EmailCalls calls) {
+class EmailController {
 
   private static final Logger log = LoggerFactory.getLogger(EmailController.class);
 
-  /** Whom to send an example to. */
-  record Test(@Nullable String to, @Nullable String locale) {}
+  /** Starts the idempotency key of a test email, so that {@code kabar check} can recognize it. */
+  private static final String TEST_KEY_PREFIX = "7e577e57-7e57-";
+
+  private final EmailKinds kinds;
+  private final Templates templates;
+  private final EmailRenderer renderer;
+  private final EmailProviders providers;
+
+  EmailController(
+      EmailKinds kinds, Templates templates, EmailRenderer renderer, EmailProviders providers) {
+    this.kinds = kinds;
+    this.templates = templates;
+    this.renderer = renderer;
+    this.providers = providers;
+  }
 
   /**
-   * What the provider said.
+   * The example to render.
    *
-   * @param answer its id of the email, or why it did not take it
+   * @param to the recipient; required for a test email
+   * @param kind defaults to {@code receipt}
+   * @param fields fields of an order or an event that replace those of the example
    */
-  record Answer(boolean accepted, String answer) {}
+  record ExampleRequest(
+      @Nullable String to,
+      @Nullable String kind,
+      @Nullable String locale,
+      @Nullable Map<String, Object> fields) {}
+
+  /**
+   * A rendered example.
+   *
+   * @param templateError set if the template folder is invalid and earlier templates were used
+   */
+  record ExamplePreview(
+      String from,
+      String to,
+      @Nullable String replyTo,
+      String subject,
+      String text,
+      String html,
+      @Nullable String templateError) {}
+
+  /**
+   * The provider's response to a test email.
+   *
+   * @param answer the message id, or the complete failure response
+   * @param settings the settings to check after a failure
+   */
+  record TestResult(boolean accepted, String answer, @Nullable String settings) {}
 
   @GetMapping("/preview")
-  Email preview(@RequestParam(required = false) @Nullable String locale) {
-    return emails.of(example("customer@example.com", locale));
+  ExamplePreview preview(
+      @RequestParam(required = false) @Nullable String kind,
+      @RequestParam(required = false) @Nullable String locale) {
+    return previewFields(new ExampleRequest(null, kind, locale, null));
+  }
+
+  @PostMapping("/preview")
+  ExamplePreview previewFields(@RequestBody ExampleRequest request) {
+    Email email = render(request);
+    return new ExamplePreview(
+        email.from(),
+        email.to(),
+        email.replyTo(),
+        email.subject(),
+        email.text(),
+        email.html(),
+        templates.failure());
   }
 
   @PostMapping("/test")
-  Answer test(@RequestBody Test test) {
-    String to = test.to() == null ? "" : test.to().strip();
-    if (!OrderPaid.isAddress(to)) {
-      throw Problems.badRequest("to: give one address, such as me@example.com");
+  TestResult test(@RequestBody ExampleRequest request) {
+    if (request.to() == null || !Addresses.isValid(request.to().strip())) {
+      throw Problems.badRequest("to: must be one address, such as me@example.com");
     }
-    Answer answer;
+    String key = TEST_KEY_PREFIX + UUID.randomUUID().toString().substring(TEST_KEY_PREFIX.length());
     try {
-      answer = new Answer(true, calls.test(emails.of(example(to, test.locale()))));
+      String id = providers.primary().send(UUID.fromString(key), render(request), Handover.NONE);
+      log.info("The provider accepted a test email");
+      return new TestResult(true, id, null);
     } catch (EmailNotSent e) {
-      answer = new Answer(false, e.failure().why());
+      log.info("A test email failed: {}", e.report().masked());
+      return new TestResult(false, e.report().describe(), e.report().settings());
     }
-    log.info("An operator's test email: {}", answer);
-    return answer;
   }
 
-  private static OrderPaid example(String to, @Nullable String locale) {
-    Locale language = null;
-    if (locale != null && !locale.isBlank()) {
-      language = Locale.forLanguageTag(locale.strip().replace('_', '-'));
-      if (language.getLanguage().isEmpty()) {
-        throw Problems.badRequest("locale: give a language such as id or en-GB");
-      }
+  @GetMapping("/templates")
+  Map<String, String> builtInTemplates() {
+    return templates.builtInSources();
+  }
+
+  private Email render(ExampleRequest request) {
+    String name = request.kind() == null || request.kind().isBlank() ? "receipt" : request.kind();
+    EmailKind kind =
+        kinds
+            .named(name.strip().toLowerCase(Locale.ROOT))
+            .orElseThrow(() -> Problems.badRequest("kind: must be one of " + kinds.names()));
+    ObjectNode event =
+        Examples.complete(
+            kind, JsonMapper.shared().valueToTree(requireNonNullElse(request.fields(), Map.of())));
+    if (request.to() != null) {
+      event.put("customerEmail", request.to().strip()).remove(EmailKinds.COPY_OF);
     }
-    Currency rupiah = Currency.getInstance("IDR");
-    UUID id = UUID.randomUUID();
-    return new OrderPaid(id, id, to, 15_000_000, rupiah, Instant.now(), language, "Sari");
+    if (request.locale() != null && !request.locale().isBlank()) {
+      if (EventData.locale(request.locale()) == null) {
+        throw Problems.badRequest("locale: must be a language tag, such as id or en-GB");
+      }
+      event.put("customerLocale", request.locale());
+    }
+    templates.reload(); // show a file that was saved a moment ago
+    try {
+      var data = new EventData(event);
+      TemplateVariables.requireValidItems(data);
+      return renderer.render(kind, data);
+    } catch (UnreadableRecord | RenderFailed e) {
+      throw Problems.badRequest("Cannot render the " + kind.name() + " email: " + e.getMessage());
+    }
   }
 }

@@ -1,26 +1,19 @@
 package id.kabar.notification.content;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.samskivert.mustache.Mustache;
-import com.samskivert.mustache.MustacheException;
-import com.samskivert.mustache.Template;
+import id.kabar.notification.content.templates.EmailTemplate;
+import id.kabar.notification.content.templates.InvalidTemplate;
+import id.kabar.notification.content.templates.TemplateCatalog;
+import id.kabar.notification.content.templates.TemplateFolder;
 import id.kabar.notification.settings.EmailSettings;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.Files;
+import id.kabar.operators.diagnostics.Diagnostic;
+import id.kabar.operators.diagnostics.Finding;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ResourceBundle;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,174 +22,102 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * The texts of the emails, a folder for each language: the shop's own, and the built-in ones for
- * languages that it has not. The shop's are read again when they change; should they be broken
- * then, emails keep the last good ones.
+ * The templates in use. The shop's folder is reloaded when it changes; if it is invalid then, the
+ * previous templates stay in use.
  */
 @Component
-class Templates {
+class Templates implements Diagnostic {
 
   private static final Logger log = LoggerFactory.getLogger(Templates.class);
 
-  private static final List<String> BUILT_IN = List.of("en", "id");
-
-  private static final Map<String, String> EXAMPLE =
-      Map.of("orderId", "1", "amount", "1", "paidAt", "1", "customerName", "1", "language", "en");
-
-  private final Map<Locale, Texts> builtIn = new HashMap<>();
+  private final TemplateFolder builtIn = TemplateFolder.builtIn();
+  private final Map<String, Map<String, Object>> examples = new TreeMap<>();
   private final @Nullable Path folder;
-  private final Locale usual;
-  private Map<String, String> seen = Map.of();
-  private volatile Map<Locale, Texts> texts;
+  private final Locale defaultLanguage;
+  private TemplateFolder loaded;
+  private volatile TemplateCatalog catalog;
+  private volatile @Nullable String failure;
 
-  /** The texts of one language. */
-  record Texts(Locale language, Template subject, Template text, Template html) {}
-
-  Templates(EmailSettings settings) {
-    for (String language : BUILT_IN) {
-      Locale locale = Locale.forLanguageTag(language);
-      builtIn.put(locale, compile(locale, file -> resource("/email/" + language + "/" + file)));
+  Templates(EmailKinds kinds, Branding branding, EmailSettings settings) {
+    for (EmailKind kind : kinds.all()) {
+      var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
+      example.put("data", TemplateCatalog.ANY);
+      examples.put(kind.name(), example);
     }
-    this.texts = builtIn;
-    this.usual = settings.language();
-    String shop = settings.templates();
-    this.folder = shop == null || shop.isBlank() ? null : Path.of(shop.strip()).toAbsolutePath();
-    if (folder != null) {
-      try {
-        read(folder);
-      } catch (IllegalArgumentException | IOException | UncheckedIOException e) {
-        throw new InvalidConfigurationPropertyValueException(
-            "email.templates", shop, reason(e) + ".");
-      }
+    String path = settings.templates();
+    this.folder = path == null || path.isBlank() ? null : Path.of(path.strip()).toAbsolutePath();
+    this.defaultLanguage = settings.language();
+    try {
+      this.loaded = folder == null ? TemplateFolder.EMPTY : TemplateFolder.read(folder);
+      this.catalog = compile(loaded);
+    } catch (InvalidTemplate e) {
+      throw new InvalidConfigurationPropertyValueException("email.templates", path, e.getMessage());
     }
   }
 
-  private static @Nullable String resource(String path) {
-    try (InputStream file = Templates.class.getResourceAsStream(path)) {
-      return file == null ? null : new String(file.readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private TemplateCatalog compile(TemplateFolder shop) {
+    var compiled = new TemplateCatalog(shop, builtIn, examples, defaultLanguage);
+    compiled.warnings().forEach(log::warn);
+    return compiled;
   }
 
-  /** The texts for a customer who reads this language; null if the order did not say. */
-  Texts of(@Nullable Locale language) {
-    Texts found = language == null ? null : closest(language);
-    if (found == null) {
-      found = closest(usual);
-    }
-    return found != null ? found : Objects.requireNonNull(texts.get(Locale.ENGLISH));
+  EmailTemplate select(EmailKind kind, @Nullable Locale requested) {
+    return catalog.select(kind.name(), requested);
   }
 
-  /** {@code id-ID} is content with {@code id}, as with Java's own resource bundles. */
-  private @Nullable Texts closest(Locale language) {
-    return ResourceBundle.Control.getControl(ResourceBundle.Control.FORMAT_DEFAULT)
-        .getCandidateLocales("", language)
-        .stream()
-        .filter(texts::containsKey)
-        .findFirst()
-        .map(texts::get)
-        .orElse(null);
+  Map<String, String> builtInSources() {
+    return builtIn.sources();
   }
 
-  /** A volume of Kubernetes changes under a running service. */
+  /** Polls, because file notifications are unreliable on mounted volumes. */
   @Scheduled(fixedDelay = 5_000)
-  void look() {
-    if (folder != null) {
-      try {
-        if (read(folder)) {
-          log.info("Emails have the new texts of {}", folder);
-        }
-      } catch (IllegalArgumentException | IOException | UncheckedIOException e) {
-        log.error("Emails keep the texts they have: {}", reason(e));
-      }
-    }
-  }
-
-  /** For broken templates the message names the file and its line. */
-  private static String reason(Exception e) {
-    return e instanceof IllegalArgumentException
-        ? String.valueOf(e.getMessage())
-        : "it cannot be read (" + e.getClass().getSimpleName() + ": " + e.getMessage() + ")";
-  }
-
-  /** Returns whether there was anything new. */
-  private boolean read(Path folder) throws IOException {
-    Map<String, String> files = files(folder);
-    if (files.equals(seen)) {
-      return false;
-    }
-    seen = files;
-    Map<Locale, Texts> read = new HashMap<>(builtIn);
-    for (String name : files.keySet().stream().map(Templates::folderOf).distinct().toList()) {
-      Locale language = Locale.forLanguageTag(name.replace('_', '-'));
-      if (language.getLanguage().isEmpty()) {
-        throw new IllegalArgumentException(
-            folder.resolve(name) + " is not named after a language, such as id");
-      }
-      try {
-        read.put(language, compile(language, file -> files.get(name + "/" + file)));
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(folder.resolve(name) + "/" + e.getMessage());
-      }
-    }
-    if (files.isEmpty()) {
-      throw new IllegalArgumentException(
-          folder
-              + " holds no folder of a language, such as id, with subject.txt, body.txt and"
-              + " body.html");
-    }
-    texts = read;
-    return true;
-  }
-
-  private static String folderOf(String file) {
-    return file.substring(0, file.indexOf('/'));
-  }
-
-  /** All files in folders of languages, by {@code language/name}, with their content. */
-  private static Map<String, String> files(Path folder) throws IOException {
-    Map<String, String> files = new TreeMap<>();
-    // Kubernetes keeps folders of its own beside them, such as ..data
-    try (Stream<Path> found =
-        Files.find(
-            folder, 2, (file, _) -> Files.isRegularFile(file), FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : found.toList()) {
-        String name = folder.relativize(file).toString();
-        if (name.contains("/") && !name.startsWith(".")) {
-          files.put(name, Files.readString(file));
-        }
-      }
-    }
-    return files;
-  }
-
-  /** Compiles and tries them before any email needs them. */
-  private static Texts compile(Locale language, Function<String, @Nullable String> files) {
-    return new Texts(
-        language,
-        compile("subject.txt", files, false),
-        compile("body.txt", files, false),
-        compile("body.html", files, true));
-  }
-
-  private static Template compile(
-      String name, Function<String, @Nullable String> files, boolean escapeHtml) {
-    String source = files.apply(name);
-    if (source == null) {
-      throw new IllegalArgumentException(name + " is missing");
+  synchronized void reload() {
+    if (folder == null) {
+      return;
     }
     try {
-      Template template =
-          Mustache.compiler()
-              .escapeHTML(escapeHtml)
-              .strictSections(true)
-              .emptyStringIsFalse(true)
-              .compile(source);
-      template.execute(EXAMPLE);
-      return template;
-    } catch (MustacheException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage());
+      TemplateFolder current = TemplateFolder.read(folder);
+      if (!current.hasSameContentAs(loaded)) {
+        catalog = compile(current);
+        loaded = current;
+        log.info("Reloaded the templates in {}", folder);
+      }
+      failure = null;
+    } catch (InvalidTemplate e) {
+      if (!Objects.equals(failure, e.getMessage())) {
+        log.error("Template reload failed; keeping the previous templates: {}", e.getMessage());
+      }
+      failure = e.getMessage();
     }
+  }
+
+  /** Returns why the latest reload failed, or null if it succeeded. */
+  @Nullable String failure() {
+    return failure;
+  }
+
+  @Override
+  public String name() {
+    return "templates";
+  }
+
+  @Override
+  public List<Finding> run() {
+    reload();
+    String error = failure;
+    List<Finding> findings = new ArrayList<>();
+    findings.add(
+        error == null
+            ? Finding.ok(
+                folder == null
+                    ? "The built-in templates are in use"
+                    : "The templates in " + folder + " are valid")
+            : Finding.error(
+                error,
+                "Fix the file. Until then, emails use the previous templates and a restart fails."));
+    catalog
+        .warnings()
+        .forEach(warning -> findings.add(Finding.warning(warning, "Rename or remove the folder.")));
+    return findings;
   }
 }

@@ -1,4 +1,4 @@
-/** What an email says, in the customer's language and the shop's words. */
+/** Kinds of email and their content: validates an event and composes its email. */
 @NullMarked
 package id.kabar.notification.content;
 

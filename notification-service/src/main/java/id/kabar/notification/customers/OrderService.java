@@ -17,6 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Asks order-service about orders, and whom an email goes to where the event does not say it. */
 @Component
@@ -25,7 +26,8 @@ public class OrderService {
   /** In place of the address of a customer who was erased: nobody is written to. */
   public static final String ERASED = "erased@kabar.invalid";
 
-  private static final String ASK = "ask-order-service@kabar.invalid";
+  /** Replaces the address in an event whose personal fields must be fetched. */
+  public static final String WITHHELD = "ask-order-service@kabar.invalid";
 
   /** Less than what a claim lasts beyond the longest calls of the provider. */
   private static final Duration DEADLINE = Duration.ofSeconds(1);
@@ -49,7 +51,7 @@ public class OrderService {
    * @throws OrderUnknown if order-service does not tell it
    */
   public OrderPaid withCustomer(OrderPaid paid) {
-    if (!paid.customerEmail().equals(ASK)) {
+    if (!paid.customerEmail().equals(WITHHELD)) {
       return paid;
     }
     Customer customer = customer(paid.orderId());
@@ -71,7 +73,8 @@ public class OrderService {
       @Nullable String customerName,
       String status,
       Instant createdAt,
-      @Nullable Instant paidAt) {}
+      @Nullable Instant paidAt,
+      @Nullable String orderNumber) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Orders(List<Order> orders) {}
@@ -88,6 +91,27 @@ public class OrderService {
 
   public Customer customer(UUID order) {
     return get(Customer.class, "/orders/{order}/customer", order);
+  }
+
+  /** Returns the fields that an event omits when {@code orders.events.addresses} is false. */
+  public ObjectNode personalFields(UUID order, UUID event) {
+    return get(ObjectNode.class, "/orders/{order}/customer?eventId=" + event, order);
+  }
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Events(List<OrderEvent> events) {}
+
+  /** Returns the complete events of an order, oldest first. */
+  public List<OrderEvent> events(UUID order) {
+    return get(Events.class, "/orders/{order}/events", order).events();
+  }
+
+  /** Returns the order with the shop's own number, if there is one. */
+  public List<Order> ordersByNumber(String number) {
+    // 0.1.0 ignores the parameter and lists all orders.
+    return get(Orders.class, "/orders?orderNumber={number}", number).orders().stream()
+        .filter(order -> number.equals(order.orderNumber()))
+        .toList();
   }
 
   public Order order(UUID order) {

@@ -1,76 +1,263 @@
 package id.kabar.notification.content;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.provider.Email;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shop's own texts, and what becomes of broken ones. */
+/** A shop's own templates, as people write and save them. */
 class TemplatesTest {
-
-  private static final Map<String, String> FACTS =
-      Map.of("orderId", "7", "amount", "Rp 1", "paidAt", "now", "customerName", "", "language", "");
 
   @TempDir Path folder;
 
   @BeforeEach
-  void indonesian() throws IOException {
-    write("id/subject.txt", "Lunas {{orderId}}");
-    write("id/body.txt", "Halo");
-    write("id/body.html", "<p>Halo</p>");
+  void indonesianReceipt() throws IOException {
+    writeEmail("id", "Lunas {{orderNumber}}");
   }
 
   @Test
-  void theShopsOwnTextsComeFirstAndTheBuiltInOnesFillTheGaps() {
-    Templates templates = templates();
-    assertThat(subject(templates, "id-ID")).isEqualTo("Lunas 7");
-    assertThat(subject(templates, "en-US")).isEqualTo("Payment received for order 7");
-    assertThat(subject(templates, "fr")).isEqualTo("Payment received for order 7");
+  void builtInTemplatesServeOtherLanguagesAndKinds() {
+    GivenContent content = load();
+    assertThat(receipt(content, "id-ID").subject()).isEqualTo("Lunas INV/2026/0042");
+    assertThat(receipt(content, "en-US").subject()).startsWith("Payment received");
+    assertThat(receipt(content, "fr").subject()).startsWith("Payment received");
+    assertThat(content.email("refund", "{'customerLocale': 'id'}").subject())
+        .startsWith("Pengembalian");
   }
 
   @Test
-  void aBrokenTemplateStopsTheStartWithItsFileAndLine() throws IOException {
-    write("id/body.txt", "Halo\n{{ordreId}}");
-    assertThatThrownBy(this::templates)
-        .hasMessageContaining("id/body.txt")
-        .hasMessageContaining("2");
+  void releasedFolderRendersAsBefore() {
+    var content = new GivenContent("templates", "src/test/resources/released/48e5e04-templates");
+    assertThat(content.email("receipt", "{}").text())
+        .isEqualTo(
+            """
+            Dear Sari,
 
+            Thank you for your payment.
+
+            Order:   01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02
+            Amount:  Rp 150.000
+            Paid at: 30 November 2026, 10:15 UTC
+
+            You need not do anything. This message was sent because the order above was paid.
+            """);
+    assertThat(receipt(content, "id").html()).contains("lang=\"id\"", "<p>Halo Sari,</p>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pt, pt_BR",
+    "pt-PT, pt_BR",
+    "en, en_US",
+    "fr, en_US",
+    "de-CH, de",
+    "de-AT, de-at",
+    "zh-HK, zh_TW",
+    "zh-SG, zh_CN"
+  })
+  void prefersAnotherRegionOfTheShopToBuiltInTemplates(String locale, String expected)
+      throws IOException {
+    for (String language : List.of("pt_BR", "en_US", "de", "de-at", "zh_CN", "zh_TW")) {
+      writeEmail(language, language);
+    }
+    assertThat(receipt(load(), locale).subject()).isEqualTo(expected);
+  }
+
+  @Test
+  void ignoresOtherFiles() throws IOException {
+    for (String file :
+        List.of(
+            "logo.png",
+            "id/logo.png",
+            "id/Thumbs.db",
+            "id/._body.txt",
+            "id/body.txt~",
+            "my images/a.png",
+            "..data/id/body.txt",
+            "partials/notes.txt")) {
+      write(file, new byte[] {(byte) 0x89, 0, (byte) 0xff});
+    }
+    assertThat(receipt(load(), "id").text()).isEqualTo("Halo");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8, false",
+    "UTF-8, true",
+    "UTF-16LE, true",
+    "UTF-16BE, true",
+    "windows-1252, false"
+  })
+  void readsFilesSavedOnWindows(Charset charset, boolean byteOrderMark) throws IOException {
+    String text = "{{#customerName}}\r\nCafé – 5 €\r\n{{/customerName}}\r\n";
     Files.delete(folder.resolve("id/body.txt"));
-    assertThatThrownBy(this::templates).hasMessageContaining("id/body.txt is missing");
+    write("id/Body.TXT", ((byteOrderMark ? "\ufeff" : "") + text).getBytes(charset));
+    assertThat(receipt(load(), "id").text()).isEqualTo("Café – 5 €\n");
   }
 
   @Test
-  void changedTextsAreTakenOverAndBrokenOnesAreNot() throws IOException {
-    Templates templates = templates();
+  void doesNotGuessAnAmbiguousEncoding() throws IOException {
+    writeEmail("pl", "Paid");
+    write("pl/body.txt", "\nZapłacono".getBytes(Charset.forName("windows-1250")));
+    assertThatThrownBy(this::load).hasMessageContainingAll("pl/body.txt, line 2", "UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {{ordreId}}                                     | unknown variable ordreId; use orderId
+          {{^customerName}}{{amonut}}{{/customerName}}    | use amount
+          {{#copy}}{{#nothing}}{{/nothing}}{{/copy}}      | unknown variable nothing
+          {{#items}}{{price}}{{/items}}                   | unitAmount
+          {{#data.gift}}{{custmerName}}{{/data.gift}}     | this.custmerName
+          {{sku}}                                         | unknown variable sku
+          {{trackingUrl}}                                 | unknown variable trackingUrl
+          {{shop.logo}}                                   | logoUrl
+          {{orderId                                       | unclosed tag
+          {{orderId} and {{amount}}                       | unclosed tag
+          {{{orderId}}                                    | unclosed tag
+          {orderId}}                                      | must start with {{
+          {{}}                                            | no name
+          {{#items}}                                      | add {{/items}}
+          {{/items}}                                      | no opening tag
+          {{#items}}{{/item}}                             | expected {{/items}}
+          {{>foter}}                                      | unknown partial foter
+          {{<layout}}{{$contnet}}x{{/contnet}}{{/layout}} | unknown block contnet
+          """)
+  void rejectsAMistakeWithItsFileAndLine(String mistake, String message) throws IOException {
+    write("id/body.html", "Halo\r\n" + mistake + "\r\nSalam");
+    assertThatThrownBy(this::load).hasMessageContainingAll("id/body.html, line 2: ", message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " \r\n", "\ufeff", "{{! later }}"})
+  void rejectsAnEmptyTemplate(String text) throws IOException {
+    write("id/body.txt", text);
+    assertThatThrownBy(this::load).hasMessageContainingAll("id/body.txt", "is empty");
+  }
+
+  @Test
+  void rejectsAMissingTemplateAndAFolderWithoutTemplates() throws IOException {
+    Files.delete(folder.resolve("id/body.txt"));
+    assertThatThrownBy(this::load).hasMessageContaining("id/body.txt is missing");
+    assertThatThrownBy(() -> new GivenContent("templates", folder.resolve("id").toString()))
+        .hasMessageContaining("contains no templates");
+  }
+
+  @Test
+  void rejectsAPartialThatIncludesItself() throws IOException {
+    write("partials/footer.txt", "\n\n{{#copy}}{{>footer}}{{/copy}}");
+    assertThatThrownBy(this::load)
+        .hasMessageContainingAll("partials/footer.txt, line 3", "includes itself");
+  }
+
+  @Test
+  void neverRendersAnEmptyEmail() throws IOException {
+    write("id/body.txt", "{{data.message}}");
+    GivenContent content = load();
+    assertThatThrownBy(() -> receipt(content, "id"))
+        .isInstanceOf(RenderFailed.class)
+        .hasMessageContaining("body.txt");
+  }
+
+  @Test
+  void offersListsNestedDataAndPartials() throws IOException {
+    write("id/partials/line.txt", "{{-index}}. {{name}};");
+    write(
+        "id/body.txt",
+        "{{#items}}{{>line}}{{/items}} {{#data.to}}{{city}} {{kg}}{{/data.to}}{{data.no.such}}{{=<% %>=}} <%data.tags%> {{");
+    String fields =
+        "{'customerLocale': 'id', 'data': {'to': {'city': 'Solo', 'kg': 1.50}, 'tags': ['a', 100]}}";
+    assertThat(load().email("receipt", fields).text())
+        .isEqualTo("1. Gayo coffee, 250 g;2. Ceramic mug; Solo 1.50 a, 100 {{");
+  }
+
+  @Test
+  void partialsAndLabelsOfTheShopApplyToBuiltInTemplates() throws IOException {
+    write("partials/footer.html", "Registered in Bandung");
+    write("en/labels.properties", "greeting=Hi");
+    assertThat(load().email("refund", "{}").html()).contains("Registered in Bandung", "Hi Sari");
+  }
+
+  @Test
+  void escapesVariablesInLinks() throws IOException {
+    write(
+        "id/body.html",
+        "{{#data}}<a href=\"{{link}}\">{{/data}}<a href='https://a.example/?n={{orderNumber}}'>{{orderNumber}}");
+    write("id/body.txt", "https://a.example/{{orderNumber}} {{orderNumber}}");
+    Email email =
+        load()
+            .email(
+                "receipt",
+                "{'customerLocale': 'id', 'orderNumber': 'A/1&b #', 'data': {'link': 'javascript:x', '-url': true}}");
+    assertThat(email.html())
+        .isEqualTo("<a href=\"\"><a href='https://a.example/?n=A%2F1%26b%20%23'>A/1&amp;b #");
+    assertThat(email.text()).isEqualTo("https://a.example/A%2F1%26b%20%23 A/1&b #");
+  }
+
+  @Test
+  void reloadsValidChangesAndKeepsThePreviousTemplatesOtherwise() throws IOException {
+    GivenContent content = load();
 
     write("id/subject.txt", "{{#orderId}} Lunas");
-    templates.look();
-    assertThat(subject(templates, "id")).isEqualTo("Lunas 7");
+    content.templates.reload();
+    assertThat(receipt(content, "id").subject()).isEqualTo("Lunas INV/2026/0042");
+    assertThat(content.templates.run().toString()).contains("ERROR", "id/subject.txt, line 1");
 
-    write("id/subject.txt", "Sudah lunas {{orderId}}");
-    templates.look();
-    assertThat(subject(templates, "id")).isEqualTo("Sudah lunas 7");
+    write("id/subject.txt", "Sudah lunas");
+    writeEmail("id/refunds", "Misspelled kind");
+    content.templates.reload();
+    assertThat(receipt(content, "id").subject()).isEqualTo("Sudah lunas");
+    assertThat(content.templates.run().toString())
+        .doesNotContain("ERROR")
+        .contains("id/refunds/ is not used");
   }
 
-  private Templates templates() {
-    return new Templates(GivenSettings.email("templates", folder.toString()));
+  @Test
+  void exportedTemplatesYieldTheBuiltInEmails(@TempDir Path exported) throws IOException {
+    var builtIn = new GivenContent();
+    folder = exported;
+    for (var file : builtIn.templates.builtInSources().entrySet()) {
+      write(file.getKey(), file.getValue());
+    }
+    assertThat(receipt(load(), "id")).isEqualTo(receipt(builtIn, "id"));
   }
 
-  private static String subject(Templates templates, String language) {
-    return templates.of(Locale.forLanguageTag(language)).subject().execute(FACTS).strip();
+  private GivenContent load() {
+    return new GivenContent("templates", folder.toString());
+  }
+
+  private static Email receipt(GivenContent content, String locale) {
+    return content.email("receipt", "{'customerLocale': '" + locale + "'}");
+  }
+
+  private void writeEmail(String directory, String subject) throws IOException {
+    write(directory + "/subject.txt", subject);
+    write(directory + "/body.txt", "Halo");
+    write(directory + "/body.html", "<p>Halo</p>");
   }
 
   private void write(String file, String text) throws IOException {
+    write(file, text.getBytes(UTF_8));
+  }
+
+  private void write(String file, byte[] content) throws IOException {
     Path path = folder.resolve(file);
     Files.createDirectories(path.getParent());
-    Files.writeString(path, text);
+    Files.write(path, content);
   }
 }

@@ -1,0 +1,44 @@
+package id.kabar.notification.content;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The shop's identity in emails, and the settings of each kind of email.
+ *
+ * @param shop The shop as the built-in templates show it.
+ * @param replyTo Address for the Reply-To header, with an optional display name. Defaults to the
+ *     support address.
+ * @param kinds Settings per kind of email: receipt, refund, shipment or cancellation.
+ */
+@ConfigurationProperties("email")
+record ContentSettings(
+    @DefaultValue Shop shop, @Nullable String replyTo, @DefaultValue Map<String, Kind> kinds) {
+
+  /**
+   * The shop as the built-in templates show it.
+   *
+   * @param name Name of the shop. Defaults to the display name in {@code email.from}.
+   * @param logoUrl Public URL of a PNG or JPEG logo, shown 40 pixels high in place of the name.
+   * @param color Brand color in hexadecimal notation; the leading # is optional.
+   * @param supportEmail Address at which customers can contact the shop, shown in the footer.
+   */
+  record Shop(
+      @Nullable String name,
+      @Nullable String logoUrl,
+      @DefaultValue("#0f766e") String color,
+      @Nullable String supportEmail) {}
+
+  /**
+   * Settings of one kind of email.
+   *
+   * @param copyTo Address that receives a separate copy of each email of this kind.
+   */
+  record Kind(@Nullable String copyTo) {}
+
+  Kind of(EmailKind kind) {
+    return kinds.getOrDefault(kind.name(), new Kind(null));
+  }
+}

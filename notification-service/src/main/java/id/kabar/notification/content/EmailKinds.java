@@ -1,0 +1,153 @@
+package id.kabar.notification.content;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The registered kinds of email. Validates events, so that the queue holds only valid ones. */
+@Component
+public class EmailKinds {
+
+  public static final String RECEIPT_TYPE = "id.kabar.OrderPaid.v1";
+
+  /** Fields of the shop's copy: the id of the customer's email, and the shop's address. */
+  static final String COPY_OF = "copyOf";
+
+  static final String COPY_TO = "copyTo";
+
+  /** Field of a resent email: the id of the original event. */
+  static final String RESEND_OF = "resendOf";
+
+  private final Map<String, EmailKind> byType = new TreeMap<>();
+  private final Map<String, EmailKind> byName = new TreeMap<>();
+  private final Map<String, String> copyRecipients = new HashMap<>();
+  private final ContentSettings settings;
+
+  EmailKinds(List<EmailKind> kinds, ContentSettings settings) {
+    this.settings = settings;
+    kinds.forEach(this::register);
+    for (String name : settings.kinds().keySet()) {
+      if (!byName.containsKey(name)) {
+        throw new InvalidConfigurationPropertyValueException(
+            "email.kinds." + name, name, "Unknown kind of email; use one of " + names() + ".");
+      }
+    }
+  }
+
+  private void register(EmailKind kind) {
+    if (byType.put(kind.eventType(), kind) != null || byName.put(kind.name(), kind) != null) {
+      throw new IllegalStateException(
+          kind.getClass().getName() + " has the same name or event type as another kind of email");
+    }
+    String copyTo = settings.of(kind).copyTo();
+    if (copyTo != null) {
+      copyRecipients.put(
+          kind.eventType(),
+          Branding.mailbox("email.kinds." + kind.name() + ".copy-to", copyTo).address());
+    }
+  }
+
+  /**
+   * Validates the value of a record.
+   *
+   * @param type the {@code ce_type} header
+   * @throws UnreadableRecord if it is not a valid event of a registered kind
+   */
+  public Envelope read(@Nullable String type, byte @Nullable [] value) {
+    EmailKind kind = ofType(type);
+    var event = new EventData(EventJson.parse(value));
+    event.address("customerEmail");
+    event.money("totalAmount");
+    try {
+      kind.variables(event);
+    } catch (UnreadableRecord e) {
+      throw e;
+    } catch (RuntimeException e) { // a defect in a custom kind must not block the partition
+      throw new UnreadableRecord(kind.getClass().getName() + " threw " + e.getClass().getName());
+    }
+    return new Envelope(
+        event.id("eventId"), event.id("orderId"), kind.eventType(), requireNonNull(value));
+  }
+
+  /** Returns a name such as {@code refund}, or the type itself if no kind is registered for it. */
+  public String nameOf(String type) {
+    EmailKind kind = byType.get(type);
+    return kind == null ? type : kind.name();
+  }
+
+  public Optional<String> typeOf(String name) {
+    return named(name).map(EmailKind::eventType);
+  }
+
+  /**
+   * Returns the shop's copy, if one is configured: a separate email with a stable id of its own.
+   */
+  public Optional<Envelope> shopCopy(Envelope original) {
+    String recipient = copyRecipients.get(original.type());
+    if (recipient == null) {
+      return Optional.empty();
+    }
+    ObjectNode event = EventJson.parse(original.data());
+    if (event.has(COPY_OF)) {
+      return Optional.empty();
+    }
+    event.put(COPY_OF, original.eventId().toString()).put(COPY_TO, recipient);
+    UUID id = UUID.nameUUIDFromBytes(("copy:" + original.eventId()).getBytes(UTF_8));
+    return Optional.of(derive(original, id, event));
+  }
+
+  /**
+   * Returns the same email under a new id.
+   *
+   * @param to a different recipient, or null for the original one; with a different recipient, the
+   *     original must be complete, because no personal fields are fetched later
+   */
+  public Envelope forResend(Envelope original, UUID newEventId, @Nullable String to) {
+    ObjectNode event = EventJson.parse(original.data());
+    if (!event.has(RESEND_OF)) {
+      event.put(RESEND_OF, original.eventId().toString());
+    }
+    if (to != null) {
+      event.put(event.has(COPY_OF) ? COPY_TO : "customerEmail", to);
+    }
+    return derive(original, newEventId, event);
+  }
+
+  private static Envelope derive(Envelope original, UUID id, ObjectNode event) {
+    byte[] data = EventJson.write(event.put("eventId", id.toString()));
+    return new Envelope(id, original.orderId(), original.type(), data);
+  }
+
+  EmailKind ofType(@Nullable String type) {
+    EmailKind kind = type == null ? null : byType.get(type);
+    if (kind == null) {
+      throw new UnreadableRecord("ce_type is not one of " + String.join(", ", byType.keySet()));
+    }
+    return kind;
+  }
+
+  Optional<EmailKind> named(String name) {
+    return Optional.ofNullable(byName.get(name));
+  }
+
+  Collection<EmailKind> all() {
+    return byName.values();
+  }
+
+  String names() {
+    return String.join(", ", byName.keySet());
+  }
+}

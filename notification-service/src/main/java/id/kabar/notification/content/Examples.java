@@ -1,0 +1,49 @@
+package id.kabar.notification.content;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import tools.jackson.databind.node.ObjectNode;
+
+/** Example events for previews, test emails and template validation. */
+final class Examples {
+
+  private static final String REQUIRED =
+      """
+      {"eventId": "01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01",
+       "orderId": "01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02",
+       "customerEmail": "customer@example.com", "totalAmount": 15000000, "currency": "IDR"}
+      """;
+
+  private static final String OPTIONAL =
+      """
+      {"orderNumber": "INV/2026/0042", "customerName": "Sari",
+       "items": [
+         {"name": "Gayo coffee, 250 g", "sku": "GAYO-250", "quantity": 2, "unitAmount": 5250000},
+         {"name": "Ceramic mug", "quantity": 1, "unitAmount": 4000000}],
+       "shippingAmount": 1500000, "discountAmount": 1000000,
+       "taxAmount": 1486500, "taxIncluded": true,
+       "data": {"paymentMethod": "QRIS", "invoiceUrl": "https://shop.example/invoices/0042",
+                "deliveryAddress": ["Jl. Contoh No. 12", "Bandung 40115"]}}
+      """;
+
+  private Examples() {}
+
+  /** Returns an event in which every field is set. */
+  static ObjectNode of(EmailKind kind) {
+    return parse(REQUIRED).setAll(parse(OPTIONAL)).setAll(parse(kind.example()));
+  }
+
+  /**
+   * Completes the given fields to an event. Fields with a total describe an order of their own,
+   * which must not inherit the example's items or discount.
+   */
+  static ObjectNode complete(EmailKind kind, ObjectNode fields) {
+    ObjectNode event =
+        fields.has("totalAmount") ? parse(REQUIRED).setAll(parse(kind.example())) : of(kind);
+    return event.setAll(fields);
+  }
+
+  private static ObjectNode parse(String json) {
+    return EventJson.parse(json.getBytes(UTF_8));
+  }
+}

@@ -1,0 +1,31 @@
+package id.kabar.notification.content;
+
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Confirms a payment. */
+@Component
+class ReceiptEmail implements EmailKind {
+
+  @Override
+  public String name() {
+    return "receipt";
+  }
+
+  @Override
+  public String eventType() {
+    return EmailKinds.RECEIPT_TYPE;
+  }
+
+  @Override
+  public Map<String, Object> variables(EventData event) {
+    return Map.of("paidAt", event.time("paidAt"));
+  }
+
+  @Override
+  public String example() {
+    return """
+    {"paidAt": "2026-11-30T10:15:30Z"}
+    """;
+  }
+}

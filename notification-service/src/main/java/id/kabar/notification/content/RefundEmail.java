@@ -1,0 +1,41 @@
+package id.kabar.notification.content;
+
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Confirms a full or partial refund. */
+@Component
+class RefundEmail implements EmailKind {
+
+  @Override
+  public String name() {
+    return "refund";
+  }
+
+  @Override
+  public String eventType() {
+    return "id.kabar.OrderRefunded.v1";
+  }
+
+  @Override
+  public Map<String, Object> variables(EventData event) {
+    Money refund = event.money("amount");
+    Money total = event.has("refundedAmount") ? event.money("refundedAmount") : refund;
+    return Map.of(
+        "refundedAt", event.time("occurredAt"),
+        "refundAmount", refund,
+        "totalRefunded", total,
+        "hasEarlierRefunds", !total.equals(refund),
+        "fullyRefunded", total.equals(event.money("totalAmount")),
+        "reference", event.text("reference"),
+        "reason", event.text("reason"));
+  }
+
+  @Override
+  public String example() {
+    return """
+    {"occurredAt": "2026-12-04T03:20:00Z", "reference": "RF-0007", "amount": 4000000,
+     "reason": "The mug arrived damaged"}
+    """;
+  }
+}

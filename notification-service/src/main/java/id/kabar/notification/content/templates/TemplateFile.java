@@ -1,0 +1,64 @@
+package id.kabar.notification.content.templates;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * One file, decoded only when a template uses it.
+ *
+ * @param location the name of the file in error messages
+ * @param language the language of its folder; empty for a partial that all languages share
+ */
+record TemplateFile(String location, String language, ByteBuffer bytes) {
+
+  /** For these languages, the encoding that Windows calls "ANSI" is Windows-1252. */
+  private static final Set<String> WINDOWS_1252 =
+      Set.of(
+          "af", "ca", "da", "de", "en", "es", "eu", "fi", "fil", "fr", "gl", "id", "is", "it", "jv",
+          "ms", "nb", "nl", "nn", "no", "pt", "su", "sv", "sw");
+
+  /** A byte order mark, or the end-of-file character that {@code copy} appends on Windows. */
+  private static final Pattern MARKERS = Pattern.compile("\\A\\x{FEFF}+|\\x1A\\z");
+
+  /** Returns the content with Unix line endings. */
+  String text() {
+    String text = MARKERS.matcher(decode()).replaceAll("").replaceAll("\r*\n|\r", "\n");
+    if (text.indexOf(0) >= 0) {
+      throw notUtf8(text, text.indexOf(0));
+    }
+    return text;
+  }
+
+  private String decode() {
+    if (bytes.limit() >= 2 && (bytes.getChar(0) == 0xFEFF || bytes.getChar(0) == 0xFFFE)) {
+      return UTF_16.decode(bytes.duplicate()).toString();
+    }
+    CharBuffer decoded = CharBuffer.allocate(bytes.limit());
+    boolean malformed = UTF_8.newDecoder().decode(bytes.duplicate(), decoded, true).isError();
+    String valid = decoded.flip().toString();
+    if (!malformed) {
+      return valid;
+    }
+    // Valid multi-byte sequences beside invalid ones mean mixed encodings.
+    boolean mixed = UTF_8.decode(bytes.duplicate()).chars().anyMatch(c -> c > 0x7F && c != 0xFFFD);
+    if (mixed || !WINDOWS_1252.contains(language)) {
+      throw notUtf8(valid, valid.length());
+    }
+    return Charset.forName("windows-1252").decode(bytes.duplicate()).toString();
+  }
+
+  private InvalidTemplate notUtf8(String text, int offset) {
+    return invalidAt(text, offset, "unknown character encoding; save the file as UTF-8");
+  }
+
+  InvalidTemplate invalidAt(String text, int offset, String problem) {
+    long line = 1 + text.chars().limit(offset).filter(c -> c == '\n').count();
+    return new InvalidTemplate(location + ", line " + line + ": " + problem);
+  }
+}

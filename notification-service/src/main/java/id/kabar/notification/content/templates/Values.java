@@ -1,0 +1,43 @@
+package id.kabar.notification.content.templates;
+
+import static java.util.stream.Collectors.joining;
+
+import com.samskivert.mustache.BasicCollector;
+import com.samskivert.mustache.Mustache;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** How templates see values: maps, lists and text, with no access to Java methods. */
+final class Values extends BasicCollector implements Mustache.Formatter {
+
+  @Override
+  public @Nullable Iterator<?> toIterator(Object value) {
+    boolean empty = value.equals("") || (value instanceof Map<?, ?> map && map.isEmpty());
+    return empty ? Collections.emptyIterator() : super.toIterator(value);
+  }
+
+  /** Escapers are resolved first, so that a key in an order's data cannot replace one. */
+  @Override
+  public Mustache.@Nullable VariableFetcher createFetcher(Object context, String name) {
+    Mustache.Lambda escaper = Links.escaperNamed(name);
+    return escaper == null ? super.createFetcher(context, name) : (_, _) -> escaper;
+  }
+
+  @Override
+  public <K, V> Map<K, V> createFetcherCache() {
+    return new ConcurrentHashMap<>();
+  }
+
+  @Override
+  public String format(Object value) {
+    return switch (value) {
+      case Map<?, ?> map -> format(map.values());
+      case Collection<?> list -> list.stream().map(this::format).collect(joining(", "));
+      default -> value.toString();
+    };
+  }
+}

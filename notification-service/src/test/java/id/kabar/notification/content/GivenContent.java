@@ -1,0 +1,62 @@
+package id.kabar.notification.content;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.notification.customers.OrderService;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.settings.GivenSettings;
+import java.util.List;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The content beans with the built-in kinds, wired without Spring. */
+public final class GivenContent {
+
+  public final EmailKinds kinds;
+  final Templates templates;
+  final EmailRenderer renderer;
+
+  /** Takes names of {@code email} settings and their values in turn. */
+  public GivenContent(String... namesAndValues) {
+    var source = new MapConfigurationPropertySource();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      source.put("email." + namesAndValues[i], namesAndValues[i + 1]);
+    }
+    ContentSettings content = new Binder(source).bindOrCreate("email", ContentSettings.class);
+    EmailSettings email = GivenSettings.email(namesAndValues);
+    var branding = new Branding(content, email);
+    kinds =
+        new EmailKinds(
+            List.of(
+                new ReceiptEmail(),
+                new RefundEmail(),
+                new ShipmentEmail(),
+                new CancellationEmail()),
+            content);
+    templates = new Templates(kinds, branding, email);
+    renderer = new EmailRenderer(templates, branding, email);
+  }
+
+  public EmailComposer composer(OrderService orders) {
+    return new EmailComposer(kinds, renderer, orders);
+  }
+
+  /** Returns the example of a kind with some fields replaced; ' stands for " in the JSON. */
+  public Envelope event(String kind, String fields) {
+    EmailKind found = kinds.named(kind).orElseThrow();
+    ObjectNode given = EventJson.parse(fields.replace('\'', '"').getBytes(UTF_8));
+    return kinds.read(found.eventType(), EventJson.write(Examples.complete(found, given)));
+  }
+
+  Email email(String kind, String fields) {
+    return email(event(kind, fields));
+  }
+
+  Email email(Envelope event) {
+    return renderer.render(
+        kinds.ofType(event.type()), new EventData(EventJson.parse(event.data())));
+  }
+}
