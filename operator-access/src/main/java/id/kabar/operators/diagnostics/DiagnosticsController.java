@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,13 +19,16 @@ public class DiagnosticsController {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+  private final String service;
   private final List<Diagnostic> diagnostics;
 
-  DiagnosticsController(List<Diagnostic> diagnostics) {
+  DiagnosticsController(
+      @Value("${spring.application.name}") String service, List<Diagnostic> diagnostics) {
+    this.service = service;
     this.diagnostics = diagnostics.stream().sorted(Comparator.comparing(Diagnostic::name)).toList();
   }
 
-  record DiagnosticsReport(List<CheckResult> checks) {}
+  record DiagnosticsReport(String service, List<CheckResult> checks) {}
 
   record CheckResult(String name, List<Finding> findings) {}
 
@@ -38,7 +42,7 @@ public class DiagnosticsController {
     try {
       List<CompletableFuture<CheckResult>> running =
           diagnostics.stream().map(diagnostic -> start(diagnostic, timeout, threads)).toList();
-      return new DiagnosticsReport(running.stream().map(CompletableFuture::join).toList());
+      return new DiagnosticsReport(service, running.stream().map(CompletableFuture::join).toList());
     } finally {
       threads.shutdownNow(); // close() would wait for a check that hangs
     }

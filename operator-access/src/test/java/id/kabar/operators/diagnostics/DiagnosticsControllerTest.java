@@ -27,7 +27,8 @@ class DiagnosticsControllerTest {
               throw new IllegalStateException("outer", new IOException("disk full"));
             });
     var controller =
-        new DiagnosticsController(List.of(new Check("working", () -> Finding.ok("Fine.")), broken));
+        new DiagnosticsController(
+            "order-service", List.of(new Check("working", () -> Finding.ok("Fine.")), broken));
 
     var checks = controller.diagnostics().checks();
 
@@ -39,7 +40,8 @@ class DiagnosticsControllerTest {
   @Test
   void hangingCheckTimesOut() {
     CompletableFuture<Finding> late = new CompletableFuture<>();
-    var controller = new DiagnosticsController(List.of(new Check("hanging", late::join)));
+    var controller =
+        new DiagnosticsController("order-service", List.of(new Check("hanging", late::join)));
 
     var checks = controller.runAll(Duration.ofMillis(10)).checks();
     late.complete(Finding.ok("Too late."));

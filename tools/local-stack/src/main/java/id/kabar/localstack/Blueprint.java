@@ -7,6 +7,7 @@ import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.localstack.servers.ServiceClient;
 import java.nio.file.Path;
@@ -16,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** How each process of a stack is started, and how it finds the others. */
 final class Blueprint {
@@ -37,6 +40,9 @@ final class Blueprint {
 
   /** Of the services' JVMs. */
   volatile Locale language = Locale.US;
+
+  /** Where the user may have selected a provider; null for a stack that always uses the stub. */
+  volatile @Nullable Map<String, String> userEnvironment;
 
   Blueprint(LocalStack stack) {
     this.stack = stack;
@@ -127,18 +133,45 @@ final class Blueprint {
       case NOTIFICATION_SERVICE -> {
         serve(environment, name, ports, "notifications");
         environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", stack.bootstrapServers());
-        environment.put("EMAIL_URL", stack.emailStub().toString());
+        environment.putAll(provider());
         environment.put("NOTIFICATION_ORDERS_URL", stack.orders().toString());
         TestIssuer issuer = stack.folder().issuer();
         if (issuer != null) {
           environment.put("NOTIFICATION_ORDERS_TOKENFILE", issuer.tokenFile().toString());
         }
-        if (smtp != null) {
-          environment.putAll(smtpClient(smtp));
-        }
       }
     }
     return environment;
+  }
+
+  /** Connects notification-service to the stub, unless the user has selected a provider. */
+  Map<String, String> provider() {
+    Map<String, String> user = userEnvironment;
+    Map<String, String> stubUrl = Map.of("EMAIL_URL", stack.emailStub().toString());
+    if (user != null) {
+      Optional<String> selectedBy = ExternalProvider.find(user, Path.of(""));
+      if (selectedBy.isPresent()) {
+        stack.folder().externalProvider(selectedBy.get());
+        return ExternalProvider.maySetUrl(user, Path.of("")) ? Map.of() : stubUrl;
+      }
+      Optional<String> before = stack.folder().externalProvider();
+      if (before.isPresent()) { // the stub would accept real customers' emails and deliver none
+        throw new ServerFailed(
+            "This stack uses your email provider (%s), whose settings are missing here. Set them again, or switch to the stub with `./kabar down` and `./kabar up`."
+                .formatted(before.get()));
+      }
+    }
+    // Explicit, because the process inherits this JVM's environment.
+    Map<String, String> stub = new HashMap<>(stubUrl);
+    stub.put("EMAIL_PROVIDER", "http");
+    System.getenv().keySet().stream()
+        .filter(name -> name.matches("EMAIL_FALLBACK_?PROVIDER"))
+        .forEach(name -> stub.put(name, ""));
+    String smtp = stack.folder().smtpPort();
+    if (smtp != null) {
+      stub.putAll(smtpClient(smtp));
+    }
+    return stub;
   }
 
   private void serve(

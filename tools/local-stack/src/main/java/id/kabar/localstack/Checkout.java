@@ -41,7 +41,7 @@ public final class Checkout {
       }
     }
     throw new ServerFailed(
-        "%s lies in no checkout of Kabar. Start it from there, or give -D%s."
+        "%s is not inside a Kabar checkout. Run the command there, or set -D%s."
             .formatted(start, PROPERTY));
   }
 
@@ -87,8 +87,7 @@ public final class Checkout {
       throw new ServerFailed(
           (release
                   ? "%s is incomplete: %s is missing. Unpack the release again."
-                  : "%s is not built: %s is missing. `./kabar up` builds it, as does `./mvnw"
-                      + " package`.")
+                  : "%s is not built: %s is missing. `./kabar up` builds it, as does `./mvnw package`.")
               .formatted(release ? root : service, jar));
     }
     boolean spring = service != Service.EMAIL_STUB; // which is one plain jar

@@ -22,7 +22,7 @@ public record InstanceName(Service service, int number) implements Comparable<In
       throw new IllegalArgumentException(
           most == 1
               ? "There is only one %s.".formatted(service)
-              : "%s#%s cannot be: instances are numbered from 1 to %s."
+              : "%s#%s is invalid: instances are numbered from 1 to %s."
                   .formatted(service, number, most));
     }
   }
@@ -36,7 +36,7 @@ public record InstanceName(Service service, int number) implements Comparable<In
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'%s' names no instance. Say a service, or one of its instances like outbox-relay#2."
+          "'%s' is not an instance name. Specify a service, or an instance such as outbox-relay#2."
               .formatted(text));
     }
     String number = matcher.group(2);

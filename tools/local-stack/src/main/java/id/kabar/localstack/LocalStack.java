@@ -52,6 +52,12 @@ public final class LocalStack implements AutoCloseable {
     return stack;
   }
 
+  /** Lets the user's environment, which the services inherit, select the email provider. */
+  public LocalStack withProviderFrom(Map<String, String> environment) {
+    blueprint.userEnvironment = Map.copyOf(environment);
+    return this;
+  }
+
   /** Gives a service one more environment variable, from its next start on. */
   public LocalStack with(Service service, String variable, String value) {
     return withEach(service, _ -> Map.of(variable, value));
@@ -139,7 +145,7 @@ public final class LocalStack implements AutoCloseable {
   /** Deletes the data of a stack that does not run. */
   public void wipe() {
     if (isRunning()) {
-      throw new ServerFailed("The stack in %s runs; stop it first.".formatted(folder.home()));
+      throw new ServerFailed("The stack in %s is running; stop it first.".formatted(folder.home()));
     }
     folder.wipe();
   }
@@ -159,7 +165,7 @@ public final class LocalStack implements AutoCloseable {
     ServerProcess server = instances.get(wanted);
     if (server == null) {
       throw new IllegalArgumentException(
-          "This stack has no %s; `scale` adds instances. There are %s."
+          "This stack has no %s; `scale` adds instances. Available: %s."
               .formatted(wanted, instances.keySet()));
     }
     return server;
@@ -195,7 +201,7 @@ public final class LocalStack implements AutoCloseable {
    */
   public void scale(Service service, int count) {
     if (!service.scalable()) {
-      throw new IllegalArgumentException("%s runs once; it cannot be scaled.".formatted(service));
+      throw new IllegalArgumentException("%s cannot be scaled.".formatted(service));
     }
     if (count != 0) {
       var _ = service.number(count); // which says how many there can be

@@ -67,7 +67,7 @@ public enum Service {
             () -> {
               String all = Arrays.stream(values()).map(Service::label).collect(joining(", "));
               return new IllegalArgumentException(
-                  "There is no service '%s'. There are: %s.".formatted(label, all));
+                  "Unknown service '%s'. Available: %s.".formatted(label, all));
             });
   }
 

@@ -11,6 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -39,7 +40,7 @@ public record StackFolder(Path home) {
     try {
       return action.on(file);
     } catch (IOException e) {
-      throw new ServerFailed("%s cannot be used: %s".formatted(file, e), e);
+      throw new ServerFailed("Cannot access %s: %s".formatted(file, e), e);
     }
   }
 
@@ -132,6 +133,21 @@ public record StackFolder(Path home) {
             wanted
                 ? Files.writeString(file, Integer.toString(Ports.free()))
                 : Files.deleteIfExists(file));
+  }
+
+  /** The setting that selected the user's own email provider; empty if the stub is used. */
+  public Optional<String> externalProvider() {
+    return with(
+        "external-provider",
+        file -> Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty());
+  }
+
+  /** Records the name of that setting for later commands; null for the stub. */
+  public void externalProvider(@Nullable String setting) {
+    claim();
+    with(
+        "external-provider",
+        file -> setting == null ? Files.deleteIfExists(file) : Files.writeString(file, setting));
   }
 
   /** Who issues the tokens of a stack that asks for them; null if it does not. */

@@ -61,7 +61,7 @@ record StackState(List<Remembered> processes) {
     } catch (IOException | JacksonException e) {
       throw new ServerFailed(
           """
-          %s cannot be read (%s). Its processes may still run: look for them, then delete the file.\
+          %s cannot be read (%s). Its processes may still be running: stop them, then delete the file.\
           """
               .formatted(file, e.getMessage()),
           e);

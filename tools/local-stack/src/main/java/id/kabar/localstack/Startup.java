@@ -85,7 +85,7 @@ record Startup(LocalStack stack, Consumer<ServerProcess> ready) {
     if (!taken.isEmpty()) {
       throw new ServerFailed(
           String.join("", taken)
-              + "Stop what is there, or run beside it: `./kabar up --port-offset 1000`.");
+              + "Free these ports, or use others: `./kabar up --port-offset 1000`.");
     }
   }
 }

@@ -23,13 +23,11 @@ class InstanceNameTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "relay | There is no service 'relay'. There are: postgres, kafka, email-stub,"
-            + " order-service, outbox-relay, notification-service.",
+        "relay | Unknown service 'relay'. Available: postgres, kafka, email-stub, order-service, outbox-relay, notification-service.",
         "kafka#2 | There is only one kafka.",
-        "outbox-relay#0 | outbox-relay#0 cannot be: instances are numbered from 1 to 32.",
-        "outbox-relay#33 | outbox-relay#33 cannot be: instances are numbered from 1 to 32.",
-        "outbox-relay #2 | 'outbox-relay #2' names no instance. Say a service, or one of its"
-            + " instances like outbox-relay#2."
+        "outbox-relay#0 | outbox-relay#0 is invalid: instances are numbered from 1 to 32.",
+        "outbox-relay#33 | outbox-relay#33 is invalid: instances are numbered from 1 to 32.",
+        "outbox-relay #2 | 'outbox-relay #2' is not an instance name. Specify a service, or an instance such as outbox-relay#2."
       },
       quoteCharacter = '"')
   void whatNamesNoInstanceIsAnsweredWithWhatThereIs(String typed, String answer) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
@@ -11,10 +12,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -23,18 +28,25 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * JSON over HTTP with one of Kabar's services.
  *
- * @param service its address, before the paths
- * @param headers of each call
- * @param patience how long an answer may take
+ * @param service its base URL
+ * @param headers sent with every request
+ * @param timeout how long to wait for a response
  */
-public record ServiceClient(URI service, Map<String, String> headers, Duration patience) {
+public record ServiceClient(
+    URI service, Map<String, String> headers, Duration timeout, HttpClient http) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
+  private static final HttpClient HTTP = httpClient().build();
+
+  public ServiceClient(URI service, Map<String, String> headers, Duration timeout) {
+    this(service, headers, timeout, HTTP);
+  }
+
+  private static HttpClient.Builder httpClient() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(Duration.ofSeconds(5));
+  }
 
   public static ServiceClient of(URI service) {
     return new ServiceClient(service, Map.of(), Duration.ofSeconds(30));
@@ -42,9 +54,22 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
 
   /** With the password that management ports ask the user {@code operator} for. */
   public static ServiceClient asOperator(URI service, String password) {
-    byte[] credentials = ("operator:" + password).getBytes(UTF_8);
-    return of(service)
-        .with("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+    return of(service).as("operator", password);
+  }
+
+  /** A copy that authenticates with HTTP Basic. */
+  public ServiceClient as(String user, String password) {
+    byte[] credentials = (user + ":" + password).getBytes(UTF_8);
+    return with("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+  }
+
+  public ServiceClient withTimeout(Duration timeout) {
+    return new ServiceClient(service, headers, timeout, http);
+  }
+
+  /** A copy that verifies servers with this TLS context. */
+  public ServiceClient trusting(SSLContext tls) {
+    return new ServiceClient(service, headers, timeout, httpClient().sslContext(tls).build());
   }
 
   /** The same with one more header; without it where there is no value. */
@@ -53,14 +78,19 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
     if (value != null) {
       all.put(header, value);
     }
-    return new ServiceClient(service, all, patience);
+    return new ServiceClient(service, all, timeout, http);
   }
 
   /** An answer, whatever its status. */
   public record Answer(String call, int status, HttpHeaders headers, String text) {
 
     public JsonNode json() {
-      return JSON.readTree(text);
+      try {
+        return JSON.readTree(text);
+      } catch (JacksonException e) {
+        throw new ServerFailed(
+            "%s did not return JSON. Check that the URL leads to Kabar.".formatted(call), e);
+      }
     }
 
     /**
@@ -79,16 +109,18 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
      */
     public Answer expect(int hoped) {
       if (status != hoped) {
-        throw new ServerFailed(
-            "%s answered %s instead of %s: %s".formatted(call, status, hoped, problem()));
+        throw new ServerFailed("%s returned HTTP %s: %s".formatted(call, status, problem()));
       }
       return this;
     }
 
     /** What a problem says in words, and of which fields; else the answer as it is. */
     private String problem() {
+      if (status / 100 == 3) {
+        return "redirected to " + headers.firstValue("Location").orElse("another URL");
+      }
       try {
-        JsonNode problem = json();
+        JsonNode problem = JSON.readTree(text);
         return problem.path("detail").asString(text)
             + problem
                 .path("errors")
@@ -104,10 +136,7 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
   /** Whether a path answers 200 within 3 s. */
   public boolean isHealthy(String path) {
     try {
-      return new ServiceClient(service, headers, Duration.ofSeconds(3))
-              .call("GET", path, null)
-              .status()
-          == 200;
+      return withTimeout(Duration.ofSeconds(3)).call("GET", path, null).status() == 200;
     } catch (ServerFailed notYet) {
       return false;
     }
@@ -130,7 +159,7 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
   public Answer call(String method, String path, @Nullable Object body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(service + path))
-            .timeout(patience)
+            .timeout(timeout)
             .header("Accept", "application/json, */*")
             .header("Content-Type", "application/json")
             .method(
@@ -143,14 +172,33 @@ public record ServiceClient(URI service, Map<String, String> headers, Duration p
     headers.forEach(request::header);
     String call = "%s %s%s".formatted(method, service, path);
     try {
-      HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
+      HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
       return new Answer(call, response.statusCode(), response.headers(), response.body());
     } catch (IOException e) {
-      throw new ServerFailed(
-          "%s was not answered (%s). `./kabar status` shows who is down.".formatted(call, e), e);
+      throw new ServerFailed("%s failed: %s.".formatted(call, describe(e)), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ServerFailed("Interrupted while waiting for " + call, e);
     }
+  }
+
+  /** The JDK's connection errors have no message. */
+  private static String describe(IOException failure) {
+    return switch (failure) {
+      case SSLException _ ->
+          "TLS error (%s). Check the URL, or pass a private certificate authority with --ca-file"
+              .formatted(failure.getMessage());
+      case HttpTimeoutException _ -> "timed out";
+      case ConnectException _ ->
+          isUnknownHost(failure)
+              ? "unknown host"
+              : "cannot connect. Check that the service is running";
+      default -> failure.toString();
+    };
+  }
+
+  private static boolean isUnknownHost(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof UnresolvedAddressException || isUnknownHost(failure.getCause()));
   }
 }

@@ -16,13 +16,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "bench",
     description = {
-      "Measures Kabar and its rivals on this machine, and writes one report: a subset of five"
-          + " minutes,",
-      "or with --full everything, which takes hours. `bench -- --help` shows what can be chosen."
+      "Benchmark Kabar and its baselines and write a report.",
+      "Runs a five-minute subset by default; `bench -- --full` takes hours. `bench -- --help` lists the options."
     })
 final class Bench implements Callable<Integer> {
 
-  @Parameters(paramLabel = "-- OPTIONS", description = "For the benchmarks.")
+  @Parameters(paramLabel = "-- OPTIONS", description = "Options passed to the benchmarks.")
   private List<String> options = List.of();
 
   @Override
@@ -31,8 +30,7 @@ final class Bench implements Callable<Integer> {
     Path target = checkout.resolve("tools/benchmarks/target");
     if (!Files.exists(target.resolve("benchmarks.jar"))) {
       throw new ServerFailed(
-          "The benchmarks are not built: `./mvnw -pl benchmarks -am -Dmaven.test.skip=true package`"
-              + " builds them.");
+          "The benchmarks are not built: `./mvnw -pl benchmarks -am -Dmaven.test.skip=true package` builds them.");
     }
     List<String> command =
         new ArrayList<>(

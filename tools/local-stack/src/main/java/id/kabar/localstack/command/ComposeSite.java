@@ -1,5 +1,6 @@
 package id.kabar.localstack.command;
 
+import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.command.Site.Platform;
 import id.kabar.localstack.command.Site.Tool;
@@ -7,6 +8,8 @@ import id.kabar.localstack.history.Sources;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerFailed;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,6 +53,15 @@ final class ComposeSite implements Site {
         environment("orders-db", "POSTGRES_PASSWORD"),
         address("kafka", 29092),
         url(Service.EMAIL_STUB).toString());
+  }
+
+  @Override
+  public boolean usesStub() {
+    Map<String, String> variables = new HashMap<>();
+    service("notification-service")
+        .path("environment")
+        .forEachEntry((name, value) -> variables.put(name, value.asString("")));
+    return ExternalProvider.inVariables(variables).isEmpty();
   }
 
   private String address(String service, int port) {

@@ -29,7 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "dead-letters",
     synopsisSubcommandLabel = "[COMMAND]",
-    description = "Counts the open dead letters by cause; waits for them, or discards them.")
+    description = {
+      "Inspect, replay or discard emails that could not be sent.",
+      "Without a subcommand, counts the open dead letters by cause."
+    })
 final class DeadLetters implements Callable<Integer> {
 
   private static final String LETTERS = "/dead-letters";
@@ -38,21 +41,27 @@ final class DeadLetters implements Callable<Integer> {
 
   @Mixin private Filter filter = new Filter();
 
-  @Option(names = "--await", description = "Wait until there are so many.")
+  @Option(
+      names = "--await",
+      description = "Wait until at least this many are open.",
+      paramLabel = "N")
   private int awaited;
 
-  @Option(names = "--patience", description = "How long to wait (${DEFAULT-VALUE}).")
-  private int patienceSeconds = 120;
+  @Option(
+      names = {"--timeout", "--patience"},
+      paramLabel = "SECONDS",
+      description = "Timeout for --await (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 120;
 
-  @Option(names = "--discard", description = "Discard them.")
+  @Option(names = "--discard", description = "Discard the counted dead letters with this reason.")
   private @Nullable String reason;
 
   @Override
   public Integer call() {
-    try (Site site = on.site()) {
-      ServiceClient service = site.operator(NOTIFICATION_SERVICE);
+    try (Deployment deployment = on.deployment()) {
+      ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
       Polling.until(
-          Duration.ofSeconds(patienceSeconds),
+          Duration.ofSeconds(timeoutSeconds),
           Duration.ofMillis(250),
           () -> count(service, filter.cause) >= awaited);
       Map<String, Long> causes = causes(service);
@@ -64,7 +73,7 @@ final class DeadLetters implements Callable<Integer> {
               .map(each -> each.getValue() + " " + each.getKey())
               .collect(joining(", ")));
       if (letters < awaited) {
-        Terminal.error("Not %s within %s s.", awaited, patienceSeconds);
+        Terminal.error("Fewer than %s dead letters after %s s.", awaited, timeoutSeconds);
         return 1;
       }
       if (reason != null) {
@@ -113,23 +122,23 @@ final class DeadLetters implements Callable<Integer> {
   /** Which letters are meant; what is left out does not restrict. */
   static class Filter extends OperatorCall.Request {
 
-    @Option(names = "--cause", description = "Only those of this cause.")
+    @Option(names = "--cause", description = "Filter by cause, such as REJECTED.")
     @Nullable String cause;
 
-    @Option(names = "--order", description = "Only those of this order.")
+    @Option(names = "--order", description = "Filter by order id.")
     @Nullable String orderId;
 
     @Option(
         names = "--since",
-        description = "Only those that failed since then: " + PointInTime.EXAMPLES + ".")
+        description = "Failed at or after this time: " + PointInTime.EXAMPLES + ".")
     @Nullable Instant since;
 
-    @Option(names = "--until", description = "Only those that failed before then.")
+    @Option(names = "--until", description = "Failed before this time.")
     @Nullable Instant until;
   }
 
   static final class Reason extends OperatorCall.Request {
-    @Option(names = "--reason", description = "For the record.")
+    @Option(names = "--reason", description = "Reason for the audit log.")
     @Nullable String reason;
   }
 
@@ -143,83 +152,88 @@ final class DeadLetters implements Callable<Integer> {
       DISCARDED
     }
 
-    @Option(names = "--state", description = "${COMPLETION-CANDIDATES}; all of them if left out.")
+    @Option(names = "--state", description = "Filter by state: ${COMPLETION-CANDIDATES}.")
     @Nullable State state;
 
-    @Option(names = "--limit", description = "At most so many, up to 500 (${DEFAULT-VALUE}).")
+    @Option(names = "--limit", description = "Page size, up to 500 (default: ${DEFAULT-VALUE}).")
     int limit = 50;
 
-    @Option(names = "--after", description = "The page after the one that ended with this letter.")
+    @Option(
+        names = "--after",
+        description = "Continue after this id, the `next` value of the previous page.")
     @Nullable Long after;
   }
 
   /** Letters to do something with. Who does not say which ones has to say that it is all. */
   static class Chosen extends Filter {
 
-    @Parameters(paramLabel = "ID", arity = "0..*", description = "Only these letters.")
+    @Parameters(paramLabel = "ID", arity = "0..*", description = "Dead letter ids.")
     @Nullable List<Long> ids;
 
     @JsonIgnore
-    @Option(names = "--all", description = "All open letters, where nothing else restricts them.")
+    @Option(
+        names = "--all",
+        description = "Select all open dead letters; required without ids or a filter.")
     boolean all;
 
-    @Option(names = "--limit", description = "At most so many, the oldest first.")
+    @Option(names = "--limit", description = "Maximum number of dead letters, oldest first.")
     @Nullable Integer limit;
 
-    @Option(names = "--dry-run", description = "Only say what would happen.")
+    @Option(names = "--dry-run", description = "Show what would happen and change nothing.")
     boolean dryRun;
 
-    @Option(names = "--reason", description = "For the record; needed to discard or to force.")
+    @Option(
+        names = "--reason",
+        description = "Reason for the audit log; required to discard or force.")
     @Nullable String reason;
 
     final void require() {
       if (!all && Stream.of(ids, cause, orderId, since, until).allMatch(Objects::isNull)) {
         throw new IllegalArgumentException(
-            "Which letters? Give their ids, --cause, --order, --since or --until; or --all.");
+            "Select dead letters by id or with --cause, --order, --since, --until or --all.");
       }
     }
   }
 
   static final class Replay extends Chosen {
 
-    @Option(names = "--rate", description = "At most so many per second.")
+    @Option(names = "--rate", description = "Maximum replays per second.")
     @Nullable Integer perSecond;
   }
 
-  @Command(description = "Lists dead letters, the newest first; no address is shown.")
+  @Command(description = "List dead letters, newest first.")
   void list(@Mixin OperatorCall call, @Mixin Page page) {
     call.get(LETTERS + page.query());
   }
 
-  @Command(description = "Counts dead letters by cause and state.")
+  @Command(description = "Count dead letters by cause and state.")
   void counts(@Mixin OperatorCall call) {
     call.get(LETTERS + "/causes");
   }
 
-  @Command(
-      description = "Shows one dead letter: what it says, what was tried, and what was done to it.")
+  @Command(description = "Show a dead letter with its attempts and audit log.")
   void show(
       @Mixin OperatorCall call,
-      @Parameters(paramLabel = "ID", description = "The letter.") long id,
+      @Parameters(paramLabel = "ID", description = "Dead letter id.") long id,
       @Option(
               names = "--full",
-              description = "With the customer's address and the headers; this is written down.")
+              description = "Include the customer's address and the headers. This is audited.")
           boolean full) {
     call.get(LETTERS + "/" + id + (full ? "?full=true" : ""));
   }
 
-  @Command(description = "Lists the replays, the newest first, or shows one of them.")
+  @Command(description = "List replay jobs, newest first, or show one.")
   void jobs(
       @Mixin OperatorCall call,
-      @Parameters(paramLabel = "JOB", arity = "0..1", description = "Only this one.")
+      @Parameters(paramLabel = "JOB", arity = "0..1", description = "Replay job id.")
           @Nullable Long job) {
     call.get(LETTERS + "/jobs" + (job == null ? "" : "/" + job));
   }
 
   @Command(
       description = {
-        "Sends open letters again, the oldest first, and waits for the end.",
-        "The replay goes on by itself; interrupting this command does not stop it."
+        "Retry open dead letters, oldest first.",
+        "Waits for the replay job. Interrupting the command does not cancel the job."
       })
   void replay(
       @Mixin OperatorCall call,
@@ -227,11 +241,11 @@ final class DeadLetters implements Callable<Integer> {
       @Option(
               names = "--force",
               description =
-                  "Also after too many replays, or where a second email is possible; one letter.")
+                  "Replay one dead letter despite the replay limit or the risk of a duplicate email.")
           boolean force,
       @Option(
               names = {"-d", "--detach"},
-              description = "Do not wait for the end.")
+              description = "Do not wait for the job to finish.")
           boolean detach) {
     if (force) {
       replayByForce(call, replay);
@@ -250,7 +264,8 @@ final class DeadLetters implements Callable<Integer> {
 
   private static void replayByForce(OperatorCall call, Chosen chosen) {
     if (chosen.ids == null || chosen.ids.size() != 1 || chosen.reason == null || chosen.dryRun) {
-      throw new IllegalArgumentException("--force is for one letter, by its id, with a --reason.");
+      throw new IllegalArgumentException(
+          "--force requires exactly one id and --reason, and does not support --dry-run.");
     }
     long id = chosen.ids.getFirst();
     call.post(
@@ -259,8 +274,8 @@ final class DeadLetters implements Callable<Integer> {
         letter ->
             Terminal.say(
                 text(letter, "state").equals("OPEN")
-                    ? sentence(letter, "Letter {id} is still open: {detail}")
-                    : sentence(letter, "Letter {id} is on its way.")));
+                    ? sentence(letter, "Dead letter {id} is still open: {detail}")
+                    : sentence(letter, "Dead letter {id} is queued for sending.")));
   }
 
   private static JsonNode awaitEnd(ServiceClient service, String id) {
@@ -272,26 +287,26 @@ final class DeadLetters implements Callable<Integer> {
       }
       String waits = text(job, "waitsFor");
       if (waits.startsWith("the provider") && !waits.equals(told)) {
-        System.err.printf("Replay %s waits for %s.%n", id, waits); // the answer is for programs
+        System.err.printf("Replay %s is waiting for %s.%n", id, waits); // stdout may be JSON
       }
       told = waits;
       Polling.pause(Duration.ofMillis(300));
     }
   }
 
-  @Command(description = "Closes open letters for good: nobody will get their emails.")
+  @Command(description = "Close dead letters permanently without sending their emails.")
   void discard(@Mixin OperatorCall call, @Mixin Chosen chosen) {
     if (chosen.reason == null && !chosen.dryRun) {
-      throw new IllegalArgumentException("To discard letters give a --reason.");
+      throw new IllegalArgumentException("Discarding dead letters requires --reason.");
     }
     chosen.require();
     call.post(LETTERS + "/discard", chosen);
   }
 
-  @Command(description = "Ends a replay; the letters it has not come to stay where they are.")
+  @Command(description = "Cancel a replay job; its remaining dead letters stay open.")
   void cancel(
       @Mixin OperatorCall call,
-      @Parameters(paramLabel = "JOB", description = "The replay.") long job,
+      @Parameters(paramLabel = "JOB", description = "Replay job id.") long job,
       @Mixin Reason reason) {
     call.post(LETTERS + "/jobs/%s/cancel".formatted(job), reason);
   }

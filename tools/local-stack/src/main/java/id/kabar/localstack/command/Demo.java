@@ -22,18 +22,21 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "demo",
     description = {
-      "Places and pays orders, one after the other, and follows each to its email.",
-      "After `placed`, times count from the moment the customer sends the payment."
+      "Pay test orders and time each one until its email arrives.",
+      "All times after `placed` are measured from the payment request."
     })
 final class Demo implements Callable<Integer> {
 
   @ParentCommand private Kabar kabar = new Kabar();
 
-  @Option(names = "--orders", description = "How many (${DEFAULT-VALUE}).")
+  @Option(names = "--orders", description = "Number of orders (default: ${DEFAULT-VALUE}).")
   private int orders = 5;
 
-  @Option(names = "--patience", description = "How long to wait for an email (${DEFAULT-VALUE}).")
-  private int patienceSeconds = 60;
+  @Option(
+      names = {"--timeout", "--patience"},
+      paramLabel = "SECONDS",
+      description = "Timeout for each email (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 60;
 
   /**
    * One order's way. All but the first time count from the moment of its payment.
@@ -93,7 +96,7 @@ final class Demo implements Callable<Integer> {
     long without = timelines.stream().filter(each -> each.emails() == 0).count();
     if (without > 0) {
       Terminal.say(
-          "%s without an email yet; `./kabar status` shows who is down. Their events wait.",
+          "%s orders have no email yet; their events are queued. Run `./kabar doctor` to find the cause.",
           without);
     }
     long several = timelines.stream().filter(each -> each.emails() > 1).count();
@@ -109,7 +112,7 @@ final class Demo implements Callable<Integer> {
     Instant clicked = Instant.now();
     shop.pay(order);
     Instant paid = Instant.now();
-    Instant emailed = shop.awaitEmail(order, Duration.ofSeconds(patienceSeconds));
+    Instant emailed = shop.awaitEmail(order, Duration.ofSeconds(timeoutSeconds));
     Instant inKafka = null;
     for (TopicRecord record : topics.records(unread)) {
       inKafka = inKafka == null && order.id().equals(record.key()) ? record.timestamp() : inKafka;

@@ -1,9 +1,11 @@
 package id.kabar.localstack.command;
 
-import static id.kabar.localstack.command.Table.sentence;
-
 import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,52 +14,79 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 @Command(
-    name = "forget",
+    name = "erase",
+    aliases = "forget",
     description = {
-      "Takes a customer's address and name out of all tables. His orders stay, without them.",
-      "An email that still waits for him is not sent. Says what it cannot reach."
+      "Erase a customer's personal data from both databases.",
+      "The orders remain, anonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat."
     })
-final class Forget implements Runnable {
+final class Forget implements Callable<Integer> {
+
+  private static final List<String> COUNTS =
+      List.of(
+          "/orderService/orders",
+          "/orderService/events",
+          "/orderService/answers",
+          "/notificationService/waiting",
+          "/notificationService/letters");
 
   @Mixin private OperatorCall call = new OperatorCall();
 
   @Option(names = "--address", required = true, description = "The customer's email address.")
   private String address = "";
 
+  @Option(names = "--require-match", description = "Exit with 1 if nothing matched the address.")
+  private boolean requireMatch;
+
   @Override
-  public void run() {
-    try (Site site = call.site()) {
-      JsonNode orders =
-          site.operator(Service.ORDER_SERVICE).post("/erasures", Map.of("address", address));
-      JsonNode emails =
-          site.operator(Service.NOTIFICATION_SERVICE)
-              .post(
-                  "/erasures",
-                  Map.of(
-                      "addresses",
-                      orders.required("addresses"),
-                      "orders",
-                      orders.required("orderIds")));
-      ObjectNode both = JsonMapper.shared().createObjectNode();
-      both.set("orderService", orders);
-      both.set("notificationService", emails);
-      call.answer(both, Forget::print);
+  public Integer call() {
+    try (Deployment deployment = call.deployment()) {
+      ObjectNode result =
+          erase(
+              deployment.operator(Service.ORDER_SERVICE),
+              deployment.operator(Service.NOTIFICATION_SERVICE));
+      boolean matched = COUNTS.stream().anyMatch(count -> result.at(count).asLong(0) > 0);
+      call.answer(result.put("matched", matched), this::print);
+      return requireMatch && !matched ? 1 : 0;
     }
   }
 
-  private static void print(JsonNode answer) {
+  private ObjectNode erase(ServiceClient orders, ServiceClient notifications) {
+    // Fails early: once the orders are erased, the address no longer leads to their ids.
+    notifications.get("/provider");
+    JsonNode erased = orders.post("/erasures", Map.of("address", address));
+    ObjectNode request = JsonMapper.shared().createObjectNode();
+    request.set("addresses", erased.required("addresses"));
+    request.set("orders", erased.required("orderIds"));
+    ObjectNode result = JsonMapper.shared().createObjectNode();
+    result.set("orderService", erased);
+    try {
+      return result.set("notificationService", notifications.post("/erasures", request));
+    } catch (ServerFailed e) {
+      throw new ServerFailed(
+          "The erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service: %s"
+              .formatted(e.getMessage(), request),
+          e);
+    }
+  }
+
+  private void print(JsonNode result) {
+    if (!result.path("matched").asBoolean()) {
+      Terminal.caution(
+          "Nothing matched %s, so nothing was erased. Check the spelling; the customer may already have been erased.",
+          address);
+      return;
+    }
     Terminal.good(
-        sentence(
-            answer,
-            "Forgotten in {orderService/orders} orders, {orderService/events} events,"
-                + " {orderService/answers} kept answers, {notificationService/waiting} waiting"
-                + " emails and {notificationService/letters} dead letters."));
-    Terminal.say("Out of reach, and gone at the latest:");
-    for (var topic : answer.at("/notificationService/keptInTopicsUntil").properties()) {
+        Table.sentence(
+            result,
+            "Erased from {orderService/orders} orders, {orderService/events} events, {orderService/answers} stored responses, {notificationService/waiting} waiting emails and {notificationService/letters} dead letters."));
+    Terminal.say("Copies remain until they expire:");
+    for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {
       Terminal.say("  Kafka, %s: %s", topic.getKey(), topic.getValue().asString());
     }
-    Terminal.say("  the email provider, backups and your own logs: as they are set");
+    Terminal.say("  the email provider, backups and your own logs: according to their retention");
     Terminal.say(
-        "An email of a payment of the last moments may still be under way: ask again then.");
+        "If the customer has just paid, an email may be in flight: repeat this command in a minute.");
   }
 }

@@ -18,7 +18,7 @@ final class Instance {
 
   @Parameters(
       paramLabel = "SERVICE[#N]",
-      description = "A service, or one of its instances like outbox-relay#2; alone: number 1.")
+      description = "Service or instance, such as outbox-relay#2 (default: instance 1).")
   private String name = "";
 
   /**
@@ -36,7 +36,7 @@ final class Instance {
               .orElseThrow(
                   () ->
                       new ServerFailed(
-                          "%1$s does not run. `./kabar start %1$s` starts it."
+                          "%1$s is not running. `./kabar start %1$s` starts it."
                               .formatted(instance.name())))
               .pid();
       change.accept(instance);
@@ -55,7 +55,7 @@ final class Instance {
         stack.start(name);
       }
       Terminal.say(
-          ran ? "%s runs already (process %s)." : "%s (process %s) is ready after %.1f s.",
+          ran ? "%s is already running (process %s)." : "%s (process %s) is ready after %.1f s.",
           instance.name(),
           instance.process().map(OsProcess::pid).orElse(null),
           (System.nanoTime() - begun) / 1e9);

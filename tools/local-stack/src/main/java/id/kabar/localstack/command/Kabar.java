@@ -1,6 +1,7 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.Checkout;
+import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
@@ -13,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +32,13 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * All of Kabar on this machine: what its commands share, and those of them that are a few lines.
+ * The {@code kabar} command: its global options, and the subcommands that take only a few lines.
  */
 @Command(
     name = "kabar",
-    description = "Runs all of Kabar on this machine, each part as a process of its own.",
+    description = "Run, operate and test Kabar.",
+    abbreviateSynopsis = true,
+    parameterListHeading = "%nArguments:%n",
     scope = ScopeType.INHERIT, // all commands have help, a version and the same exit codes
     mixinStandardHelpOptions = true,
     versionProvider = Kabar.Version.class,
@@ -42,6 +47,8 @@ import picocli.CommandLine.TypeConversionException;
     subcommands = {
       Up.class,
       Status.class,
+      Doctor.class,
+      Context.class,
       Demo.class,
       Pay.class,
       Check.class,
@@ -62,10 +69,10 @@ import picocli.CommandLine.TypeConversionException;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:done, and whatever was judged is as promised",
-      "1:it did not work, or a promise is broken; the message says why",
-      "2:the command was not understood",
-      "3:no stack runs, or not all of it does (status)"
+      "0:Success.",
+      "1:The command or a check failed.",
+      "2:Invalid usage.",
+      "3:Kabar is not running or, for status, not completely."
     })
 public final class Kabar {
 
@@ -92,27 +99,50 @@ public final class Kabar {
       scope = ScopeType.INHERIT,
       defaultValue = "${env:KABAR_DATA}",
       description =
-          "Where the stack keeps its data (KABAR_DATA; .kabar in the checkout, ~/.kabar/stack of a"
-              + " release).")
+          "Data folder of the local stack (KABAR_DATA). Default: .kabar in a checkout, ~/.kabar/stack for a release.",
+      paramLabel = "FOLDER")
   private @Nullable Path data;
 
   @Option(
       names = "--port-offset",
       scope = ScopeType.INHERIT,
       defaultValue = "${env:KABAR_PORT_OFFSET:-0}",
-      description = "Added to every port, for a second stack (KABAR_PORT_OFFSET; 0).")
+      description = "Number added to every port, to run a second stack (KABAR_PORT_OFFSET).",
+      paramLabel = "N")
   private int portOffset;
 
+  @Mixin private TargetOptions target = new TargetOptions();
+
+  private final Map<String, String> environment = new HashMap<>();
+
   public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
+    System.exit(commandLine(System.getenv()).execute(args));
   }
 
-  static CommandLine commandLine() {
-    return new CommandLine(new Kabar())
+  static CommandLine commandLine(Map<String, String> environment) {
+    Kabar kabar = new Kabar();
+    kabar.environment.putAll(environment);
+    kabar.environment.values().removeIf(String::isBlank);
+    return HelpLayout.apply(new CommandLine(kabar))
+        .setExecutionStrategy(new TargetGuard(kabar))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Instant.class, new PointInTime(Clock.system(ZoneId.systemDefault())))
         .registerConverter(UUID.class, Kabar::id)
         .setExecutionExceptionHandler(Kabar::explain);
+  }
+
+  TargetOptions target() {
+    return target;
+  }
+
+  /** The environment variables that are not blank. */
+  Map<String, String> environment() {
+    return environment;
+  }
+
+  /** The setting that would make a new stack use the user's own email provider. */
+  Optional<String> externalProvider() {
+    return ExternalProvider.find(environment, Path.of(""));
   }
 
   /** The stack of the chosen folder, whether it runs or not. */
@@ -121,7 +151,7 @@ public final class Kabar {
       throw new IllegalArgumentException(
           "The port offset must be between 0 and 40000, not %s.".formatted(portOffset));
     }
-    return LocalStack.at(dataOr(Checkout.find().data()), portOffset);
+    return LocalStack.at(dataOr(Checkout.find().data()), portOffset).withProviderFrom(environment);
   }
 
   /** The chosen folder, or another where none was chosen. */
@@ -133,26 +163,29 @@ public final class Kabar {
   LocalStack runningStack() {
     LocalStack stack = stack();
     if (!stack.isRunning()) {
-      throw new NotRunning("No stack runs on %s. `./kabar up` starts one.".formatted(stack.home()));
+      throw new NotRunning(
+          "No stack is running in %s. `./kabar up` starts one.".formatted(stack.home()));
     }
     return stack;
   }
 
-  @Command(description = "Stops everything in order; the data is kept unless --wipe is given.")
+  @Command(description = "Stop all services and keep their data.")
   void down(
-      @Option(names = "--wipe", description = "Delete the data, the logs and the password too.")
+      @Option(
+              names = "--wipe",
+              description = "Also delete the data, the logs and the operator password.")
           boolean wipe)
       throws IOException {
     LocalStack stack = stack();
     if (!Files.exists(stack.home())) {
-      Terminal.say("There is no stack on %s.", stack.home());
+      Terminal.say("There is no stack in %s.", stack.home());
       return;
     }
     try (var _ = stack.folder().lock()) {
       long running = stack.instances().values().stream().filter(ServerProcess::isAlive).count();
       stack.stop();
       Terminal.say(
-          running == 0 ? "Nothing ran on %2$s." : "Stopped %1$s processes of %2$s.",
+          running == 0 ? "Nothing was running in %2$s." : "Stopped %1$s processes of %2$s.",
           running,
           stack.home());
       if (wipe) {
@@ -162,41 +195,42 @@ public final class Kabar {
     }
   }
 
-  @Command(description = "SIGKILL: it ends at once and can save nothing.")
+  @Command(description = "Kill a process with SIGKILL.")
   void kill(@Mixin Instance instance) throws IOException {
     instance.change(
-        ServerProcess::kill, "%1$s (process %2$s) is killed. `./kabar start %1$s` brings it back.");
+        ServerProcess::kill, "Killed %1$s (process %2$s). Restart it with `./kabar start %1$s`.");
   }
 
-  @Command(description = "SIGSTOP: it keeps its connections and does nothing.")
+  @Command(description = "Suspend a process with SIGSTOP; its connections stay open.")
   void freeze(@Mixin Instance instance) throws IOException {
     instance.change(
-        ServerProcess::freeze, "%1$s (process %2$s) is frozen. `./kabar thaw %1$s` lets it go on.");
+        ServerProcess::freeze,
+        "Suspended %1$s (process %2$s). Resume it with `./kabar thaw %1$s`.");
   }
 
-  @Command(description = "SIGCONT: a frozen one goes on where it was.")
+  @Command(description = "Resume a suspended process with SIGCONT.", aliases = "unfreeze")
   void thaw(@Mixin Instance instance) throws IOException {
-    instance.change(ServerProcess::thaw, "%s (process %s) goes on.");
+    instance.change(ServerProcess::thaw, "Resumed %s (process %s).");
   }
 
-  @Command(description = "Lets it finish what it has begun and end.")
+  @Command(description = "Stop one process gracefully.")
   void stop(@Mixin Instance instance) throws IOException {
     instance.change(
-        ServerProcess::stop,
-        "%1$s (process %2$s) is stopped. `./kabar start %1$s` brings it back.");
+        ServerProcess::stop, "Stopped %1$s (process %2$s). Restart it with `./kabar start %1$s`.");
   }
 
-  @Command(description = "Starts one that was stopped, killed or has crashed.")
+  @Command(description = "Start a process that was stopped or killed, or that crashed.")
   void start(@Mixin Instance instance) throws IOException {
     instance.start();
   }
 
-  @Command(description = "Starts or ends instances until there are so many of each.")
+  @Command(description = "Set the number of instances of a service.")
   void scale(
       @Parameters(
               arity = "1..*",
               paramLabel = "SERVICE=COUNT",
-              description = "For instance outbox-relay=4; notification-service can be scaled too.")
+              description =
+                  "outbox-relay or notification-service and up to 32 instances, such as outbox-relay=4.")
           Map<String, Integer> counts)
       throws IOException {
     LocalStack stack = runningStack();
@@ -209,23 +243,25 @@ public final class Kabar {
     }
   }
 
-  @Command(description = "Prints what a service has written.")
+  @Command(description = "Print a service's log.")
   int logs(
-      @Parameters(paramLabel = "SERVICE[#N]", description = "As in `status`; alone: number 1.")
+      @Parameters(
+              paramLabel = "SERVICE[#N]",
+              description = "Service or instance, such as outbox-relay#2 (default: instance 1).")
           String name,
       @Option(
               names = {"-f", "--follow"},
-              description = "Go on with what is written from now on, until Ctrl-C.")
+              description = "Keep printing new lines until Ctrl-C.")
           boolean follow,
       @Option(
               names = {"-n", "--lines"},
               defaultValue = "50",
-              description = "How many of the last lines (${DEFAULT-VALUE}).")
+              description = "Number of lines (default: ${DEFAULT-VALUE}).")
           int lines)
       throws IOException, InterruptedException {
     Path log = stack().folder().log(InstanceName.parse(name));
     if (!Files.exists(log)) {
-      throw new ServerFailed("%s has written nothing yet: there is no %s.".formatted(name, log));
+      throw new ServerFailed("%s has no log yet: %s does not exist.".formatted(name, log));
     }
     String last = Integer.toString(lines);
     if (follow) {
@@ -240,22 +276,23 @@ public final class Kabar {
 
   @Command(
       description = {
-        "Prints a token for the orders API of a stack that was started with --secure:",
-        "curl -H \"Authorization: Bearer $(${sys:kabar.command:-./kabar} token)\""
-            + " localhost:8080/orders"
+        "Print a test token for the orders API.",
+        "Requires a stack started with `up --secure`. Send the token in the header `Authorization: Bearer TOKEN`."
       })
   void token(
-      @Option(names = "--customer", description = "Only for this customer's orders.")
+      @Option(
+              names = "--customer",
+              description = "Limit the token to the orders of this email address.")
           @Nullable String customer) {
     String token = stack().folder().token(customer);
     if (token == null) {
       throw new ServerFailed(
-          "This stack asks for no tokens. `./kabar up --secure` starts one that does.");
+          "This stack does not require tokens. Start one that does with `./kabar up --secure`.");
     }
     Terminal.say(token);
   }
 
-  @Command(description = "Says where Kabar runs: local, compose or kind.")
+  @Command(description = "Print where Kabar is running: local, compose or kind.")
   void where(@Mixin SiteOption on) {
     try (Site site = on.site()) {
       Terminal.say(site.platform().toString());
@@ -267,12 +304,11 @@ public final class Kabar {
       return UUID.fromString(typed);
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(
-          "'%s' is no id, such as 019b2f04-7d3c-7b1e-9c55-3f0d6a2e8b11".formatted(typed));
+          "'%s' is not a UUID, such as 019b2f04-7d3c-7b1e-9c55-3f0d6a2e8b11".formatted(typed));
     }
   }
 
-  // What a person can understand and mend is a sentence; anything else is a fault of ours and shows
-  // where.
+  // Errors that a user can fix get one line. Any other is a bug and keeps its stack trace.
   private static int explain(Exception problem, CommandLine command, ParseResult arguments)
       throws Exception {
     int code =

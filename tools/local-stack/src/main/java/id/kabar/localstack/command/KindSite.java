@@ -1,6 +1,7 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.Checkout;
+import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.command.Site.Platform;
 import id.kabar.localstack.command.Site.Tool;
@@ -13,6 +14,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The cluster of k8s/kind. Two ports of its node are this machine's (cluster.yaml); whatever else
@@ -69,6 +71,11 @@ final class KindSite implements Site {
   }
 
   @Override
+  public boolean usesStub() {
+    return ExternalProvider.inVariables(variables("deployment/notification-service")).isEmpty();
+  }
+
+  @Override
   public void close() {
     ServerProcess.stopAll(forwards);
   }
@@ -89,15 +96,21 @@ final class KindSite implements Site {
     return here;
   }
 
-  /** A workload's variable, also one from a Secret; in our own images nobody can be asked. */
   private String variable(String workload, String name) {
+    String value = variables(workload).get(name);
+    if (value == null) {
+      throw new ServerFailed("%s has no %s that kubectl can read.".formatted(workload, name));
+    }
+    return value;
+  }
+
+  /** Includes values from Secrets. The images have no shell that could print them. */
+  private Map<String, String> variables(String workload) {
     return kubectl
         .run("set", "env", workload, "--list", "--resolve")
         .lines()
-        .filter(line -> line.startsWith(name + "="))
-        .map(line -> line.substring(name.length() + 1))
-        .findFirst()
-        .orElseThrow(
-            () -> new ServerFailed("%s has no %s that can be read".formatted(workload, name)));
+        .map(line -> line.split("=", 2))
+        .filter(pair -> pair.length == 2)
+        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last));
   }
 }

@@ -11,33 +11,33 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "notifications",
     description = {
-      "Whether emails are sent, and an operator's last word on it.",
-      "A command counts for all instances of notification-service, restarts included, until resume."
+      "Show, pause or resume the sending of emails.",
+      "Pause and force apply to all instances and survive restarts until you resume."
     })
 final class Notifications {
 
-  @Command(description = "Whether the provider is called, as the instance sees it that is asked.")
+  @Command(description = "Show whether emails are being sent, and why not.")
   void status(@Mixin OperatorCall call) {
     call.get("/provider", Notifications::print);
   }
 
-  @Command(description = "Sends no emails: they wait, however long.")
+  @Command(description = "Pause sending; emails stay queued indefinitely.")
   void pause(@Mixin OperatorCall call, @Mixin Reason reason) {
     command(call, "pause", reason);
   }
 
-  @Command(description = "Ends pause or force: the circuit breaker decides again.")
+  @Command(description = "End a pause or force and return to automatic control.")
   void resume(@Mixin OperatorCall call, @Mixin Reason reason) {
     command(call, "resume", reason);
   }
 
-  @Command(description = "Calls the provider whatever the circuit breaker says and it asked for.")
+  @Command(description = "Send despite the circuit breaker and the provider's Retry-After.")
   void force(@Mixin OperatorCall call, @Mixin Reason reason) {
     command(call, "force", reason);
   }
 
   static final class Reason extends OperatorCall.Request {
-    @Option(names = "--reason", required = true, description = "Why.")
+    @Option(names = "--reason", required = true, description = "Reason for the audit log.")
     String reason = "";
   }
 
@@ -49,7 +49,7 @@ final class Notifications {
     Terminal.say("%s", state(provider));
     if (provider.path("waiting").asLong() > 0) {
       Terminal.say(
-          "%s wait; the oldest should have gone %s s ago.",
+          "Waiting emails: %s; the oldest is %s s overdue.",
           provider.path("waiting").asLong(), provider.path("oldestMillis").asLong() / 1_000);
     }
     JsonNode orders = provider.path("orders");
@@ -63,31 +63,34 @@ final class Notifications {
     boolean open = text(provider, "gate").equals("OPEN");
     String words =
         switch (text(provider, "manual")) {
-          case "PAUSED" -> "Emails wait by order of {manualBy}: {manualReason}";
-          case "FORCED" ->
-              "The provider is called whatever the circuit breaker says, by order of {manualBy}:"
-                  + " {manualReason}";
-          default -> open ? "Emails are sent." : whyTheyWait(provider);
+          case "PAUSED" -> "Sending is paused by {manualBy}: {manualReason}";
+          case "FORCED" -> "Sending is forced by {manualBy}: {manualReason}";
+          default -> open ? active(provider) : whyTheyWait(provider);
         };
     return sentence(provider, words);
   }
 
+  private static String active(JsonNode provider) {
+    return provider.path("orderServiceFailure").isString()
+        ? "The provider is available, but reconciliation and emails that need a customer lookup are blocked: {orderServiceFailure}"
+        : "Sending is active.";
+  }
+
   private static String whyTheyWait(JsonNode provider) {
     if (provider.path("givingUp").asBoolean()) {
-      return "The provider has been away since {since}, longer than emails wait: each is reported"
-          + " as a dead letter, and sent once it is back.";
+      return "The provider has been unavailable since {since}, longer than notification.outage.hold. Waiting emails become dead letters and are sent automatically when it recovers.";
     }
     String reason =
         switch (text(provider, "reason")) {
-          case "REFUSED" -> "{refusal}. They go once that is mended.";
+          case "REFUSED" -> "{refusal}. Sending resumes automatically once this is fixed.";
           case "THROTTLED" ->
-              "the provider asked for a pause, %s s more."
+              "rate limited by the provider for another %s s."
                   .formatted(Math.round(provider.path("throttledMillis").asLong() / 1_000.0));
           default ->
               text(provider, "gate").equals("PROBE")
-                  ? "one of them finds out whether the provider is back."
-                  : "the provider fails.";
+                  ? "probing the provider with one email."
+                  : "the provider is unavailable.";
         };
-    return "Emails wait since {since}: " + reason;
+    return "Sending is suspended since {since}: " + reason;
   }
 }

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What an operator asks of a service, or has it do; answered for people or for programs. */
+/** A request to an operator API, whose response is printed as text or as JSON. */
 final class OperatorCall extends SiteOption {
 
-  @Option(names = "--json", description = "The service's own answer, for programs.")
+  @Option(names = "--json", description = "Print the service's JSON response.")
   private boolean json;
 
   void get(String path) {
@@ -38,10 +38,10 @@ final class OperatorCall extends SiteOption {
 
   /** Any calls of the service that has this path: a relay, or notification-service. */
   void ask(String path, Function<ServiceClient, JsonNode> calls, Consumer<JsonNode> forPeople) {
-    try (Site site = site()) {
+    try (Deployment deployment = deployment()) {
       Service service =
           path.startsWith("/outbox") ? Service.OUTBOX_RELAY : Service.NOTIFICATION_SERVICE;
-      answer(calls.apply(site.operator(service)), forPeople);
+      answer(calls.apply(deployment.operator(service)), forPeople);
     }
   }
 

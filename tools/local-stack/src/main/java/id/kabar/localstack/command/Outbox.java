@@ -9,49 +9,55 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "outbox",
-    description = "What waits in the outbox, and what an operator can do with it.")
+@Command(name = "outbox", description = "Inspect, pause, retry or replay events in the outbox.")
 final class Outbox {
 
   /** Which events are meant. */
   static class Events extends OperatorCall.Request {
-    @Option(names = "--id", description = "This event.")
+    @Option(names = "--id", description = "Filter by event id.")
     @Nullable UUID id;
 
-    @Option(names = "--type", description = "Events of this type.")
+    @Option(names = "--type", description = "Filter by event type, such as OrderPaid.")
     @Nullable String eventType;
 
-    @Option(names = "--aggregate", description = "Events of this order.")
+    @Option(
+        names = {"--order", "--aggregate"},
+        description = "Filter by order (aggregate) id.")
     @Nullable String aggregateId;
   }
 
   /** Which parked events are meant. */
   static class Parked extends Events {
-    @Option(names = "--error", description = "With this in their reason.")
+    @Option(names = "--error", description = "Filter by text in the error message.")
     @Nullable String error;
   }
 
   /** What is done to parked events. */
   static class Retry extends Parked {
-    @Option(names = "--all", description = "Every parked event.")
+    @Option(names = "--all", description = "Select all parked events.")
     boolean all;
 
-    @Option(names = "--dry-run", description = "Only count them.")
+    @Option(names = "--dry-run", description = "Count the matching events and change nothing.")
     boolean dryRun;
   }
 
   static final class Discard extends Retry {
-    @Option(names = "--reason", description = "For the audit line.")
+    @Option(names = "--reason", description = "Reason for the audit log.")
     @Nullable String reason;
   }
 
   /** Which published events are sent again. */
   static final class Replay extends Events {
-    @Option(names = "--from", description = "Published since then: " + PointInTime.EXAMPLES + ".")
+    @Option(
+        names = {"--since", "--from"},
+        paramLabel = "TIME",
+        description = "Published at or after this time: " + PointInTime.EXAMPLES + ".")
     @Nullable Instant publishedFrom;
 
-    @Option(names = "--before", description = "Published before then.")
+    @Option(
+        names = {"--until", "--before"},
+        paramLabel = "TIME",
+        description = "Published before this time.")
     @Nullable Instant publishedBefore;
 
     @Option(names = "--first-id", description = "The first id of a range.")
@@ -60,68 +66,73 @@ final class Outbox {
     @Option(names = "--last-id", description = "The last id of a range.")
     @Nullable UUID lastId;
 
-    @Option(names = "--all", description = "Everything the archive can send again.")
+    @Option(names = "--all", description = "Select all archived events that have a payload.")
     boolean all;
 
-    @Option(names = "--per-second", description = "Events a second (100).")
+    @Option(
+        names = {"--rate", "--per-second"},
+        description = "Maximum events per second (default: 100).")
     @Nullable Integer perSecond;
 
-    @Option(names = "--dry-run", description = "Only count them.")
+    @Option(names = "--dry-run", description = "Count the matching events and change nothing.")
     boolean dryRun;
 
-    @Option(names = "--reason", description = "For the audit line.")
+    @Option(names = "--reason", description = "Reason for the audit log.")
     @Nullable String reason;
   }
 
-  @Command(
-      description = "How much waits, for how long, in which buckets; who relays; whether paused.")
+  @Command(description = "Show the backlog, the relays and whether publishing is paused.")
   void status(@Mixin OperatorCall call) {
     call.get("/outbox");
   }
 
-  @Command(description = "Events that wait for an operator, with their reasons.")
+  @Command(description = "List events that could not be published, with their errors.")
   void parked(@Mixin OperatorCall call, @Mixin Parked parked) {
     call.get("/outbox/parked" + parked.query());
   }
 
-  @Command(description = "Sends parked events again, from their first attempt.")
+  @Command(description = "Retry parked events with a new set of attempts.")
   void retry(@Mixin OperatorCall call, @Mixin Retry order) {
     call.post("/outbox/parked/retry", order);
   }
 
-  @Command(description = "Never sends parked events; their orders' later events go on.")
+  @Command(description = "Discard parked events and unblock their orders' later events.")
   void discard(@Mixin OperatorCall call, @Mixin Discard order) {
     call.post("/outbox/parked/discard", order);
   }
 
   @Command(
       description = {
-        "Sends published events again from the archive, under their own ids.",
-        "Whoever removes repeats by event id, as notification-service does, sees nothing new."
+        "Publish archived events again with their original ids.",
+        "Consumers that deduplicate by event id, such as notification-service, skip the events they already have."
       })
   void replay(@Mixin OperatorCall call, @Mixin Replay order) {
     call.post("/outbox/replays", order);
   }
 
-  @Command(description = "The latest replays, and how far they are.")
+  @Command(description = "List recent replays and their progress.")
   void replays(@Mixin OperatorCall call) {
     call.get("/outbox/replays");
   }
 
-  @Command(description = "Ends a replay; what it has not sent yet stays unsent.")
+  @Command(description = "Cancel the rest of a replay.")
   void cancel(
       @Mixin OperatorCall call,
-      @Parameters(paramLabel = "REPLAY", description = "Its number, see `replays`.") long replay) {
+      @Parameters(paramLabel = "REPLAY", description = "Replay id, as listed by `replays`.")
+          long replay) {
     call.post("/outbox/replays/%s/cancel".formatted(replay), Map.of());
   }
 
   @Command(
-      description = "Stops all relays, also over their restarts; returns when nothing is sent.")
+      description = {
+        "Pause all relays.",
+        "Returns when no batch is in flight. The pause survives restarts."
+      })
   void pause(@Mixin OperatorCall call, @Mixin Notifications.Reason reason) {
     call.post("/outbox/pause", reason);
   }
 
-  @Command(description = "Lets them go on.")
+  @Command(description = "Resume publishing.")
   void resume(@Mixin OperatorCall call) {
     call.post("/outbox/resume", Map.of());
   }

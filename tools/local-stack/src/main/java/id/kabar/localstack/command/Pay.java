@@ -11,23 +11,28 @@ import picocli.CommandLine.Option;
 @Command(
     name = "pay",
     description = {
-      "Places and pays orders, one after the other, and does not look after their emails.",
-      "Its customers insist: what is refused or not answered they ask again, under the same key."
+      "Place and pay test orders without waiting for their emails.",
+      "Failed requests are retried with the same idempotency key."
     })
 final class Pay implements Runnable {
 
   @Mixin private SiteOption on = new SiteOption();
 
-  @Option(names = "--orders", description = "How many (${DEFAULT-VALUE}).")
+  @Option(names = "--orders", description = "Number of orders (default: ${DEFAULT-VALUE}).")
   private int orders = 20;
 
-  @Option(names = "--per-second", description = "How many at most in a second (${DEFAULT-VALUE}).")
+  @Option(
+      names = {"--rate", "--per-second"},
+      description = "Maximum orders per second (default: ${DEFAULT-VALUE}).")
   private int perSecond = 10;
 
-  @Option(names = "--patience", description = "How long a customer insists (${DEFAULT-VALUE}).")
-  private int patienceSeconds = 120;
+  @Option(
+      names = {"--timeout", "--patience"},
+      paramLabel = "SECONDS",
+      description = "Retry timeout (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 120;
 
-  private int refusals;
+  private int retries;
 
   @Override
   public void run() {
@@ -42,28 +47,28 @@ final class Pay implements Runnable {
         int customer = number;
         long turn = begun + (number - 1) * 1_000_000_000L / perSecond;
         Polling.pauseUntil(turn);
-        Shop.Order order = insist(() -> shop.place(customer));
-        insist(() -> shop.pay(order));
+        Shop.Order order = withRetries(() -> shop.place(customer));
+        withRetries(() -> shop.pay(order));
       }
     }
     Terminal.say(
-        "%s orders paid in %.1f s; %s calls were refused and asked again.",
-        orders, (System.nanoTime() - begun) / 1e9, refusals);
+        "%s orders paid in %.1f s; %s requests were retried.",
+        orders, (System.nanoTime() - begun) / 1e9, retries);
   }
 
-  private Shop.Order insist(Supplier<Shop.Order> call) {
+  private Shop.Order withRetries(Supplier<Shop.Order> call) {
     long begun = System.nanoTime();
     while (true) {
       try {
         return call.get();
-      } catch (ServerFailed refusal) {
-        if (System.nanoTime() - begun > patienceSeconds * 1e9) {
+      } catch (ServerFailed failure) {
+        if (System.nanoTime() - begun > timeoutSeconds * 1e9) {
           throw new ServerFailed(
               "An order could not be paid within %s s: %s"
-                  .formatted(patienceSeconds, refusal.getMessage()),
-              refusal);
+                  .formatted(timeoutSeconds, failure.getMessage()),
+              failure);
         }
-        refusals++;
+        retries++;
         Polling.pause(Duration.ofMillis(250));
       }
     }

@@ -23,17 +23,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "plant",
-    description = "Writes into order.paid what no relay writes in a calm hour.")
+    name = "inject",
+    aliases = "plant",
+    description = "Publish duplicate or malformed test records to order.paid.")
 final class Plant {
 
-  @Command(description = "Every record once more, as a relay does that missed the broker's answer.")
-  void repeats(
+  @Command(
+      aliases = "repeats",
+      description = "Publish existing records again, as a relay does after a crash.")
+  void duplicates(
       @Mixin SiteOption on,
       @Option(
               names = "--since",
               required = true,
-              description = "Those written since then: " + PointInTime.EXAMPLES + ".")
+              description = "Published at or after this time: " + PointInTime.EXAMPLES + ".")
           Instant since) {
     try (Site site = on.site()) {
       String kafka = site.sources().kafka(); // asked once: a cluster's port is forwarded for it
@@ -48,25 +51,26 @@ final class Plant {
                   .filter(it -> it.topic().equals(History.TOPIC))
                   .filter(it -> !it.timestamp().isBefore(since))
                   .map(it -> record(it.partition(), it.key(), it.headers(), it.value())));
-      Terminal.say("%s records are in the topic once more.", count);
+      Terminal.say("Published %s duplicate records.", count);
     }
   }
 
   @Command(
+      aliases = "poison",
       description = {
-        "Records that nobody can read: not JSON, empty, a field missing, of an unknown type.",
-        "A header marks them, and `kabar check` takes them for no ghosts."
+        "Publish records that the consumer cannot read.",
+        "They rotate through invalid JSON, an empty value, a missing field and an unknown type. A header marks them as test records for `kabar check`."
       })
-  void poison(
+  void malformed(
       @Mixin SiteOption on,
       @Option(
               names = "--records",
               defaultValue = "4",
-              description = "How many (${DEFAULT-VALUE}: one of each kind).")
+              description = "Number of records (default: ${DEFAULT-VALUE}).")
           int count) {
     try (Site site = on.site()) {
       write(site.sources().kafka(), IntStream.range(0, count).mapToObj(Plant::unreadable));
-      Terminal.say("%s unreadable records are in the topic.", count);
+      Terminal.say("Published %s malformed records.", count);
     }
   }
 
@@ -106,7 +110,7 @@ final class Plant {
       producer.flush();
       for (Future<RecordMetadata> each : written) {
         if (each.state() != Future.State.SUCCESS) {
-          throw new ServerFailed("Kafka did not take the records: " + each.exceptionNow());
+          throw new ServerFailed("Failed to publish the records: " + each.exceptionNow());
         }
       }
       return written.size();

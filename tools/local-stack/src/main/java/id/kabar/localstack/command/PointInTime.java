@@ -62,7 +62,8 @@ record PointInTime(Clock clock) implements ITypeConverter<Instant> {
       };
     } catch (DateTimeException | ArithmeticException e) {
       throw new TypeConversionException(
-          "'%s' is no time I know; try %s or 2026-12-18T21:00:00+07:00".formatted(typed, EXAMPLES));
+          "'%s' is not a valid time; try %s or 2026-12-18T21:00:00+07:00"
+              .formatted(typed, EXAMPLES));
     }
   }
 }

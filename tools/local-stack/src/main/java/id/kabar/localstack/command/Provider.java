@@ -16,59 +16,72 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Command(
-    name = "provider",
-    description = "Breaks the email stub's answers, mends them, or prints its account.")
+    name = "stub",
+    aliases = "provider",
+    description = "Make email-stub fail, reset it, or list its deliveries.")
 final class Provider {
 
   private static final String FAULTS = "/__admin/faults";
 
-  @Command(description = "Switches on a fault; the stub's README describes them.")
-  void breaks(
+  @Command(
+      aliases = "breaks",
+      description = "Enable one of the faults listed in email-stub's README.")
+  void fail(
       @Mixin SiteOption on,
-      @Parameters(paramLabel = "JSON", description = "Like '{\"mode\":\"status\",\"status\":503}'")
+      @Parameters(
+              paramLabel = "JSON",
+              description = "The fault, such as '{\"mode\":\"status\",\"status\":503}'")
           String fault,
-      @Option(names = "--until-felt", description = "Wait until it has met so many calls.")
+      @Option(
+              names = {"--await", "--until-felt"},
+              paramLabel = "N",
+              description = "Wait until the stub has received this many requests.")
           int felt,
       @Option(
-              names = "--patience",
+              names = {"--timeout", "--patience"},
+              paramLabel = "SECONDS",
               defaultValue = "120",
-              description = "How long to wait for them (${DEFAULT-VALUE}).")
-          int patienceSeconds) {
+              description = "Timeout for --await (default: ${DEFAULT-VALUE}).")
+          int timeoutSeconds) {
     try {
       JsonMapper.shared().readTree(fault);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("The fault is no JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException(
+          "The fault is not valid JSON: " + e.getOriginalMessage(), e);
     }
     try (Site site = on.site()) {
       ServiceClient stub = ServiceClient.of(site.url(Service.EMAIL_STUB));
       long before = calls(stub);
       stub.call("PUT", FAULTS, fault).orFail();
-      Terminal.say("The provider breaks: %s", fault);
+      Terminal.say("Fault enabled: %s", fault);
       boolean enough =
           Polling.until(
-              Duration.ofSeconds(patienceSeconds),
+              Duration.ofSeconds(timeoutSeconds),
               Duration.ofMillis(100),
               () -> felt == 0 || calls(stub) - before >= felt);
       if (!enough) {
         throw new ServerFailed(
-            "Within %s s the provider had fewer than %s calls.".formatted(patienceSeconds, felt));
+            "Within %s s the stub received fewer than %s requests."
+                .formatted(timeoutSeconds, felt));
       }
       if (felt > 0) {
-        Terminal.say("%s calls have met it.", calls(stub) - before);
+        Terminal.say("The stub received %s requests.", calls(stub) - before);
       }
     }
   }
 
-  @Command(description = "Switches off all faults.")
-  void works(@Mixin SiteOption on) {
+  @Command(aliases = "works", description = "Disable all faults.")
+  void reset(@Mixin SiteOption on) {
     try (Site site = on.site()) {
       ServiceClient.of(site.url(Service.EMAIL_STUB)).call("DELETE", FAULTS, null).orFail();
-      Terminal.say("The provider works.");
+      Terminal.say("All faults are disabled.");
     }
   }
 
-  @Command(description = "Prints what the stub did under each key, a line of JSON each.")
-  void account(@Mixin SiteOption on) {
+  @Command(
+      aliases = "account",
+      description = "Print the stub's counts per idempotency key as JSON lines.")
+  void deliveries(@Mixin SiteOption on) {
     try (Site site = on.site()) {
       Terminal.say(String.join("\n", Sources.account(site.url(Service.EMAIL_STUB))));
     }

@@ -30,8 +30,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "psql",
     description = {
-      "Opens a database as the service that owns it, with psql where that is installed.",
-      "Elsewhere a small prompt reads statements that end with ;"
+      "Open a SQL prompt on one of the stack's databases.",
+      "Uses psql if it is installed, otherwise a built-in prompt."
     })
 final class Psql implements Callable<Integer> {
 
@@ -41,15 +41,15 @@ final class Psql implements Callable<Integer> {
 
   @ParentCommand private Kabar kabar = new Kabar();
 
-  @Parameters(paramLabel = "orders|notifications", description = "Which database.")
+  @Parameters(paramLabel = "orders|notifications", description = "Database name.")
   private String database = "";
 
   @Option(
       names = {"-c", "--command"},
-      description = "Run this and end.")
+      description = "Run this SQL and exit.")
   private @Nullable String sql;
 
-  @Option(names = "--built-in", description = "The small prompt even where psql is installed.")
+  @Option(names = "--built-in", description = "Use the built-in prompt even if psql is installed.")
   private boolean builtIn;
 
   @Override
@@ -57,7 +57,7 @@ final class Psql implements Callable<Integer> {
     String owner = OWNERS.get(database);
     if (owner == null) {
       throw new IllegalArgumentException(
-          "There is no database '%s'. There are: orders, notifications.".formatted(database));
+          "Unknown database '%s'. Available: orders, notifications.".formatted(database));
     }
     LocalStack stack = kabar.runningStack();
     if (!builtIn && Programs.isInstalled("psql")) {
@@ -68,7 +68,7 @@ final class Psql implements Callable<Integer> {
       return (sql == null ? prompt(connection) : run(connection, sql)) ? 0 : 1;
     } catch (SQLException e) {
       throw new ServerFailed(
-          "PostgreSQL does not answer (%s). `./kabar start postgres` if it is down."
+          "Cannot connect to PostgreSQL (%s). Run `./kabar start postgres` if it is down."
               .formatted(e.getMessage()),
           e);
     }
@@ -152,6 +152,6 @@ final class Psql implements Callable<Integer> {
       table.row((Object[]) row);
     }
     table.print();
-    Terminal.say("(rows: %s%s)", rows, result.next() ? ", there are more" : "");
+    Terminal.say("(rows: %s%s)", rows, result.next() ? ", truncated" : "");
   }
 }

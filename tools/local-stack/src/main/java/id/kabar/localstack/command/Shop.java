@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServiceClient;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -24,6 +25,10 @@ final class Shop {
 
   /** A customer of a running Kabar, with the token that its order-service may ask for. */
   Shop(Site site) {
+    if (!site.usesStub()) {
+      throw new ServerFailed(
+          "This deployment sends through your email provider, so no test orders were placed. Use `./kabar email test --to ADDRESS`, or restart it without the provider settings.");
+    }
     String token = site.token();
     this.orders =
         ServiceClient.of(site.url(Service.ORDER_SERVICE))

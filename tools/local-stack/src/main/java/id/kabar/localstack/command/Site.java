@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running Kabar, as this machine reaches it. Addresses are looked up when they are asked for: not
- * every command needs them all, and some of them cost a connection that {@link #close} ends.
+ * A deployment on this machine, whose databases, broker and stub are accessible too. Addresses are
+ * resolved on demand, because some need a port forward that {@link #close} ends.
  */
-interface Site extends AutoCloseable {
+interface Site extends Deployment {
 
   /** The ways in which all of Kabar runs on one machine, each with the command that starts it. */
   enum Platform {
@@ -61,9 +61,9 @@ interface Site extends AutoCloseable {
             .toList();
     if (running.isEmpty()) {
       throw new Kabar.NotRunning(
-          "No Kabar runs%s. Start one: %s."
+          "Kabar is not running%s. Start it with %s. For a remote deployment, use --context or the URL options in `./kabar --help`."
               .formatted(
-                  wanted == null ? "" : " on " + wanted,
+                  wanted == null ? " on this machine" : " on " + wanted,
                   Arrays.stream(Platform.values())
                       .filter(each -> wanted == null || each == wanted)
                       .map(each -> "`%s` (%s)".formatted(each.startedBy, each))
@@ -71,7 +71,7 @@ interface Site extends AutoCloseable {
     }
     if (running.size() > 1) {
       throw new IllegalArgumentException(
-          "Several run: %s. Say with --on which one you mean."
+          "Several deployments are running: %s. Select one with --on."
               .formatted(
                   running.stream().map(each -> each.platform().toString()).collect(joining(", "))));
     }
@@ -95,12 +95,13 @@ interface Site extends AutoCloseable {
   /** Where a history is collected from. */
   Sources sources();
 
-  default ServiceClient operator(Service service) {
-    return ServiceClient.asOperator(url(service), operatorPassword());
-  }
+  /** Whether emails go to email-stub, so that test orders cannot reach a real mailbox. */
+  boolean usesStub();
 
   @Override
-  default void close() {}
+  default ServiceClient operator(Service service) {
+    return ServiceClient.asOperator(url(service), operatorPassword()).withTimeout(TIMEOUT);
+  }
 
   /** The processes of the local stack. */
   record LocalSite(LocalStack stack) implements Site {
@@ -139,6 +140,11 @@ interface Site extends AutoCloseable {
     @Override
     public Sources sources() {
       return Sources.of(stack);
+    }
+
+    @Override
+    public boolean usesStub() {
+      return stack.folder().externalProvider().isEmpty();
     }
   }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Which of the running Kabars a command is about. */
+/** Selects the deployment that a command acts on. */
 class SiteOption {
 
   @Spec(Spec.Target.MIXEE)
@@ -15,10 +15,27 @@ class SiteOption {
   @Option(
       names = "--on",
       paramLabel = "local|compose|kind",
-      description = "Where Kabar runs; may be left out where only one does.")
+      description = "Deployment on this machine; required only if several are running.")
   private @Nullable Platform platform;
 
+  /** The deployment on this machine. */
   final Site site() {
-    return Site.find(((Kabar) command.root().userObject()).stack(), platform);
+    return Site.find(kabar().stack(), platform);
+  }
+
+  /** The remote deployment if one is selected, otherwise the one on this machine. */
+  final Deployment deployment() {
+    TargetOptions target = kabar().target();
+    if (platform != null && target.isExplicit()) {
+      throw new IllegalArgumentException(
+          "--on selects a deployment on this machine and cannot be combined with remote options.");
+    }
+    return platform == null && target.selectedBy(kabar().environment()).isPresent()
+        ? target.resolve(kabar().environment())
+        : site();
+  }
+
+  private Kabar kabar() {
+    return (Kabar) command.root().userObject();
   }
 }

@@ -20,9 +20,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "soak",
     description = {
-      "Lets customers buy at a steady rate on a stack of its own, and watches what its processes"
-          + " and tables take.",
-      "Writes soak.md and soak.csv, and lets the history judge. Ctrl-C ends it all."
+      "Run a steady load on a separate stack and detect leaks.",
+      "Tracks memory, files, threads and table sizes, writes soak.md and soak.csv, and verifies the guarantees."
     })
 final class Soak implements Callable<Integer> {
 
@@ -31,7 +30,7 @@ final class Soak implements Callable<Integer> {
   @Option(
       names = "--minutes",
       defaultValue = "30",
-      description = "How long (${DEFAULT-VALUE}); under 5 there is little to judge.")
+      description = "Duration (default: ${DEFAULT-VALUE}). Trends need at least 5.")
   private double minutes;
 
   @Mixin private CustomerOptions customers = new CustomerOptions();
@@ -40,17 +39,16 @@ final class Soak implements Callable<Integer> {
   public Integer call() throws IOException {
     if (!Files.isExecutable(Java.program("jcmd"))) {
       throw new ServerFailed(
-          "This needs a JDK 25, not only a runtime: its jcmd measures the heaps. Set JAVA_HOME to"
-              + " one.");
+          "This needs a JDK 25, not only a runtime: its jcmd measures the heaps. Set JAVA_HOME to one.");
     }
     Options options = customers.options(1, minutes, Set.of());
     Path home = kabar.dataOr(Checkout.find().dataOf("soak"));
     Terminal.title("Soaking for %.1f minutes; logs and report in %s", minutes, home);
     if (new SoakRun(LocalStack.onFreePorts(home), options, Terminal::say).run()) {
-      Terminal.good("all is flat, and no promise was broken");
+      Terminal.good("Resource usage is stable and all guarantees held.");
       return 0;
     }
-    Terminal.error("something grows, or a promise was broken");
+    Terminal.error("Resource usage grew or a guarantee was violated; see soak.md.");
     return 1;
   }
 }

@@ -21,12 +21,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Command(
     name = "status",
-    description = "Shows each process: id, ports, health, memory. Exit code 3 unless all are up.")
+    description = {
+      "Show each process with its ports, health and memory.",
+      "Exits with 3 unless all are up."
+    })
 final class Status implements Callable<Integer> {
 
   @ParentCommand private Kabar kabar = new Kabar();
 
-  @Option(names = "--json", description = "For programs.")
+  @Option(names = "--json", description = "Print the status as JSON.")
   private boolean json;
 
   /** How a process is. */
@@ -153,7 +156,7 @@ final class Status implements Callable<Integer> {
           each.startedAt() == null ? null : upFor(each.startedAt()));
     }
     table.print();
-    Terminal.say("%nTogether %.1f GB.", megabytes / 1000.0);
+    Terminal.say("%nTotal memory: %.1f GB.", megabytes / 1000.0);
   }
 
   private static String upFor(Instant startedAt) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-@Command(name = "topic", description = "Prints a topic's records; customers' addresses are masked.")
+@Command(name = "topic", description = "Print a topic's records with email addresses masked.")
 final class Topic implements Runnable {
 
   private static final Pattern ADDRESS =
@@ -27,12 +27,12 @@ final class Topic implements Runnable {
 
   @ParentCommand private Kabar kabar = new Kabar();
 
-  @Parameters(paramLabel = "TOPIC", description = "order.paid or order.paid.DLT")
+  @Parameters(paramLabel = "TOPIC", description = "order.paid, order.events or order.paid.DLT.")
   private String topic = "";
 
   @Option(
       names = {"-n", "--last"},
-      description = "How many of the latest records of each partition (${DEFAULT-VALUE}).")
+      description = "Number of records per partition (default: ${DEFAULT-VALUE}).")
   private int last = 20;
 
   @Option(names = "--full", description = "Do not mask addresses.")
@@ -40,7 +40,7 @@ final class Topic implements Runnable {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on with what arrives from now on, until Ctrl-C.")
+      description = "Keep printing new records until Ctrl-C.")
   private boolean follow;
 
   @Override
@@ -52,7 +52,7 @@ final class Topic implements Runnable {
       next.keySet().removeIf(partition -> !partition.topic().equals(topic));
       if (next.isEmpty()) {
         throw new IllegalArgumentException(
-            "There is no topic '%s'. There are: %s.".formatted(topic, String.join(", ", names)));
+            "Unknown topic '%s'. Available: %s.".formatted(topic, String.join(", ", names)));
       }
       next.replaceAll((_, end) -> Math.max(0, end - last));
       do {

@@ -12,6 +12,7 @@ import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -23,8 +24,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "up",
     description = {
-      "Starts everything, proves the flow with one order, and stays until Ctrl-C.",
-      "The script in front of it first builds what is missing or older than its sources."
+      "Start all services and verify them with one test order.",
+      "Runs until Ctrl-C. In a checkout, it first builds what is missing or out of date. If the environment selects your own email provider, that provider is used and no test order is placed."
     })
 final class Up implements Callable<Integer> {
 
@@ -35,9 +36,9 @@ final class Up implements Callable<Integer> {
         ./kabar demo                          follow orders to their emails, in milliseconds
         ./kabar kill outbox-relay#1           and `demo` again: the other relay takes over
         ./kabar freeze notification-service   pay, look at the inbox, then `thaw` it
-        ./kabar topic order.paid              what lies in Kafka
-        ./kabar psql orders                   and in the database
-        ./kabar status                        who runs where
+        ./kabar topic order.paid              show the records in Kafka
+        ./kabar psql orders                   open the orders database
+        ./kabar status                        show processes, ports and health
         ./kabar down                          stop everything, keep the data\
       """;
 
@@ -47,7 +48,7 @@ final class Up implements Callable<Integer> {
 
   @Option(
       names = {"-d", "--detach"},
-      description = "Leave it running in the background; `kabar down` stops it.")
+      description = "Run in the background until `kabar down`.")
   private boolean detached;
 
   /** How notification-service hands emails to the stub. */
@@ -59,13 +60,12 @@ final class Up implements Callable<Integer> {
   @Option(
       names = "--email",
       defaultValue = "http",
-      description = "How emails reach email-stub: http or smtp (with TLS and log-in).")
+      description = "Protocol to email-stub: http (default), or smtp with TLS and login.")
   private Way email = Way.HTTP;
 
   @Option(
       names = "--secure",
-      description =
-          "order-service asks for tokens, which `kabar token` issues; they are for tests alone.")
+      description = "Require tokens for the orders API. `kabar token` issues test tokens.")
   private boolean secure;
 
   private volatile boolean stopping;
@@ -74,6 +74,12 @@ final class Up implements Callable<Integer> {
   public Integer call() throws IOException {
     long start = System.nanoTime();
     LocalStack stack = kabar.stack();
+    Optional<String> provider = kabar.externalProvider();
+    if (provider.isPresent() && email == Way.SMTP) {
+      throw new IllegalArgumentException(
+          "--email smtp selects email-stub, but %s selects your own provider. Remove one of them."
+              .formatted(provider.get()));
+    }
     // Ends the stack in order if this command is ended, until a detached one is complete.
     Thread stopHook = new Thread(() -> stop(stack), "stop");
     try (var _ = stack.folder().lock()) {
@@ -81,19 +87,20 @@ final class Up implements Callable<Integer> {
       if (!running.isEmpty()) {
         throw new ServerFailed(
             """
-            A stack already runs on %s (%s).
+            A stack is already running in %s (%s).
             `./kabar status` shows it, `./kabar down` stops it, `./kabar start SERVICE` starts what is down.
-            A second one beside it: `./kabar --data OTHER-FOLDER --port-offset 1000 up`.\
+            To start a second stack: `./kabar --data OTHER-FOLDER --port-offset 1000 up`.\
             """
                 .formatted(stack.home(), String.join(", ", running)));
       }
-      Terminal.title("Kabar starts on this machine; its data is in %s", stack.home());
+      Terminal.title("Starting Kabar with its data in %s", stack.home());
       if (!detached) {
         stack.diesWithThisJvm(); // also by SIGKILL, which runs no hook
       }
       Runtime.getRuntime().addShutdownHook(stopHook);
       stack.folder().mailBySmtp(email == Way.SMTP);
       stack.folder().askForTokens(secure);
+      stack.folder().externalProvider(provider.orElse(null));
       stack.start(
           instance ->
               Terminal.good(
@@ -106,13 +113,15 @@ final class Up implements Callable<Integer> {
     }
     Terminal.title("%nReady in %.1f s.", seconds(start));
     Status.printAddresses(stack);
-    Terminal.say(NEXT);
+    if (provider.isEmpty()) {
+      Terminal.say(NEXT);
+    }
     if (!detached) {
       Terminal.say("\nCtrl-C stops everything.");
       reportUntilStopped(stack);
       if (!stopping) {
         Runtime.getRuntime().removeShutdownHook(stopHook);
-        Terminal.say("Nothing of the stack runs any more.");
+        Terminal.say("All processes have exited.");
       }
     }
     return 0;
@@ -126,6 +135,11 @@ final class Up implements Callable<Integer> {
     if (isHeld(site)) {
       return;
     }
+    if (!site.usesStub()) {
+      Terminal.caution(
+          "Emails go through your own provider, so no test order was placed. Check it with `./kabar doctor` and `./kabar email test --to ADDRESS`.");
+      return;
+    }
     Shop shop = new Shop(site);
     Shop.Order order = shop.place(1);
     shop.pay(order);
@@ -136,9 +150,7 @@ final class Up implements Callable<Integer> {
       }
       if (System.nanoTime() - paid > LONGEST_FLOW.toNanos()) {
         Terminal.caution(
-            "Everything runs, but %s s after order %s was paid its email has not arrived."
-                + " `./kabar outbox status`, `./kabar notifications status` and `./kabar logs"
-                + " notification-service` may say why.",
+            "All services are running, but no email arrived within %s s for order %s. Run `./kabar doctor` to find the cause.",
             LONGEST_FLOW.toSeconds(), order.id());
         return;
       }
@@ -156,8 +168,7 @@ final class Up implements Callable<Integer> {
       Terminal.caution(
           sentence(
               outbox,
-              "Events wait in the outbox since {paused/since}, by order of {paused/operator}"
-                  + " ({paused/reason}). `./kabar outbox resume` ends that."));
+              "The outbox was paused at {paused/since} by {paused/operator} ({paused/reason}). Resume it with `./kabar outbox resume`."));
     }
     JsonNode provider = site.operator(Service.NOTIFICATION_SERVICE).get("/provider");
     boolean byOrder = text(provider, "manual").equals("PAUSED");
@@ -166,7 +177,7 @@ final class Up implements Callable<Integer> {
       Terminal.caution(
           "%s%s",
           Notifications.state(provider),
-          byOrder ? ". `./kabar notifications resume --reason TEXT` ends that." : "");
+          byOrder ? ". Resume it with `./kabar notifications resume --reason TEXT`." : "");
     }
     return paused || byOrder || throttled;
   }
@@ -182,14 +193,13 @@ final class Up implements Callable<Integer> {
         for (String name : before) {
           if (!now.contains(name)) {
             Terminal.say(
-                "%1$s has ended; `./kabar logs %1$s` may say why, `./kabar start %1$s` brings it"
-                    + " back.",
+                "%1$s exited. See `./kabar logs %1$s`, and restart it with `./kabar start %1$s`.",
                 name);
           }
         }
         for (String name : now) {
           if (!before.contains(name)) {
-            Terminal.say("%s runs.", name);
+            Terminal.say("%s started.", name);
           }
         }
       }

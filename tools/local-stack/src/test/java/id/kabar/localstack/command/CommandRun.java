@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 
 /** One kabar command, run in this JVM, and what it said. */
@@ -15,7 +16,11 @@ record CommandRun(int code, String output, String errors) {
     List<String> arguments = new ArrayList<>(List.of("--data", data.toString()));
     arguments.addAll(List.of("--port-offset", Integer.toString(portOffset)));
     arguments.addAll(List.of(words));
-    return of((IntSupplier) () -> Kabar.commandLine().execute(arguments.toArray(String[]::new)));
+    return kabar(Map.of(), arguments.toArray(String[]::new));
+  }
+
+  static CommandRun kabar(Map<String, String> environment, String... words) {
+    return of((IntSupplier) () -> Kabar.commandLine(environment).execute(words));
   }
 
   /** What is printed while something runs. */

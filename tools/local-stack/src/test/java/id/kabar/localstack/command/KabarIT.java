@@ -65,16 +65,16 @@ class KabarIT {
     kabar("psql", "orders", "--built-in", "-c", "create table kept as select 42 as answer");
 
     assertThat(kabar("kill", "postgres").output())
-        .contains("is killed. `./kabar start postgres` brings it back.");
+        .contains("Killed postgres", "`./kabar start postgres`");
     assertThat(health("postgres")).isEqualTo("DOWN");
     assertThat(kabar("status").code()).isEqualTo(Kabar.NOT_RUNNING);
-    assertThat(kabar("kill", "postgres").errors()).contains("postgres does not run.");
+    assertThat(kabar("kill", "postgres").errors()).contains("postgres is not running.");
     assertThat(kabar("psql", "orders", "--built-in", "-c", "select 1").errors())
         .contains("`./kabar start postgres` if it is down");
 
     assertThat(kabar("start", "postgres").output()).contains("is ready after");
     assertThat(health("postgres")).isEqualTo("UP");
-    assertThat(kabar("start", "postgres").output()).contains("runs already");
+    assertThat(kabar("start", "postgres").output()).contains("is already running");
     assertThat(kabar("psql", "orders", "--built-in", "-c", "select * from kept").output())
         .contains("answer", "42", "(rows: 1)");
   }
@@ -103,11 +103,11 @@ class KabarIT {
   void whatTheStackDoesNotHaveIsRefused() {
     CommandRun scale = kabar("scale", "kafka=2");
     assertThat(scale.code()).isEqualTo(CommandLine.ExitCode.USAGE);
-    assertThat(scale.errors()).contains("kafka runs once; it cannot be scaled.");
+    assertThat(scale.errors()).contains("kafka cannot be scaled.");
     assertThat(kabar("kill", "notification-service#2").errors())
         .contains("no notification-service#2", "`scale` adds instances");
     assertThat(kabar("topic", "order.pad").errors())
-        .contains("There is no topic 'order.pad'. There are: order.paid");
+        .contains("Unknown topic 'order.pad'. Available: order.paid");
   }
 
   @Test
@@ -116,7 +116,7 @@ class KabarIT {
 
     assertThat(up.code()).isEqualTo(1);
     assertThat(up.errors())
-        .contains("A stack already runs on " + stack.home(), "`./kabar down` stops it")
+        .contains("A stack is already running in " + stack.home(), "`./kabar down` stops it")
         .contains("--port-offset");
   }
 

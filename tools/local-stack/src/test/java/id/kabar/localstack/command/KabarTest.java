@@ -36,7 +36,7 @@ class KabarTest {
       assertThat(result.code()).as(command).isEqualTo(Kabar.NOT_RUNNING);
       assertThat(result.errors())
           .as(command)
-          .contains("No stack runs on " + data, "`./kabar up` starts one");
+          .contains("No stack is running in " + data, "`./kabar up` starts one");
     }
   }
 
@@ -53,7 +53,7 @@ class KabarTest {
     CommandRun result = kabar("logs", "relay");
 
     assertThat(result.code()).isEqualTo(CommandLine.ExitCode.USAGE);
-    assertThat(result.errors()).contains("There are: postgres, kafka, email-stub");
+    assertThat(result.errors()).contains("Available: postgres, kafka, email-stub");
   }
 
   @Test
@@ -70,10 +70,9 @@ class KabarTest {
         "check --since soon                 | try 2h, yesterday",
         "demo --orders many                 | 'many' is not an int",
         "dead-letters show first            | 'first' is not a long",
-        "outbox parked --id first           | 'first' is no id, such as",
+        "outbox parked --id first           | 'first' is not a UUID, such as",
         "chaos --seed 7 --only killl        | expected one of [KILL, FREEZE,",
-        "status --port-offset 50000         | The port offset must be between 0 and 40000, not"
-            + " 50000.",
+        "status --port-offset 50000         | The port offset must be between 0 and 40000, not 50000.",
       })
   void whatCannotBeReadIsAnsweredWithAnExampleAndNoClass(String command, String answer) {
     CommandRun result = kabar(command.split(" +", -1));

@@ -62,7 +62,7 @@ class OperatorCommandsTest {
     "notifications force, --reason",
     "order ID --resend, --reason",
     "order ID --to ani@neu.example, --resend",
-    "dead-letters replay, Which letters?",
+    "dead-letters replay, Select dead letters",
     "dead-letters discard --all, --reason"
   })
   void whatSaysTooLittleIsRefusedBeforeAServiceHearsOfIt(String words, String missing)
@@ -82,15 +82,15 @@ class OperatorCommandsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {"gate":"OPEN","manual":"AUTOMATIC"} | Emails are sent.
-          {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they move"} | Emails wait by order of dewi: they move
-          {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | The provider is called whatever the circuit breaker says, by order of dewi: it works
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Emails wait since 2026-11-30T12:00:00Z: the provider fails.
-          {"gate":"PROBE","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Emails wait since 2026-11-30T12:00:00Z: one of them finds out whether the provider is back.
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"THROTTLED","since":"2026-11-30T12:00:00Z","throttledMillis":4100} | Emails wait since 2026-11-30T12:00:00Z: the provider asked for a pause, 4 s more.
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","givingUp":true,"since":"2026-11-30T12:00:00Z"} | The provider has been away since 2026-11-30T12:00:00Z, longer than emails wait: each is reported as a dead letter, and sent once it is back.
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Emails wait since 2026-11-30T12:00:00Z: credentials refused with 401; check email.http.credentials. They go once that is mended.
-          {"gate":"OPEN","waiting":3,"oldestMillis":4200} | Emails are sent. / 3 wait; the oldest should have gone 4 s ago.
+          {"gate":"OPEN","manual":"AUTOMATIC"} | Sending is active.
+          {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they move"} | Sending is paused by dewi: they move
+          {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | Sending is forced by dewi: it works
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: the provider is unavailable.
+          {"gate":"PROBE","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: probing the provider with one email.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"THROTTLED","since":"2026-11-30T12:00:00Z","throttledMillis":4100} | Sending is suspended since 2026-11-30T12:00:00Z: rate limited by the provider for another 4 s.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","givingUp":true,"since":"2026-11-30T12:00:00Z"} | The provider has been unavailable since 2026-11-30T12:00:00Z, longer than notification.outage.hold. Waiting emails become dead letters and are sent automatically when it recovers.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Sending is suspended since 2026-11-30T12:00:00Z: credentials refused with 401; check email.http.credentials. Sending resumes automatically once this is fixed.
+          {"gate":"OPEN","waiting":3,"oldestMillis":4200} | Sending is active. / Waiting emails: 3; the oldest is 4 s overdue.
           """)
   void whetherEmailsAreSentIsASentence(String provider, String told) throws IOException {
     assertThat(told(provider, "notifications", "status").strip().replace("\n", " / "))
@@ -103,9 +103,9 @@ class OperatorCommandsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {"paused":{"since":"10:00","operator":"sari","reason":"topic is moved"}} | Events wait in the outbox since 10:00, by order of sari (topic is moved)
-          {"gate":"SHUT","reason":"THROTTLED","since":"10:00","throttledMillis":15000} | the provider asked for a pause, 15 s more
-          {"manual":"PAUSED","manualBy":"budi","manualReason":"wrong template"} | by order of budi: wrong template
+          {"paused":{"since":"10:00","operator":"sari","reason":"topic is moved"}} | The outbox was paused at 10:00 by sari (topic is moved)
+          {"gate":"SHUT","reason":"THROTTLED","since":"10:00","throttledMillis":15000} | rate limited by the provider for another 15 s
+          {"manual":"PAUSED","manualBy":"budi","manualReason":"wrong template"} | paused by budi: wrong template
           """)
   void startWhoseEmailsAreHeldBackNamesWhoHoldsThem(String answer, String told) throws IOException {
     try (var _ = new AnsweringStack(data, answer)) {
@@ -175,7 +175,10 @@ class OperatorCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"REPLAYED, Letter 7 is on its way.", "OPEN, Letter 7 is still open: no JSON"})
+  @CsvSource({
+    "REPLAYED, Dead letter 7 is queued for sending.",
+    "OPEN, Dead letter 7 is still open: no JSON"
+  })
   void replayByForceTellsWhatBecameOfTheLetter(String state, String told) throws IOException {
     String letter = "{\"id\":7,\"state\":\"%s\",\"detail\":\"no JSON\"}".formatted(state);
 

@@ -43,7 +43,7 @@ class PointInTimeTest {
   void whatCannotBeUnderstoodIsAnsweredWithExamples(String typed) {
     assertThatThrownBy(() -> times.convert(typed))
         .hasMessageStartingWith(
-            "'%s' is no time I know; try 2h, yesterday, 2026-12-18".formatted(typed))
+            "'%s' is not a valid time; try 2h, yesterday, 2026-12-18".formatted(typed))
         .hasMessageNotContaining("java");
   }
 }

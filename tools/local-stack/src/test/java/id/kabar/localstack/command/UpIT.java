@@ -82,7 +82,7 @@ class UpIT {
   }
 
   private void assertNothingRuns() {
-    assertThat(kabar("status").errors()).contains("No stack runs on");
+    assertThat(kabar("status").errors()).contains("No stack is running in");
     assertThat(ProcessHandle.allProcesses())
         .noneMatch(
             process ->

@@ -1,0 +1,23 @@
+package id.kabar.localstack.command;
+
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.ServiceClient;
+import java.time.Duration;
+
+/** A running Kabar, local or remote, as operator commands see it: only its HTTP APIs. */
+interface Deployment extends AutoCloseable {
+
+  /** Longer than the slowest actions: pausing the outbox, and a test email over SMTP. */
+  Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** A client for the service's operator API. */
+  ServiceClient operator(Service service);
+
+  /** Whether the service's URL is known. */
+  default boolean hasUrl(Service service) {
+    return true;
+  }
+
+  @Override
+  default void close() {}
+}
