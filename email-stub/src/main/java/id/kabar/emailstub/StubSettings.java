@@ -101,7 +101,7 @@ final class StubSettings {
       settings.webhookUrl = null;
     }
     try {
-      Webhooks.key(settings.webhookSecret);
+      Webhooks.signer(settings.webhookSecret);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command, "The webhook's secret is whsec_ and Base64.");
     }

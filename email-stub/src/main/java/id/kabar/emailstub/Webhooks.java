@@ -1,18 +1,18 @@
 package id.kabar.emailstub;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
+import com.standardwebhooks.exceptions.WebhookSigningException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,20 +22,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import wiremock.com.fasterxml.jackson.core.JsonProcessingException;
 import wiremock.com.fasterxml.jackson.core.type.TypeReference;
 import wiremock.com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * Reports what becomes of accepted emails, as Resend does: signed after standardwebhooks.com, and
- * again until somebody takes the report. The address decides, by what it begins with.
+ * Posts signed delivery reports in Resend's format, with retries. The start of the recipient's
+ * address selects the outcome.
  */
 final class Webhooks implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long LATE_MILLIS = 3_000;
   private static final long BETWEEN_MILLIS = 20;
   private static final List<Duration> RETRIES =
@@ -53,7 +51,7 @@ final class Webhooks implements AutoCloseable {
   private record Report(String id, String body) {}
 
   private final URI url;
-  private final SecretKeySpec key;
+  private final Webhook signer;
   private final HttpClient http = HttpClient.newHttpClient();
   private final ScheduledExecutorService sender =
       Executors.newSingleThreadScheduledExecutor(
@@ -67,12 +65,15 @@ final class Webhooks implements AutoCloseable {
    */
   Webhooks(URI url, String secret) {
     this.url = url;
-    this.key = key(secret);
+    this.signer = signer(secret);
   }
 
-  static SecretKeySpec key(String secret) {
-    return new SecretKeySpec(
-        Base64.getDecoder().decode(secret.replaceFirst("^whsec_", "")), "HmacSHA256");
+  static Webhook signer(String secret) {
+    try {
+      return new Webhook(secret);
+    } catch (EmptyWebhookSecretException e) {
+      throw new IllegalArgumentException("The webhook secret is empty", e);
+    }
   }
 
   /** An email was accepted, which is the beginning of its way only. */
@@ -133,7 +134,7 @@ final class Webhooks implements AutoCloseable {
     long now = Instant.now().getEpochSecond();
     HttpRequest request =
         HttpRequest.newBuilder(url)
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .header("webhook-id", report.id())
             .header("webhook-timestamp", Long.toString(now))
@@ -155,12 +156,9 @@ final class Webhooks implements AutoCloseable {
 
   private String sign(Report report, long now) {
     try {
-      Mac mac = Mac.getInstance(key.getAlgorithm());
-      mac.init(key);
-      String signed = report.id() + "." + now + "." + report.body();
-      return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
+      return signer.sign(report.id(), now, report.body());
+    } catch (WebhookSigningException e) {
+      throw new IllegalStateException("Cannot sign a report", e);
     }
   }
 
@@ -181,7 +179,8 @@ final class Webhooks implements AutoCloseable {
     try {
       faults = requireNonNull(Json.MAPPER.readValue(body, new TypeReference<EnumSet<Fault>>() {}));
     } catch (JsonProcessingException | NullPointerException e) { // null is JSON, too
-      throw new Refusal("Send a list of late, twice, disordered, forged.");
+      throw new Refusal(
+          "Expected a JSON array of \"late\", \"twice\", \"disordered\" or \"forged\".");
     }
   }
 

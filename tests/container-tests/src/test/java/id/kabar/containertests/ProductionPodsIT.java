@@ -42,7 +42,7 @@ class ProductionPodsIT {
     Docker.buildImages();
     pods.createNetwork();
 
-    Certificates certificates = new Certificates(folder);
+    Certificates certificates = new Certificates();
     Identity servers =
         certificates.issue(
             "servers",
