@@ -37,7 +37,7 @@ record Email(
     }
     if (email == null || email.to == null) {
       throw new Refusal(
-          "Send a JSON object {\"from\",\"to\",\"subject\",\"text\",\"html\"}; 'to' is needed.");
+          "Send a JSON object {\"from\",\"to\",\"subject\",\"text\",\"html\"}; 'to' is required.");
     }
     if (!ONE_ADDRESS.matcher(email.to).matches()) {
       throw new Refusal("'to' must be exactly one address, such as name@example.com.");

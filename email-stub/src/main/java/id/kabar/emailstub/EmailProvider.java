@@ -65,7 +65,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   private Response receive(Request request, Response response) throws InterruptedException {
     if (request.getBody().length > LONGEST_BODY) {
-      throw new Refusal(413, "too-large", "Too large", "An email may have 1 MB.");
+      throw new Refusal(413, "too-large", "Too large", "An email must not exceed 1 MB.");
     }
     String key = key(request);
     Email email = Email.read(request.getBodyAsString()).tracedBy(traceparent(request));
@@ -196,7 +196,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   private Webhooks wanted() {
     if (webhooks == null) {
-      throw new Refusal("Nobody wants reports: EMAIL_STUB_WEBHOOK_URL is not set.");
+      throw new Refusal("Delivery reports are disabled: EMAIL_STUB_WEBHOOK_URL is not set.");
     }
     return webhooks;
   }

@@ -48,10 +48,10 @@ public final class EmailStub implements AutoCloseable {
           start(settings, () -> start.plusNanos(System.nanoTime() - startNanos), new Random());
       Runtime.getRuntime().addShutdownHook(new Thread(stub::close, "stop"));
       System.out.printf(
-          "email-stub takes emails at %1$s/v1/messages and shows them at %1$s/%n",
+          "email-stub accepts emails at %1$s/v1/messages and shows them at %1$s/%n",
           "http://" + settings.hostForUrl() + ":" + stub.port());
     } catch (ParameterException e) {
-      System.err.println("email-stub: " + e.getMessage() + " --help shows what it knows.");
+      System.err.println("email-stub: " + e.getMessage() + " See --help.");
       System.exit(2);
     } catch (CannotStart e) {
       System.err.println("email-stub: " + e.getMessage());
@@ -90,7 +90,7 @@ public final class EmailStub implements AutoCloseable {
         reason = reason.getCause();
       }
       throw new CannotStart(
-          "it cannot listen on port %s of %s (%s); choose others with --port and --address"
+          "cannot listen on port %s of %s (%s); change --port or --address"
               .formatted(settings.port, settings.address, reason.getMessage()),
           e);
     }

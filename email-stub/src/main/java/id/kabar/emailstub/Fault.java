@@ -51,11 +51,11 @@ record Fault(
     afterAccepting |= mode == Mode.DRIP;
     require(
         mode == Mode.STATUS ? status != null && status >= 200 && status <= 599 : status == null,
-        "mode status, and no other, has a 'status' from 200 to 599");
+        "'status' must be from 200 to 599 in mode status, and absent in other modes");
     require(
         delayMillis == null || (delayMillis >= 1 && delayMillis <= LONGEST_DELAY_MILLIS),
-        "'delayMillis' is from 1 to " + LONGEST_DELAY_MILLIS);
-    require(share >= 0 && share <= 1, "'share' is from 0 (no call) to 1 (every call)");
+        "'delayMillis' must be from 1 to " + LONGEST_DELAY_MILLIS);
+    require(share >= 0 && share <= 1, "'share' must be from 0 (no call) to 1 (every call)");
     require(
         retryAfter == null || HEADER_VALUE.matcher(retryAfter).matches(),
         "'retryAfter' cannot be sent as a header");
@@ -125,7 +125,7 @@ record Fault(
     Answer answer =
         code < 400
             ? Answer.nothing(code)
-            : Answer.problem(code, "provider-fault", "Fault", "A fault is in force on this stub.");
+            : Answer.problem(code, "provider-fault", "Fault", "Injected fault.");
     return retryAfter == null ? answer : answer.with("Retry-After", retryAfter);
   }
 

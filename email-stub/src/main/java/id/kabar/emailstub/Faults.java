@@ -35,7 +35,7 @@ class Faults {
       inForce = faults;
     } catch (JsonProcessingException e) {
       throw new Refusal(
-          "That is no fault such as {\"mode\": \"status\", \"status\": 503}: "
+          "Expected a fault such as {\"mode\": \"status\", \"status\": 503}: "
               + e.getOriginalMessage());
     }
   }

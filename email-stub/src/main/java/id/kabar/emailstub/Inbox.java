@@ -153,14 +153,14 @@ class Inbox {
           409,
           "idempotency-key-in-flight",
           "Key in flight",
-          "A call with this Idempotency-Key is being processed; come back later.");
+          "A request with this Idempotency-Key is in flight; retry later.");
     }
     if (!history.body().equals(body)) {
       throw new Refusal(
           422,
           "idempotency-key-reused",
           "Key used before",
-          "This Idempotency-Key came with another body before.");
+          "This Idempotency-Key was already used with another body.");
     }
     repeated++;
     histories.put(key, history.repeatedOnceMore());

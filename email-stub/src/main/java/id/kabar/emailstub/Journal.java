@@ -55,7 +55,7 @@ final class Journal {
       String whole = text.substring(0, text.lastIndexOf('\n') + 1); // a last line may be torn
       List<String> lines = whole.lines().toList();
       if (!lines.isEmpty() && !lines.getFirst().matches("[0-9a-f]{8}")) {
-        throw new CannotStart(file + " is no journal of a stub; choose another file", null);
+        throw new CannotStart(file + " is not an email-stub journal; choose another file", null);
       }
       content.truncate(whole.getBytes(UTF_8).length);
       OutputStream out = Files.newOutputStream(file, APPEND);

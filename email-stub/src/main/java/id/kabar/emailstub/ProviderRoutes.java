@@ -24,8 +24,8 @@ class ProviderRoutes extends NotImplementedMappingsSaver implements MappingsSour
       Answer.problem(
           404,
           "not-found",
-          "Nothing here",
-          "Emails go to POST /v1/messages, people to GET /, and switches are under /__admin/.");
+          "Not found",
+          "Send emails to POST /v1/messages. The inbox is at /, the admin API under /__admin/.");
 
   @Override
   public void loadMappingsInto(StubMappings mappings) {
@@ -48,7 +48,7 @@ class ProviderRoutes extends NotImplementedMappingsSaver implements MappingsSour
           .withHeader("Cache-Control", "no-store")
           .withHeader(
               "Content-Security-Policy",
-              "default-src 'none'; connect-src 'self'; img-src data:;"
+              "default-src 'none'; connect-src 'self'; img-src data: https: http:;"
                   + " style-src 'unsafe-inline'; script-src 'unsafe-inline'")
           .withBody(new String(Objects.requireNonNull(html).readAllBytes(), UTF_8));
     } catch (IOException e) {

@@ -55,7 +55,7 @@ final class SmtpDoor implements AutoCloseable {
       return door;
     } catch (IOException | RuntimeException e) { // the server wraps what its socket says
       throw new EmailStub.CannotStart(
-          "SMTP is not to be had at port %s: %s".formatted(port, e.getMessage()), e);
+          "cannot listen for SMTP on port %s: %s".formatted(port, e.getMessage()), e);
     }
   }
 
@@ -78,10 +78,10 @@ final class SmtpDoor implements AutoCloseable {
       Duration processing = fault.map(Fault::processing).orElse(Duration.ZERO);
       inbox.deliver(key(message), email, Sha256.of(data), processing);
     } catch (MessagingException | IOException e) {
-      throw new RejectException(554, "this is no email");
+      throw new RejectException(554, "Malformed message");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new DropConnectionException(421, "stopping");
+      throw new DropConnectionException(421, "Shutting down");
     }
     if (fault.isPresent() && !fault.get().mode().isOnlySlow()) {
       refuse(fault.get());
@@ -92,10 +92,10 @@ final class SmtpDoor implements AutoCloseable {
     inbox.refuse();
     Integer status = fault.status();
     if (fault.mode() != Fault.Mode.STATUS || status == null) {
-      throw new DropConnectionException(421, "a fault is in force on this stub");
+      throw new DropConnectionException(421, "Injected fault");
     }
     boolean forGood = status >= 400 && status < 500 && !FOR_NOW.contains(status);
-    throw new RejectException(forGood ? 554 : 451, "a fault is in force on this stub");
+    throw new RejectException(forGood ? 554 : 451, "Injected fault");
   }
 
   private static @Nullable String key(MimeMessage message) throws MessagingException {

@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** How a stub is started; an option wins over its environment variable. */
+/** Command-line options; each overrides its environment variable. */
 @Command(
     name = "java -jar email-stub.jar",
     description =
-        "Stands in for the email provider: takes emails at POST /v1/messages, sends none.",
+        "An email provider for tests. Accepts emails at POST /v1/messages and sends none.",
     sortOptions = false,
     usageHelpAutoWidth = true)
 final class StubSettings {
@@ -26,56 +26,56 @@ final class StubSettings {
   @Option(
       names = "--port",
       defaultValue = "${env:EMAIL_STUB_PORT:-8089}",
-      description = "Where it listens, 0 for any free port (EMAIL_STUB_PORT, 8089).")
+      description = "HTTP port; 0 selects a free port (EMAIL_STUB_PORT, 8089).")
   int port;
 
   @Option(
       names = "--address",
       defaultValue = "${env:EMAIL_STUB_ADDRESS:-127.0.0.1}",
-      description = "Of this machine; 0.0.0.0 for all it has (EMAIL_STUB_ADDRESS, 127.0.0.1).")
+      description = "Bind address; 0.0.0.0 for all interfaces (EMAIL_STUB_ADDRESS, 127.0.0.1).")
   String address = "";
 
   @Option(
       names = "--smtp-port",
       defaultValue = "${env:EMAIL_STUB_SMTP_PORT}",
-      description = "Where it takes emails over SMTP, too (EMAIL_STUB_SMTP_PORT, nowhere).")
+      description = "Also accept SMTP on this port (EMAIL_STUB_SMTP_PORT).")
   @Nullable Integer smtpPort;
 
   @Option(
       names = "--key-window",
       defaultValue = "${env:EMAIL_STUB_KEY_WINDOW:-PT24H}",
-      description = "How long an Idempotency-Key is remembered (EMAIL_STUB_KEY_WINDOW, PT24H).")
+      description = "Lifetime of an idempotency key (EMAIL_STUB_KEY_WINDOW, PT24H).")
   Duration keyWindow = Duration.ZERO;
 
   @Option(
       names = "--ignore-keys",
       arity = "1",
       defaultValue = "${env:EMAIL_STUB_IGNORE_KEYS:-false}",
-      description = "true: deliver every call anew (EMAIL_STUB_IGNORE_KEYS, false).")
+      description = "Disable idempotency keys (EMAIL_STUB_IGNORE_KEYS, false).")
   boolean ignoreKeys;
 
   @Option(
       names = "--journal",
       defaultValue = "${env:EMAIL_STUB_JOURNAL}",
-      description = "A file by which it knows after a kill what it accepted (EMAIL_STUB_JOURNAL).")
+      description = "File that keeps accepted keys across restarts (EMAIL_STUB_JOURNAL).")
   @Nullable Path journal;
 
   @Option(
       names = "--webhook-url",
       defaultValue = "${env:EMAIL_STUB_WEBHOOK_URL}",
-      description = "Where it reports what becomes of emails (EMAIL_STUB_WEBHOOK_URL, nowhere).")
+      description = "URL for delivery reports (EMAIL_STUB_WEBHOOK_URL).")
   @Nullable URI webhookUrl;
 
   @Option(
       names = "--webhook-secret",
       defaultValue = "${env:EMAIL_STUB_WEBHOOK_SECRET:-whsec_a2FiYXIgZW1haWwtc3R1Yg==}",
-      description = "Signs the reports, in Base64 (EMAIL_STUB_WEBHOOK_SECRET).")
+      description = "Signing secret of the delivery reports (EMAIL_STUB_WEBHOOK_SECRET).")
   String webhookSecret = "";
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "This text.")
+      description = "Show this help.")
   boolean help;
 
   /**
@@ -89,21 +89,22 @@ final class StubSettings {
     if (settings.port < 0
         || settings.port > 65_535
         || (smtp != null && (smtp < 0 || smtp > 65_535))) {
-      throw new ParameterException(command, "A port is from 0 to 65535.");
+      throw new ParameterException(command, "--port and --smtp-port must be from 0 to 65535.");
     }
     if (!settings.keyWindow.isPositive()) {
-      throw new ParameterException(command, "The key window is a positive duration such as PT24H.");
+      throw new ParameterException(
+          command, "--key-window must be a positive duration such as PT24H.");
     }
     if (settings.webhookUrl != null && settings.webhookUrl.getHost() == null) {
       if (!settings.webhookUrl.toString().isEmpty()) { // compose sets it to nothing
-        throw new ParameterException(command, "The webhook's URL begins with http://.");
+        throw new ParameterException(command, "--webhook-url must start with http:// or https://.");
       }
       settings.webhookUrl = null;
     }
     try {
       Webhooks.signer(settings.webhookSecret);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(command, "The webhook's secret is whsec_ and Base64.");
+      throw new ParameterException(command, "--webhook-secret must be whsec_ followed by Base64.");
     }
     return settings;
   }

@@ -102,7 +102,7 @@ class EmailStubIT {
 
       assertThat(stub.waitFor()).isEqualTo(1);
       assertThat(output())
-          .startsWith("email-stub: it cannot listen on port " + taken.getLocalPort())
+          .startsWith("email-stub: cannot listen on port " + taken.getLocalPort())
           .hasLineCount(1);
     }
   }

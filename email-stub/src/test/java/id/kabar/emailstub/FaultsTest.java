@@ -206,19 +206,19 @@ class FaultsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          nonsense                                              | no fault
-          7                                                     | no fault
+          nonsense                                              | Expected a fault
+          7                                                     | Expected a fault
           {}                                                    | 'mode' is missing
           {"mode": "explode"}                                   | not one of
-          {"mode": "status"}                                    | 'status' from 200 to 599
-          {"mode": "status", "status": 600}                     | 'status' from 200 to 599
-          {"mode": "reset", "status": 503}                      | 'status' from 200 to 599
+          {"mode": "status"}                                    | 'status' must be from 200 to 599
+          {"mode": "status", "status": 600}                     | 'status' must be from 200 to 599
+          {"mode": "reset", "status": 503}                      | 'status' must be from 200 to 599
           {"mode": "delay", "delayMillis": 600001}              | from 1 to 600000
           {"mode": "status", "status": 429, "retryAfter": "\\n"}| cannot be sent as a header
           {"mode": "reset", "share": 1.5}                       | from 0 (no call) to 1
           {"mode": "reset", "address": "("}                     | group
           {"mode": "reset", "when": "now"}                      | when
-          [{"mode": "reset"}, 7]                                | no fault
+          [{"mode": "reset"}, 7]                                | Expected a fault
           """)
   void unclearFaultIsRefusedAndTheOldOneStays(String fault, String reason) throws Exception {
     caller.givenFault("{'mode': 'status', 'status': 503}");
@@ -231,10 +231,10 @@ class FaultsTest {
   }
 
   @Test
-  void everyFaultOfTheReadmeIsUnderstood() throws Exception {
+  void everyFaultOfTheReferenceIsUnderstood() throws Exception {
     List<String> shown =
         Pattern.compile("\\[?\\{\"mode\".*\\}\\]?")
-            .matcher(Files.readString(Path.of("README.md")))
+            .matcher(Files.readString(Path.of("../docs/reference/email-stub.md")))
             .results()
             .map(MatchResult::group)
             .toList();

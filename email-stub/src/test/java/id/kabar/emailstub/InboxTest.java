@@ -132,7 +132,7 @@ class InboxTest {
 
     assertThatThrownBy(() -> Journal.in(file))
         .isInstanceOf(EmailStub.CannotStart.class)
-        .hasMessageContaining("no journal");
+        .hasMessageContaining("not an email-stub journal");
     assertThat(file).hasContent("Dear Sir,");
   }
 
