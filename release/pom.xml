@@ -136,7 +136,7 @@
 						<configuration>
 							<target>
 								<sync todir="${project.build.directory}/files">
-									<fileset dir="${project.basedir}/.." includes="compose.yaml,k8s/**"/>
+									<fileset dir="${project.basedir}/.." includes="compose.yaml,compose.webhooks.yaml,k8s/**"/>
 								</sync>
 								<replaceregexp match="(kabar/[a-z-]+):[0-9][\w.-]*" replace="\1:${project.version}" flags="g">
 									<fileset dir="${project.build.directory}/files" includes="**/*.yaml"/>

@@ -15,8 +15,9 @@ resources:
   - ../../base
   - autoscaling.yaml
   - network-policies.yaml
-# components: # KEDA, if the cluster has it, scales relay and notification-service by what waits for them
-#   - ../../components/keda
+# components:
+#   - ../../components/keda # scales outbox-relay and notification-service by their backlog; requires KEDA
+#   - ../../components/webhooks # exposes the port for the email provider's delivery reports
 labels:
   - pairs:
       app.kubernetes.io/part-of: kabar

@@ -64,6 +64,7 @@ class ManifestModelsTest {
             Manifests.rendered("k8s/base"),
             Manifests.rendered(Manifests.KIND),
             Manifests.withSecrets(Manifests.PRODUCTION),
+            Manifests.productionWith("webhooks"),
             Manifests.productionWithKeda())) {
       assertThat(manifests.objects()).isNotEmpty().allSatisfy(ManifestModelsTest::read);
     }

@@ -46,8 +46,12 @@ record Manifests(List<JsonNode> objects) {
         : overlay;
   }
 
-  /** The production overlay as its reader gets it by removing two comment signs. */
   static Manifests productionWithKeda() {
+    return productionWith("keda");
+  }
+
+  /** The production overlay with one of its optional components uncommented. */
+  static Manifests productionWith(String component) {
     try {
       Path k8s = Files.createTempDirectory("k8s");
       try {
@@ -58,7 +62,8 @@ record Manifests(List<JsonNode> objects) {
             kustomization,
             Files.readString(kustomization)
                 .replace("# components:", "components:")
-                .replace("#   - ../../components/keda", "  - ../../components/keda"));
+                .replace(
+                    "#   - ../../components/" + component, "  - ../../components/" + component));
         return rendered(overlay.toString());
       } finally {
         FileSystemUtils.deleteRecursively(k8s);
