@@ -44,7 +44,7 @@ class ErasureIT extends RunningService {
     assertThat(database.columnsWith(" rina.gone")).isEmpty();
     PROVIDER.reset();
     openGate();
-    awaitSent(waiting);
+    eventually().until(() -> stateOf(waiting), "ERASED"::equals);
     assertThat(PROVIDER.callsFor(waiting)).isZero();
     awaitSent(another);
     assertThat(PROVIDER.callsFor(another)).as("who is called much alike").isEqualTo(1);

@@ -2,8 +2,9 @@ package id.kabar.notification.consumer;
 
 import id.kabar.notification.delivery.Gate;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Backlog;
 import id.kabar.notification.store.Inbox;
-import id.kabar.notification.store.Inbox.Waiting;
+import id.kabar.notification.store.QueueMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -31,11 +32,12 @@ class ListenersHealth implements HealthIndicator {
 
   private final KafkaListenerEndpointRegistry listeners;
   private final Inbox inbox;
+  private final QueueMetrics metrics;
   private final Topics topics;
   private final Gate gate;
   private final Duration bound;
   private final Clock clock;
-  private volatile @Nullable Waiting waiting;
+  private volatile @Nullable Backlog waiting;
 
   /** When emails were last held back on purpose. */
   private volatile Instant held = Instant.EPOCH;
@@ -43,6 +45,7 @@ class ListenersHealth implements HealthIndicator {
   ListenersHealth(
       KafkaListenerEndpointRegistry listeners,
       Inbox inbox,
+      QueueMetrics metrics,
       Topics topics,
       Gate gate,
       NotificationSettings settings,
@@ -50,6 +53,7 @@ class ListenersHealth implements HealthIndicator {
       MeterRegistry meters) {
     this.listeners = listeners;
     this.inbox = inbox;
+    this.metrics = metrics;
     this.topics = topics;
     this.gate = gate;
     this.bound = settings.listener().progressBound();
@@ -83,7 +87,7 @@ class ListenersHealth implements HealthIndicator {
       held = clock.instant();
     }
     try {
-      waiting = inbox.waiting();
+      waiting = inbox.backlog();
     } catch (DataAccessException e) {
       waiting = null; // better no number than an old one; unread events tell of it
     }
@@ -96,11 +100,11 @@ class ListenersHealth implements HealthIndicator {
   }
 
   private Duration stuckEmails() {
-    Waiting known = waiting;
+    Backlog known = waiting;
     if (known == null || gate.status().reason() != null) {
       return Duration.ZERO;
     }
-    Instant finished = inbox.lastFinished();
+    Instant finished = metrics.lastFinished();
     Duration idle = Duration.between(finished.isAfter(held) ? finished : held, clock.instant());
     return idle.compareTo(known.overdue()) < 0 ? idle : known.overdue();
   }
@@ -113,7 +117,7 @@ class ListenersHealth implements HealthIndicator {
             .filter(listener -> !listener.isRunning())
             .map(MessageListenerContainer::getListenerId)
             .toList();
-    Waiting known = waiting;
+    Backlog known = waiting;
     Gate.Status now = gate.status();
     Duration stuck = stuck();
     boolean tooLong = stuck.compareTo(bound) >= 0;
@@ -140,7 +144,7 @@ class ListenersHealth implements HealthIndicator {
                 .map(MessageListenerContainer::getAssignedPartitions)
                 .mapToInt(partitions -> partitions == null ? 0 : partitions.size())
                 .sum())
-        .withDetail("lastFinished", inbox.lastFinished().toString())
+        .withDetail("lastFinished", metrics.lastFinished().toString())
         .build();
   }
 }

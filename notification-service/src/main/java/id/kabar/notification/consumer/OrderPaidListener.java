@@ -2,10 +2,9 @@ package id.kabar.notification.consumer;
 
 import id.kabar.notification.deadletter.Letters;
 import id.kabar.notification.delivery.Sender;
-import id.kabar.notification.event.OrderPaid;
 import id.kabar.notification.event.OrderPaid.UnreadableRecord;
-import id.kabar.notification.event.StoredHeaders;
-import id.kabar.notification.store.Inbox.Arrival;
+import id.kabar.notification.store.Batch;
+import id.kabar.notification.store.NewEmail;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.observation.Observation;
@@ -37,14 +36,20 @@ class OrderPaidListener extends AbstractConsumerSeekAware {
   private static final Logger log = LoggerFactory.getLogger(OrderPaidListener.class);
 
   private final Sender sender;
+  private final NewEmails emails;
   private final Letters letters;
   private final ObservationRegistry observations;
   private volatile long begun;
   private volatile boolean fromTheBeginning;
 
   OrderPaidListener(
-      Sender sender, Letters letters, ObservationRegistry observations, MeterRegistry meters) {
+      Sender sender,
+      NewEmails emails,
+      Letters letters,
+      ObservationRegistry observations,
+      MeterRegistry meters) {
     this.sender = sender;
+    this.emails = emails;
     this.letters = letters;
     this.observations = observations;
     TimeGauge.builder(
@@ -78,17 +83,16 @@ class OrderPaidListener extends AbstractConsumerSeekAware {
   }
 
   private void take(List<ConsumerRecord<byte[], byte @Nullable []>> records) {
-    List<Arrival> arrivals = new ArrayList<>(records.size());
+    List<NewEmail> arrivals = new ArrayList<>(records.size());
     for (ConsumerRecord<byte[], byte @Nullable []> record : records) {
       try {
-        String type = StoredHeaders.text(record.headers(), "ce_type");
-        arrivals.add(new Arrival(OrderPaid.read(type, record.value()), record));
+        arrivals.addAll(emails.of(record));
       } catch (UnreadableRecord e) {
         letters.keep(record, e);
       }
     }
     if (!arrivals.isEmpty()) {
-      sender.take(arrivals);
+      sender.take(new Batch(arrivals));
     }
   }
 

@@ -1,9 +1,10 @@
 package id.kabar.notification.deadletter;
 
-import static id.kabar.notification.deadletter.DeadLetterHeaders.text;
-import static id.kabar.notification.deadletter.DeadLetterHeaders.uuid;
+import static id.kabar.notification.event.DeadLetterHeaders.text;
+import static id.kabar.notification.event.DeadLetterHeaders.uuid;
 
 import id.kabar.notification.deadletter.Letters.NewLetter;
+import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
 import java.time.DateTimeException;

@@ -1,5 +1,6 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredHeaders;

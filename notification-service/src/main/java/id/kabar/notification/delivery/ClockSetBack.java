@@ -2,12 +2,12 @@ package id.kabar.notification.delivery;
 
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Inbox;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -20,27 +20,12 @@ class ClockSetBack {
 
   private static final Logger log = LoggerFactory.getLogger(ClockSetBack.class);
 
-  /**
-   * Letters of an operator's replay may have to wait for hours until it is their turn. Where the
-   * provider remembers no keys, an email that may have been accepted waits until the clock has
-   * caught up: by that clock its last call has not been made yet, and it would be sent again.
-   */
-  private static final String DUE_AT_ONCE =
-      """
-      update inbox
-      set due_at = now()
-      where due_at > now() + cast(:longestDelay as interval)
-        and job_id is null
-        and (:remembers or not exists (
-            select from processed_event p where p.event_id = inbox.event_id and p.unknown_since > now()))
-      """;
-
-  private final JdbcClient jdbc;
+  private final Inbox inbox;
   private final Duration longestDelay;
   private final boolean remembers;
 
-  ClockSetBack(JdbcClient jdbc, NotificationSettings settings, EmailSettings email) {
-    this.jdbc = jdbc;
+  ClockSetBack(Inbox inbox, NotificationSettings settings, EmailSettings email) {
+    this.inbox = inbox;
     this.longestDelay = longestDelay(settings, email);
     this.remembers = email.remembers();
   }
@@ -59,11 +44,7 @@ class ClockSetBack {
 
   @Scheduled(fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
   void dueAtOnce() {
-    int emails =
-        jdbc.sql(DUE_AT_ONCE)
-            .param("longestDelay", longestDelay.toString())
-            .param("remembers", remembers)
-            .update();
+    int emails = inbox.resetDueTimes(longestDelay, remembers);
     if (emails > 0) {
       log.warn("The database's clock was set back: {} emails are due at once", emails);
     }

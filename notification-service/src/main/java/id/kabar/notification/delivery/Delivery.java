@@ -11,11 +11,13 @@ import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.ClaimedEmail;
-import id.kabar.notification.store.ClaimedEmail.Result;
-import id.kabar.notification.store.ClaimedEmail.Result.FailedAttempt;
-import id.kabar.notification.store.ClaimedEmail.Result.NotSent;
-import id.kabar.notification.store.ClaimedEmail.Result.Sent;
-import id.kabar.notification.store.ClaimedEmail.UnknownAttempts;
+import id.kabar.notification.store.Erased;
+import id.kabar.notification.store.Failed;
+import id.kabar.notification.store.FailedAttempt;
+import id.kabar.notification.store.Result;
+import id.kabar.notification.store.Retry;
+import id.kabar.notification.store.Sent;
+import id.kabar.notification.store.UnknownAttempts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
@@ -56,6 +58,7 @@ class Delivery {
   private final NotificationSettings.Listener settings;
   private final EmailSettings provider;
   private final Duration latestStart;
+  private final Duration repeatWindow;
   private final ObservationRegistry observations;
   private final Counter sent;
   private final Counter unaddressed;
@@ -76,6 +79,7 @@ class Delivery {
     this.gate = gate;
     this.settings = settings.listener();
     this.provider = provider;
+    this.repeatWindow = provider.memory().minus(settings.ledger().claimLifetime());
     this.latestStart = settings.ledger().claimLifetime().minus(times.longest()).minusSeconds(1);
     this.observations = observations;
     this.sent = meters.counter("notification.sent");
@@ -92,13 +96,13 @@ class Delivery {
   }
 
   /** Nothing was tried: the email is given back as it was. */
-  static NotSent notTried(ClaimedEmail email) {
+  static Result notTried(ClaimedEmail email) {
     return again(email, null, email.failures(), Duration.ZERO);
   }
 
-  private static NotSent again(
+  private static Result again(
       ClaimedEmail email, @Nullable FailedAttempt attempt, int failures, Duration delay) {
-    return new NotSent(email, attempt, failures, false, delay);
+    return new Retry(email, attempt, failures, delay);
   }
 
   Result deliver(ClaimedEmail email) {
@@ -115,36 +119,38 @@ class Delivery {
   private Result deliver(ClaimedEmail email, Observation observation) {
     String outcome = "unexpected";
     try {
-      if (email.unknown() != null && email.unknown().keyWindowOver()) {
-        NotSent withheld = withhold(email, email.unknown());
+      if (email.unknown() != null && email.unknown().ago().compareTo(repeatWindow) >= 0) {
+        Result withheld = withhold(email, email.unknown());
         if (withheld != null) {
           outcome = "unknown";
           return withheld;
         }
       }
-      OrderPaid paid = orders.withCustomer(email.paid());
+      OrderPaid paid =
+          orders.withCustomer(OrderPaid.read(email.envelope().type(), email.envelope().data()));
       if (paid.customerEmail().equals(OrderService.ERASED)) {
         outcome = "erased";
         log.info("Nobody is written to for event {}: the customer was erased", paid.eventId());
-        return new Sent(email, "erased", System.nanoTime());
+        return new Erased(email);
       }
       String id = calls.send(paid.eventId(), emails.of(paid), email.probe());
       outcome = "accepted";
       sent.increment();
       log.debug("Sent the email of event {}: message {}", paid.eventId(), id);
-      return new Sent(email, id, System.nanoTime());
+      return new Sent(email, provider.provider(), id, System.nanoTime());
     } catch (OrderUnknown e) {
       outcome = "unaddressed";
       unaddressed.increment();
-      var why = new FailedAttempt(Cause.UNEXPECTED, String.valueOf(e.getMessage()), null, false);
+      var why =
+          new FailedAttempt(Cause.UNEXPECTED, String.valueOf(e.getMessage()), null, null, false);
       return e.isForGood() ? forGood(email, why) : again(email, why, email.failures(), ASK_AGAIN);
     } catch (EmailNotSent e) {
       outcome = e.failure().kind().name().toLowerCase(Locale.ROOT).replace("_", "");
       return failed(email, e.failure());
     } catch (RuntimeException e) {
-      log.error("Event {} failed unexpectedly", email.paid().eventId(), e);
+      log.error("Event {} failed unexpectedly", email.envelope().eventId(), e);
       String why = e.getClass().getSimpleName();
-      return counted(email, new FailedAttempt(Cause.UNEXPECTED, why, null, true));
+      return counted(email, new FailedAttempt(Cause.UNEXPECTED, why, null, null, true));
     } finally {
       observation.lowCardinalityKeyValue("outcome", outcome);
     }
@@ -155,7 +161,7 @@ class Delivery {
    *
    * @return null if it is repeated now: once, after a time, where the shop has chosen that
    */
-  private @Nullable NotSent withhold(ClaimedEmail email, UnknownAttempts unknown) {
+  private @Nullable Result withhold(ClaimedEmail email, UnknownAttempts unknown) {
     Duration wait = provider.repeatUnknownAfter();
     if (wait != null && unknown.count() < 2) {
       Duration left = wait.minus(unknown.ago());
@@ -165,10 +171,10 @@ class Delivery {
         provider.remembers() ? "forgets keys after " + provider.keyWindow() : "remembers no keys";
     String detail =
         "an attempt at " + unknown.since() + " may have been accepted; the provider " + memory;
-    return forGood(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, null, true));
+    return forGood(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, null, null, true));
   }
 
-  private NotSent failed(ClaimedEmail email, Failure failure) {
+  private Result failed(ClaimedEmail email, Failure failure) {
     Cause cause =
         switch (failure.kind()) {
           case REJECTED, DEFERRED, NOT_AN_API -> Cause.REJECTED;
@@ -177,13 +183,14 @@ class Delivery {
           default -> Cause.PROVIDER_UNAVAILABLE;
         };
     var attempt =
-        new FailedAttempt(cause, failure.why(), failure.status(), failure.outcomeUnknown());
+        new FailedAttempt(
+            cause, failure.why(), provider.provider(), failure.status(), failure.outcomeUnknown());
     if (failure.outcomeUnknown() && !provider.remembers()) {
       return undecided(email, attempt);
     }
     if (failure.isOurs()) {
       // all emails wait, unless only this one is refused again and again
-      return email.othersWentSince() ? counted(email, attempt) : uncounted(email, attempt);
+      return email.othersSentSince() ? counted(email, attempt) : uncounted(email, attempt);
     }
     if (failure.kind() == Failure.Kind.DEFERRED) {
       return counted(email, attempt, FIRST_DEFERRAL.multipliedBy(1L << email.failures()));
@@ -199,38 +206,40 @@ class Delivery {
   }
 
   /** The provider may have sent it, and would not notice that it comes again. */
-  private NotSent undecided(ClaimedEmail email, FailedAttempt attempt) {
+  private Result undecided(ClaimedEmail email, FailedAttempt attempt) {
     Duration wait = provider.repeatUnknownAfter();
     if (wait != null && email.unknown() == null) {
       return again(email, attempt, email.failures(), wait);
     }
     String detail = attempt.detail() + "; it may have been accepted";
     return forGood(
-        email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, attempt.providerStatus(), true));
+        email,
+        new FailedAttempt(
+            Cause.OUTCOME_UNKNOWN, detail, attempt.provider(), attempt.providerStatus(), true));
   }
 
-  private static NotSent uncounted(ClaimedEmail email, FailedAttempt attempt) {
+  private static Result uncounted(ClaimedEmail email, FailedAttempt attempt) {
     return again(email, attempt, email.failures(), Duration.ZERO);
   }
 
-  private NotSent counted(ClaimedEmail email, FailedAttempt attempt) {
+  private Result counted(ClaimedEmail email, FailedAttempt attempt) {
     return counted(email, attempt, settings.backoff());
   }
 
-  private NotSent counted(ClaimedEmail email, FailedAttempt attempt, Duration delay) {
+  private Result counted(ClaimedEmail email, FailedAttempt attempt, Duration delay) {
     int failures = email.failures() + 1;
     return failures > settings.redeliveries()
         ? forGood(email, attempt)
         : again(email, attempt, failures, delay);
   }
 
-  private static NotSent forGood(ClaimedEmail email, FailedAttempt attempt) {
+  private static Result forGood(ClaimedEmail email, FailedAttempt attempt) {
     log.warn(
         "Dead-lettered event {} of order {}: {}, {}",
-        email.paid().eventId(),
-        email.paid().orderId(),
+        email.envelope().eventId(),
+        email.envelope().orderId(),
         attempt.cause(),
         attempt.detail());
-    return new NotSent(email, attempt, email.failures(), true, Duration.ZERO);
+    return new Failed(email, attempt);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.delivery.Gate.Manual;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.store.Backlog;
 import id.kabar.notification.store.Inbox;
 import java.security.Principal;
 import java.util.List;
@@ -40,7 +41,7 @@ record ProviderController(GateTable table, Gate gate, Inbox inbox) {
   @GetMapping
   View view() {
     Gate.Status now = gate.look();
-    Inbox.Waiting waiting = inbox.waiting();
+    Backlog waiting = inbox.backlog();
     return new View(
         now,
         now.reason() != null && !gate.givingUp(),

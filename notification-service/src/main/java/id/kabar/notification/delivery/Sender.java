@@ -2,13 +2,19 @@ package id.kabar.notification.delivery;
 
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Batch;
+import id.kabar.notification.store.ClaimRequest;
 import id.kabar.notification.store.ClaimedEmail;
-import id.kabar.notification.store.ClaimedEmail.Result;
-import id.kabar.notification.store.ClaimedEmail.Result.NotSent;
-import id.kabar.notification.store.ClaimedEmail.Result.Sent;
+import id.kabar.notification.store.Claims;
+import id.kabar.notification.store.Enqueued;
+import id.kabar.notification.store.Erased;
+import id.kabar.notification.store.Expiry;
+import id.kabar.notification.store.Failed;
 import id.kabar.notification.store.Inbox;
-import id.kabar.notification.store.Inbox.Added;
-import id.kabar.notification.store.Inbox.Arrival;
+import id.kabar.notification.store.Result;
+import id.kabar.notification.store.Results;
+import id.kabar.notification.store.Retry;
+import id.kabar.notification.store.Sent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +58,10 @@ public class Sender implements SmartLifecycle {
   private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(1);
 
   private final Inbox inbox;
+  private final Claims claims;
+  private final Results results;
+  private final Expiry expiry;
+  private final Duration lifetime;
   private final Delivery delivery;
   private final Gate gate;
   private final TransactionTemplate transaction;
@@ -76,12 +86,19 @@ public class Sender implements SmartLifecycle {
 
   Sender(
       Inbox inbox,
+      Claims claims,
+      Results results,
+      Expiry expiry,
       Delivery delivery,
       Gate gate,
       TransactionTemplate transaction,
       NotificationSettings settings,
       EmailSettings email) {
     this.inbox = inbox;
+    this.claims = claims;
+    this.results = results;
+    this.expiry = expiry;
+    this.lifetime = settings.ledger().claimLifetime();
     this.delivery = delivery;
     this.gate = gate;
     this.transaction = transaction;
@@ -93,20 +110,28 @@ public class Sender implements SmartLifecycle {
   }
 
   /** Adds events to the inbox, and sends at once those for which there is room. */
-  public void take(List<Arrival> arrivals) {
+  public void take(Batch batch) {
     // what waits already goes first, and with a rate limit all wait for their turn
-    int places = othersWait || gate.isRateLimited() ? 0 : reserve(arrivals.size());
-    Added added = new Added(0, List.of());
+    int places = othersWait || gate.isRateLimited() ? 0 : reserve(batch.emails().size());
+    Enqueued added = new Enqueued(0, List.of());
     try {
-      added = inbox.add(arrivals, places);
+      added = inbox.enqueue(batch, request(places));
     } finally {
       claimed.addAndGet(-places);
     }
     start(added.claimed(), Duration.ZERO);
-    if (added.waiting() > added.claimed().size()) {
+    if (added.added() > added.claimed().size()) {
       othersWait = true;
       news.release();
     }
+  }
+
+  private ClaimRequest request(int limit) {
+    return new ClaimRequest(limit, lifetime, email.provider());
+  }
+
+  private List<ClaimedEmail> claimDue(int limit, boolean probe) {
+    return probe ? claims.claimProbe(request(limit)) : claims.claim(request(limit));
   }
 
   private void work() {
@@ -152,8 +177,10 @@ public class Sender implements SmartLifecycle {
       rest(GATHER);
     }
     ended.drainTo(unwritten);
-    write(Sent.class, inbox::sent);
-    write(NotSent.class, inbox::notSent);
+    write(Sent.class, results::markSent);
+    write(Erased.class, results::markErased);
+    write(Retry.class, results::retryLater);
+    write(Failed.class, results::deadLetter);
   }
 
   private <T extends Result> void write(Class<T> kind, Consumer<List<T>> statement) {
@@ -179,7 +206,7 @@ public class Sender implements SmartLifecycle {
       case PROBE -> claimed.get() == 0 && claim(1, true);
       case SHUT -> {
         othersWait = false;
-        while (gate.givingUp() && inbox.giveUp()) {}
+        while (gate.givingUp() && expiry.deadLetterWaiting()) {}
         yield false;
       }
     };
@@ -190,7 +217,7 @@ public class Sender implements SmartLifecycle {
     if (gate.isRateLimited()) {
       return claimInLine(places, probe);
     }
-    List<ClaimedEmail> emails = inbox.claim(places, probe, System.nanoTime());
+    List<ClaimedEmail> emails = claimDue(places, probe);
     start(emails, Duration.ZERO);
     othersWait |= emails.size() == places;
     return !emails.isEmpty();
@@ -202,13 +229,12 @@ public class Sender implements SmartLifecycle {
    */
   private boolean claimInLine(int places, boolean probe) {
     record Line(List<ClaimedEmail> emails, Duration turn) {}
-    long begun = System.nanoTime();
+
     Line line =
         transaction.execute(
             _ -> {
               int inTime = Math.min(places, gate.turnsWithin(delivery.longestWait()));
-              List<ClaimedEmail> emails =
-                  inTime == 0 ? List.of() : inbox.claim(inTime, probe, begun);
+              List<ClaimedEmail> emails = inTime == 0 ? List.of() : claimDue(inTime, probe);
               othersWait |= emails.size() == inTime;
               return new Line(emails, gate.takeTurns(emails.size()));
             });

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
@@ -17,7 +18,21 @@ import tools.jackson.databind.json.JsonMapper;
 /** A record's headers, and how the database keeps them: {@code [["name", "base64"], …]}. */
 public final class StoredHeaders {
 
+  public static final String TYPE = "ce_type";
+
+  /**
+   * Replaces {@link #TYPE} on the shop's copy. Version 0.1.0 would send a copy that has the usual
+   * header to the customer.
+   */
+  public static final String COPY_TYPE = "kabar-copy-type";
+
   private StoredHeaders() {}
+
+  /** Returns the event type of a queued or dead-lettered email; empty if it has none. */
+  public static String type(Headers headers) {
+    String type = text(headers, TYPE);
+    return type != null ? type : Objects.requireNonNullElse(text(headers, COPY_TYPE), "");
+  }
 
   /** Returns the headers that are wanted, as JSON. */
   public static String write(Headers headers, Predicate<String> wanted) {

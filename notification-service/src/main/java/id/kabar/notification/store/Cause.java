@@ -1,19 +1,21 @@
 package id.kabar.notification.store;
 
-/** Why an event was given up. */
+/** Why an email became a dead letter. */
 public enum Cause {
-  /** The record cannot be read, and never will. */
+  /** The record is not a valid event. */
   POISON,
-  /** The provider refuses this very message. */
+  /** The provider rejected this email. */
   REJECTED,
-  /** The provider refuses our credentials. */
+  /** The provider rejected the credentials. */
   CREDENTIALS_REFUSED,
-  /** The provider did not accept it in time: down, slow, throttling, or spared by the breaker. */
+  /** The provider was down, slow or throttling for too long. */
   PROVIDER_UNAVAILABLE,
-  /** It may have been sent, too long ago for the provider to recognise a repetition. */
+  /** The email may have been sent, and the provider would not detect a duplicate. */
   OUTCOME_UNKNOWN,
-  /** The provider accepted it, and the customer's mail server did not. */
+  /** The provider accepted the email, and the customer's mail server rejected it. */
   BOUNCED,
-  /** An error of our own. */
+  /** An operator discarded the email while it was waiting. */
+  WITHDRAWN,
+  /** An internal error. */
   UNEXPECTED
 }

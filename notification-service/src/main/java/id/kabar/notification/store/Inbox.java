@@ -1,306 +1,217 @@
 package id.kabar.notification.store;
 
-import id.kabar.notification.deadletter.DeadLetterHeaders;
-import id.kabar.notification.deadletter.Letters;
-import id.kabar.notification.event.OrderPaid;
-import id.kabar.notification.event.OrderPaid.UnreadableRecord;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.notification.event.DeadLetterHeaders;
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredHeaders;
-import id.kabar.notification.settings.EmailSettings;
-import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.notification.store.ClaimedEmail.Result.FailedAttempt;
-import id.kabar.notification.store.ClaimedEmail.Result.NotSent;
-import id.kabar.notification.store.ClaimedEmail.Result.Sent;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
-import java.time.Clock;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * One email per payment, however often Kafka delivers its event (K-3): an event that was sent, or
- * waits already, is not added again. Emails wait in the table {@code inbox} until an instance
- * claims them, and leave it with their result; all this for many rows at a time.
+ * Enqueues each event once, however often Kafka delivers it (K-3): an event that is waiting, sent,
+ * dead-lettered or discarded is not added again.
  */
 @Component
 public class Inbox {
 
-  private static final Logger log = LoggerFactory.getLogger(Inbox.class);
+  private static final String ENQUEUE =
+      """
+      with fresh as materialized (
+          select n.*
+          from json_to_recordset(cast(:emails as json)) as n (
+              place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz,
+              sequence integer, follows uuid, copy_of uuid, claimable boolean, replayed boolean,
+              origin json, record_key text, payload text, headers text)
+          left join lateral (
+              select state from processed_event where event_id = coalesce(n.copy_of, n.event_id) offset 0) p on true
+          where not exists (select from inbox where event_id = coalesce(n.copy_of, n.event_id) offset 0)
+            and case when p.state is null then true
+                     when n.copy_of is not null then false -- a copy is added only with its original
+                     when p.state = 'UNSENT' then n.replayed or not exists (
+                         select from dead_letter
+                         where event_id = n.event_id and state in ('OPEN', 'DISCARDED') offset 0)
+                     else p.state = 'SENDING'
+                end
+      ), claimed as (
+          insert into processed_event
+              (event_id, order_id, state, owner, claim_expires_at, attempts,
+               unknown_since, unknown_provider, unsent_claim,
+               type, sequence, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at)
+          select event_id, order_id, 'SENDING', :claim, now() + cast(:lifetime as interval), 1,
+                 case when :through <> '' then now() end, nullif(:through, ''), case when :through = '' then :claim end,
+                 type, sequence, copy_of, occurred_at, now(), cast(origin ->> 'partition' as integer),
+                 cast(origin ->> 'offset' as bigint), cast(origin ->> 'at' as timestamptz)
+          from fresh n
+          where claimable
+            and not exists (select from inbox where order_id = n.order_id offset 0)
+            and (select active from claim_permission)
+          order by place
+          limit :limit
+          on conflict do nothing
+          returning event_id
+      ), added as (
+          insert into inbox
+              (event_id, order_id, since, due_at, type, occurred_at, sequence, follows, copy_of,
+               origin_topic, origin_partition, origin_offset, origin_at, record_key, payload, headers)
+          select event_id, order_id, now(),
+                 case when event_id in (select event_id from claimed) then now() + cast(:lifetime as interval)
+                      else now()
+                 end,
+                 type, occurred_at, sequence, follows, copy_of,
+                 origin ->> 'topic', cast(origin ->> 'partition' as integer),
+                 cast(origin ->> 'offset' as bigint), cast(origin ->> 'at' as timestamptz),
+                 decode(record_key, 'base64'), decode(payload, 'base64'), cast(headers as json)
+          from fresh
+          order by place
+          on conflict (event_id) do nothing
+          returning event_id
+      )
+      select (select count(*) from added) as added, array(select event_id from claimed) as claimed
+      """;
 
-  private final JdbcClient jdbc;
-  private final Letters letters;
-  private final NotificationSettings settings;
-  private final EmailSettings email;
-  private final Clock clock;
-  private final Counter duplicates;
-  private volatile Instant lastFinished;
-
-  /** For people who look into the database. */
-  private final String instance = "notification-service:" + ProcessHandle.current().pid() + "/";
-
-  Inbox(
-      JdbcClient jdbc,
-      Letters letters,
-      NotificationSettings settings,
-      EmailSettings email,
-      Clock clock,
-      MeterRegistry meters) {
-    this.jdbc = jdbc;
-    this.letters = letters;
-    this.settings = settings;
-    this.email = email;
-    this.clock = clock;
-    this.lastFinished = clock.instant();
-    this.duplicates = meters.counter("notification.duplicates");
-    TimeGauge.builder(
-            "notification.last_progress",
-            this,
-            TimeUnit.MILLISECONDS,
-            inbox -> inbox.lastFinished.toEpochMilli())
-        .description("When an event was last finished: sent, skipped, or dead-lettered")
-        .register(meters);
-  }
-
-  /** A record of the topic, and what it says. */
-  public record Arrival(OrderPaid paid, ConsumerRecord<byte[], byte @Nullable []> record) {}
+  private static final String BACKLOG =
+      """
+      select count(*) as emails,
+             greatest(0, extract(epoch from now() - min(since) filter (where not reported)) * 1000)::bigint as oldest,
+             greatest(0, extract(epoch from now() - min(due_at) filter (where not reported)) * 1000)::bigint as overdue
+      from inbox
+      """;
 
   /**
-   * What became of new events.
-   *
-   * @param waiting how many were not known yet
-   * @param claimed those of them that the caller may send at once
+   * Leaves out replay jobs, which may be paced over hours. Without idempotency keys it also leaves
+   * out emails whose unknown attempt now lies in the future: they would be sent again.
    */
-  public record Added(int waiting, List<ClaimedEmail> claimed) {}
+  private static final String RESET_DUE_TIMES =
+      """
+      update inbox i
+      set due_at = now()
+      where due_at > now() + cast(:maxDelay as interval)
+        and job_id is null
+        and (:idempotent or not exists (
+            select from processed_event where event_id = i.event_id and unknown_since > now() offset 0))
+      """;
 
-  /** An event as it is added; only the first of its order may be claimed at once. */
+  private final QueueStatements statements;
+  private final QueueMetrics metrics;
+
+  Inbox(QueueStatements statements, QueueMetrics metrics) {
+    this.statements = statements;
+    this.metrics = metrics;
+  }
+
+  /** Adds emails without claiming any, in the caller's transaction. Returns how many were new. */
+  public int enqueue(List<NewEmail> emails) {
+    return enqueue(new Batch(emails), ClaimRequest.NONE).added();
+  }
+
+  /** Adds emails and, in the same statement, claims those that are the first of their order. */
+  public Enqueued enqueue(Batch batch, ClaimRequest request) {
+    String token = ClaimRequest.newToken();
+    Map<String, Object> parameters = request.parameters(token);
+    parameters.put("emails", Rows.of(rows(batch.emails())));
+    long now = System.nanoTime();
+    Enqueued enqueued =
+        statements
+            .query(ENQUEUE, parameters, (row, _) -> enqueued(row, batch, token, now))
+            .getFirst();
+    metrics.duplicates((long) batch.emails().size() - enqueued.added());
+    return enqueued;
+  }
+
+  /**
+   * An email as the statement reads it.
+   *
+   * @param replayed whether version 0.1.0 republished it from a dead letter
+   */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record NewRow(
+  private record Row(
       int place,
       UUID eventId,
       UUID orderId,
-      boolean first,
-      boolean again,
-      Origin origin,
+      String type,
+      Instant occurredAt,
+      @JsonUnwrapped OrderPosition position,
+      boolean claimable,
+      boolean replayed,
+      @Nullable Origin origin,
       byte @Nullable [] recordKey,
-      byte @Nullable [] payload,
+      byte[] payload,
       String headers) {}
 
-  /** Adds events and claims some of them; those that are known already change nothing. */
-  public Added add(List<Arrival> arrivals, int places) {
+  private static List<Row> rows(List<NewEmail> emails) {
     Set<UUID> orders = new HashSet<>();
-    List<NewRow> rows = new ArrayList<>(arrivals.size());
-    for (Arrival each : arrivals) {
-      UUID order = each.paid().orderId();
-      var record = each.record();
+    List<Row> rows = new ArrayList<>(emails.size());
+    for (NewEmail email : emails) {
+      Envelope event = email.envelope();
+      boolean claimable =
+          email.position().copyOf() != null
+              || (orders.add(event.orderId()) && email.position().sequence() == 1);
       rows.add(
-          new NewRow(
+          new Row(
               rows.size(),
-              each.paid().eventId(),
-              order,
-              orders.add(order),
-              DeadLetterHeaders.reference(record.headers()) != null,
-              Origin.of(record),
-              record.key(),
-              record.value(),
-              DeadLetterHeaders.original(record.headers())));
+              event.eventId(),
+              event.orderId(),
+              event.type(),
+              email.occurredAt(),
+              email.position(),
+              claimable,
+              DeadLetterHeaders.reference(email.headers()) != null,
+              email.origin(),
+              email.recordKey(),
+              event.data(),
+              DeadLetterHeaders.original(email.headers())));
     }
-    String claim = instance + UUID.randomUUID();
-    long now = System.nanoTime();
-    Added added =
-        jdbc.sql(InboxSql.ADD)
-            .param("events", Rows.of(rows))
-            .param("places", places)
-            .param("claim", claim)
-            .param("lifetime", settings.ledger().claimLifetime().toString())
-            .query(
-                (row, n) -> {
-                  Set<UUID> claimed =
-                      new HashSet<>(List.of((UUID[]) row.getArray("claimed").getArray()));
-                  return new Added(
-                      row.getInt("waiting"),
-                      arrivals.stream()
-                          // sent once, though it may have come twice
-                          .filter(each -> claimed.remove(each.paid().eventId()))
-                          .map(each -> atOnce(each, claim, now))
-                          .toList());
-                })
-            .single();
-    if (added.waiting() < arrivals.size()) {
-      duplicates.increment(arrivals.size() - added.waiting());
-      lastFinished = clock.instant();
-    }
-    return added;
+    return rows;
   }
 
-  private static ClaimedEmail atOnce(Arrival each, String claim, long now) {
-    Map<String, String> trace = StoredHeaders.trace(each.record().headers());
-    return new ClaimedEmail(each.paid(), claim, trace, 0, null, false, false, now);
-  }
-
-  /**
-   * Claims what is due, the longest due first. What cannot be read becomes a dead letter.
-   *
-   * @param probe whether one email shall test if the provider has recovered, which one instance at
-   *     a time may do; else none is claimed unless the provider may be called
-   * @param begun when the transaction began, by {@link System#nanoTime()}: the claims count from it
-   */
-  public List<ClaimedEmail> claim(int places, boolean probe, long begun) {
-    String claim = instance + UUID.randomUUID();
+  private static Enqueued enqueued(ResultSet row, Batch batch, String token, long now)
+      throws SQLException {
+    Set<UUID> ids = new HashSet<>(List.of((UUID[]) row.getArray("claimed").getArray()));
     List<ClaimedEmail> claimed = new ArrayList<>();
-    List<NotSentRow> unreadable = new ArrayList<>();
-    List<UUID> others = new ArrayList<>();
-    jdbc.sql(InboxSql.CLAIM)
-        .param("probe", probe)
-        .param("places", places)
-        .param("claim", claim)
-        .param("lifetime", settings.ledger().claimLifetime().toString())
-        .param("keyWindow", email.memory().toString())
+    for (NewEmail email : batch.emails()) {
+      if (ids.remove(email.envelope().eventId())) { // a batch may contain an event twice
+        Map<String, String> trace = StoredHeaders.trace(email.headers());
+        claimed.add(new ClaimedEmail(email.envelope(), token, trace, 0, null, false, false, now));
+      }
+    }
+    return new Enqueued(row.getInt("added"), claimed);
+  }
+
+  /** Reads the whole table once. */
+  public Backlog backlog() {
+    return statements
         .query(
-            row -> {
-              UUID event = row.getObject("event_id", UUID.class);
-              if (!row.getBoolean("claimed")) {
-                others.add(event);
-                return;
-              }
-              try {
-                claimed.add(ClaimedEmail.of(row, claim, probe, begun));
-              } catch (UnreadableRecord e) {
-                log.warn("Dead-lettered event {}, which cannot be read: {}", event, e.reason());
-                unreadable.add(
-                    new NotSentRow(
-                        event,
-                        claim,
-                        row.getObject("unknown_since", OffsetDateTime.class),
-                        row.getInt("failures"),
-                        true,
-                        Duration.ZERO,
-                        new FailedAttempt(Cause.POISON, e.reason(), null, false)));
-              }
-            });
-    if (!unreadable.isEmpty()) {
-      giveBack(unreadable);
-    }
-    if (!others.isEmpty()) {
-      duplicates.increment(
-          jdbc.sql(InboxSql.PASS_BY).param("events", others.toArray(UUID[]::new)).update());
-    }
-    return claimed;
-  }
-
-  private record SentRow(UUID eventId, String messageId, Instant paidAt, Duration ago) {}
-
-  /** Notes that the provider has accepted emails. */
-  public void sent(List<Sent> results) {
-    long now = System.nanoTime();
-    settle(
-        ResultSql.SENT,
-        results.stream()
-            .map(
-                each ->
-                    new SentRow(
-                        each.email().paid().eventId(),
-                        each.messageId(),
-                        each.email().paid().paidAt(),
-                        Duration.ofNanos(now - each.at())))
-            .toList());
-  }
-
-  private record NotSentRow(
-      UUID eventId,
-      String claim,
-      @Nullable OffsetDateTime unknownBefore,
-      int failures,
-      boolean forGood,
-      Duration delay,
-      @Nullable FailedAttempt attempt) {}
-
-  /** Gives emails back, to be sent later or looked at by people. */
-  public void notSent(List<NotSent> results) {
-    giveBack(results.stream().map(Inbox::row).toList());
-  }
-
-  private static NotSentRow row(NotSent result) {
-    ClaimedEmail email = result.email();
-    return new NotSentRow(
-        email.paid().eventId(),
-        email.claim(),
-        email.unknown() == null ? null : email.unknown().since(),
-        result.failures(),
-        result.forGood(),
-        result.delay(),
-        result.attempt());
-  }
-
-  private void giveBack(List<NotSentRow> rows) {
-    count(settle(ResultSql.NOT_SENT, rows));
-  }
-
-  private List<String> settle(String statement, List<?> rows) {
-    List<String> causes =
-        jdbc.sql(statement).param("results", Rows.of(rows)).query(String.class).list();
-    lastFinished = clock.instant();
-    return causes;
-  }
-
-  /** Makes dead letters of emails that wait for too long; returns whether there may be more. */
-  public boolean giveUp() {
-    List<String> given =
-        jdbc.sql(ResultSql.GIVE_UP)
-            .param("lifetime", settings.ledger().claimLifetime().toString())
-            .param("keyWindow", email.memory().toString())
-            .query(String.class)
-            .list();
-    count(given);
-    if (!given.isEmpty()) {
-      lastFinished = clock.instant();
-    }
-    return !given.isEmpty();
-  }
-
-  private void count(List<String> causes) {
-    causes.stream()
-        .collect(Collectors.groupingBy(Cause::valueOf, Collectors.counting()))
-        .forEach(letters::opened);
-  }
-
-  /**
-   * What waits.
-   *
-   * @param oldest since when an email should have gone of which nobody was told
-   * @param overdue how long an email could have been sent, and nobody began
-   */
-  public record Waiting(long emails, Duration oldest, Duration overdue) {}
-
-  /** Looks at the whole table, which is small but for a backlog. */
-  public Waiting waiting() {
-    return jdbc.sql(InboxSql.WAITING)
-        .query(
-            (row, n) ->
-                new Waiting(
+            BACKLOG,
+            Map.of(),
+            (row, _) ->
+                new Backlog(
                     row.getLong("emails"),
                     Duration.ofMillis(row.getLong("oldest")),
                     Duration.ofMillis(row.getLong("overdue"))))
-        .single();
+        .getFirst();
   }
 
-  public Instant lastFinished() {
-    return lastFinished;
+  /**
+   * Makes emails due whose due time was written before the database's clock was set back.
+   *
+   * @param maxDelay the longest delay that any retry can have
+   * @param idempotent whether the provider supports idempotency keys
+   * @return the number of such emails
+   */
+  public int resetDueTimes(Duration maxDelay, boolean idempotent) {
+    return statements.update(
+        RESET_DUE_TIMES, Map.of("maxDelay", maxDelay.toString(), "idempotent", idempotent));
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.delivery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.returnsFirstArg;
 import static org.mockito.ArgumentMatchers.any;
@@ -10,6 +11,7 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.content.PaymentEmails;
 import id.kabar.notification.customers.OrderService;
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.OrderPaid;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailNotSent.Failure;
@@ -18,15 +20,15 @@ import id.kabar.notification.settings.CallTimes;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.ClaimedEmail;
-import id.kabar.notification.store.ClaimedEmail.Result.NotSent;
-import id.kabar.notification.store.ClaimedEmail.UnknownAttempts;
+import id.kabar.notification.store.Failed;
+import id.kabar.notification.store.Result;
+import id.kabar.notification.store.Retry;
+import id.kabar.notification.store.UnknownAttempts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Currency;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -42,8 +44,8 @@ class DeliveryTest {
   @Test
   void whatMayHaveBeenAcceptedIsLeftToAPerson() {
     answers(Kind.UNAVAILABLE, true);
-    NotSent result = deliver(null);
-    assertThat(result.forGood()).isTrue();
+    Failed result = (Failed) deliver(null);
+
     assertThat(result.attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
     assertThat(result.attempt().detail()).endsWith("it may have been accepted");
   }
@@ -51,15 +53,14 @@ class DeliveryTest {
   @Test
   void whatWasCertainlyNotAcceptedIsSentAgain() {
     answers(Kind.DEFERRED, false);
-    NotSent result = deliver(null);
-    assertThat(result.forGood()).isFalse();
+    Retry result = (Retry) deliver(null);
     assertThat(result.delay()).isEqualTo(Duration.ofMinutes(1));
   }
 
   @Test
   void whatADeadInstanceWasAtIsNotSentBlindly() {
-    NotSent result = deliver(unknown(1, Duration.ofSeconds(20)));
-    assertThat(result.forGood()).isTrue();
+    Failed result = (Failed) deliver(unknown(1, Duration.ofSeconds(20)));
+
     assertThat(result.attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
     verifyNoInteractions(calls);
   }
@@ -68,15 +69,15 @@ class DeliveryTest {
   void aShopThatPrefersTwoEmailsToNoneSendsItOnceMoreAfterATime() {
     String[] repeat = {"repeat-unknown-after", REPEAT.toString()};
     answers(Kind.UNAVAILABLE, true);
-    assertThat(deliver(null, repeat).delay()).isEqualTo(REPEAT);
+    assertThat(((Retry) deliver(null, repeat)).delay()).isEqualTo(REPEAT);
 
-    NotSent early = deliver(unknown(1, Duration.ofMinutes(29)), repeat);
+    Retry early = (Retry) deliver(unknown(1, Duration.ofMinutes(29)), repeat);
     assertThat(early.attempt()).isNull();
     assertThat(early.delay()).isEqualTo(Duration.ofMinutes(1));
 
-    NotSent once = deliver(unknown(1, REPEAT), repeat);
+    Failed once = (Failed) deliver(unknown(1, REPEAT), repeat);
     assertThat(once.attempt().detail()).endsWith("it may have been accepted");
-    assertThat(deliver(unknown(2, REPEAT), repeat).forGood()).isTrue();
+    assertThat(deliver(unknown(2, REPEAT), repeat)).isInstanceOf(Failed.class);
   }
 
   @Test
@@ -92,7 +93,7 @@ class DeliveryTest {
   }
 
   private static UnknownAttempts unknown(int count, Duration ago) {
-    return new UnknownAttempts(OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, true);
+    return new UnknownAttempts(OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, "smtp");
   }
 
   private Delivery delivery(String... settings) {
@@ -117,14 +118,16 @@ class DeliveryTest {
         new SimpleMeterRegistry());
   }
 
-  private NotSent deliver(UnknownAttempts before, String... settings) {
+  private Result deliver(UnknownAttempts before, String... settings) {
     UUID id = UUID.randomUUID();
-    Currency rupiah = Currency.getInstance("IDR");
-    var paid = new OrderPaid(id, id, "budi@example.com", 1, rupiah, Instant.now(), null, null);
-    return (NotSent)
-        delivery(settings)
-            .deliver(
-                new ClaimedEmail(
-                    paid, "claim", Map.of(), 0, before, false, false, System.nanoTime()));
+    String json =
+        """
+        {"eventId":"%s","orderId":"%s","customerEmail":"budi@example.com","totalAmount":1,
+         "currency":"IDR","paidAt":"2026-11-30T10:15:30Z"}"""
+            .formatted(id, id);
+    var paid = new Envelope(id, id, OrderPaid.TYPE, json.getBytes(UTF_8));
+    return delivery(settings)
+        .deliver(
+            new ClaimedEmail(paid, "claim", Map.of(), 0, before, false, false, System.nanoTime()));
   }
 }

@@ -1,7 +1,5 @@
 package id.kabar.notification.delivery;
 
-import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
@@ -10,7 +8,8 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.delivery.Gate.Manual;
 import id.kabar.notification.delivery.Gate.Position;
 import id.kabar.notification.settings.GivenSettings;
-import id.kabar.notification.store.Inbox;
+import id.kabar.notification.store.ClaimRequest;
+import id.kabar.notification.store.Claims;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,20 +26,24 @@ class SenderTest {
   @ParameterizedTest
   @CsvSource({"http, 8", "smtp, 4"})
   void emailsAreClaimedAheadOnlyForAProviderThatRemembersKeys(String provider, int claimed) {
-    Inbox inbox = mock();
+    Claims claims = mock();
     Gate gate = mock();
     when(gate.status()).thenReturn(OPEN);
     when(gate.places()).thenReturn(4);
     Sender sender =
         new Sender(
-            inbox,
+            mock(),
+            claims,
+            mock(),
+            mock(),
             mock(Delivery.class),
             gate,
             mock(TransactionTemplate.class),
             GivenSettings.notification("in-flight", "4"),
             GivenSettings.email("provider", provider));
     sender.start();
-    verify(inbox, timeout(5_000).atLeastOnce()).claim(eq(claimed), eq(false), anyLong());
+    verify(claims, timeout(5_000).atLeastOnce())
+        .claim(new ClaimRequest(claimed, Duration.ofSeconds(15), provider));
     sender.stop();
   }
 }

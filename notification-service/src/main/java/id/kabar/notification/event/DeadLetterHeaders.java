@@ -1,9 +1,7 @@
-package id.kabar.notification.deadletter;
+package id.kabar.notification.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.event.Origin;
-import id.kabar.notification.event.StoredHeaders;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.apache.kafka.common.header.Header;
@@ -14,14 +12,14 @@ import org.springframework.kafka.support.KafkaHeaders;
 /** What records of the dead-letter topic tell in their headers, beside those of their event. */
 public final class DeadLetterHeaders {
 
-  static final String CAUSE = "dead-letter-cause";
-  static final String DETAIL = "dead-letter-detail";
-  static final String EVENT_ID = "dead-letter-event-id";
-  static final String ORDER_ID = "dead-letter-order-id";
-  static final String ATTEMPTS = "dead-letter-attempts";
-  static final String FIRST_FAILED_AT = "dead-letter-first-failed-at";
-  static final String LAST_FAILED_AT = "dead-letter-last-failed-at";
-  static final String ID = "dead-letter-id";
+  public static final String CAUSE = "dead-letter-cause";
+  public static final String DETAIL = "dead-letter-detail";
+  public static final String EVENT_ID = "dead-letter-event-id";
+  public static final String ORDER_ID = "dead-letter-order-id";
+  public static final String ATTEMPTS = "dead-letter-attempts";
+  public static final String FIRST_FAILED_AT = "dead-letter-first-failed-at";
+  public static final String LAST_FAILED_AT = "dead-letter-last-failed-at";
+  public static final String ID = "dead-letter-id";
 
   private static final String REFERENCE = "dead-letter-reference";
 
@@ -42,7 +40,7 @@ public final class DeadLetterHeaders {
     return text(headers, REFERENCE);
   }
 
-  static void put(Headers headers, String name, @Nullable Object value) {
+  public static void put(Headers headers, String name, @Nullable Object value) {
     headers.remove(name);
     if (value != null) {
       headers.add(name, value.toString().getBytes(UTF_8));
@@ -50,7 +48,7 @@ public final class DeadLetterHeaders {
   }
 
   /** Writes where the event came from as Spring's {@code DeadLetterPublishingRecoverer} does. */
-  static void putOrigin(Headers headers, Origin origin, String group) {
+  public static void putOrigin(Headers headers, Origin origin, String group) {
     put(headers, KafkaHeaders.DLT_ORIGINAL_TOPIC, origin.topic());
     headers.add(
         KafkaHeaders.DLT_ORIGINAL_PARTITION,
@@ -66,7 +64,7 @@ public final class DeadLetterHeaders {
   }
 
   /** Null unless it is told in whole. */
-  static @Nullable Origin origin(Headers headers) {
+  public static @Nullable Origin origin(Headers headers) {
     String topic = text(headers, KafkaHeaders.DLT_ORIGINAL_TOPIC);
     ByteBuffer partition = number(headers, KafkaHeaders.DLT_ORIGINAL_PARTITION, Integer.BYTES);
     ByteBuffer offset = number(headers, KafkaHeaders.DLT_ORIGINAL_OFFSET, Long.BYTES);
@@ -84,7 +82,7 @@ public final class DeadLetterHeaders {
   }
 
   /** Returns a header as one line of text, fit for the database; null if it says nothing. */
-  static @Nullable String text(Headers headers, String name) {
+  public static @Nullable String text(Headers headers, String name) {
     String text = StoredHeaders.text(headers, name);
     if (text == null || text.isBlank()) {
       return null;
@@ -94,7 +92,7 @@ public final class DeadLetterHeaders {
   }
 
   /** Returns the id that a text is; null if it is none. */
-  static @Nullable UUID uuid(byte @Nullable [] text) {
+  public static @Nullable UUID uuid(byte @Nullable [] text) {
     try {
       return text == null ? null : UUID.fromString(new String(text, UTF_8));
     } catch (IllegalArgumentException e) {
@@ -102,7 +100,7 @@ public final class DeadLetterHeaders {
     }
   }
 
-  static @Nullable UUID uuid(Headers headers, String name) {
+  public static @Nullable UUID uuid(Headers headers, String name) {
     Header header = headers.lastHeader(name);
     return header == null ? null : uuid(header.value());
   }

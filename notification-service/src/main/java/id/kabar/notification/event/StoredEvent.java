@@ -1,0 +1,56 @@
+package id.kabar.notification.event;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Lenient access to the top-level fields of a payload. A malformed field counts as absent. */
+public record StoredEvent(JsonNode json) {
+
+  private static final Pattern UUID_TEXT =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  /** A payload that is not JSON has no fields. */
+  public static StoredEvent of(byte @Nullable [] payload) {
+    try {
+      return new StoredEvent(JsonMapper.shared().readTree(payload == null ? new byte[0] : payload));
+    } catch (JacksonException notJson) {
+      return new StoredEvent(JsonMapper.shared().missingNode());
+    }
+  }
+
+  public @Nullable String text(String field) {
+    return json.path(field).isString() ? json.path(field).stringValue() : null;
+  }
+
+  public @Nullable UUID uuid(String field) {
+    String text = text(field);
+    return text != null && UUID_TEXT.matcher(text).matches() ? UUID.fromString(text) : null;
+  }
+
+  public @Nullable Instant time(String field) {
+    return parseTime(text(field));
+  }
+
+  /** Returns null unless the text is a time that the database can store. */
+  public static @Nullable Instant parseTime(@Nullable String text) {
+    try {
+      return text == null || !Character.isDigit(text.isEmpty() ? ' ' : text.charAt(0))
+          ? null
+          : storable(Instant.parse(text));
+    } catch (DateTimeException notATime) {
+      return null;
+    }
+  }
+
+  private static @Nullable Instant storable(Instant time) {
+    int year = time.atOffset(ZoneOffset.UTC).getYear();
+    return year >= 1 && year <= 9999 ? time : null;
+  }
+}

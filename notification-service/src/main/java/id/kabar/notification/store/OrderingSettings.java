@@ -1,0 +1,14 @@
+package id.kabar.notification.store;
+
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The order in which a customer receives the emails of one order.
+ *
+ * @param maxWait Maximum time that an email waits for a preceding event that has not arrived, or
+ *     for a preceding dead letter that will be retried automatically.
+ */
+@ConfigurationProperties("notification.ordering")
+public record OrderingSettings(@DefaultValue("15m") Duration maxWait) {}

@@ -1,0 +1,55 @@
+package id.kabar.notification.store;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.springframework.stereotype.Component;
+
+/** Counts the transitions that this instance has made. */
+@Component
+public class QueueMetrics {
+
+  private final MeterRegistry meters;
+  private final Clock clock;
+  private final Counter duplicates;
+  private volatile Instant lastFinished;
+
+  QueueMetrics(MeterRegistry meters, Clock clock) {
+    this.meters = meters;
+    this.clock = clock;
+    this.lastFinished = clock.instant();
+    this.duplicates = meters.counter("notification.duplicates");
+    TimeGauge.builder(
+            "notification.last_progress",
+            this,
+            TimeUnit.MILLISECONDS,
+            metrics -> metrics.lastFinished.toEpochMilli())
+        .description("When an event was last sent, skipped or dead-lettered")
+        .register(meters);
+    for (Cause cause : Cause.values()) {
+      deadLettered(cause, 0); // alerts miss the first increment of a counter that did not exist
+    }
+  }
+
+  void deadLettered(Cause cause, long count) {
+    meters.counter("notification.dead_lettered", "cause", cause.name()).increment((double) count);
+  }
+
+  void duplicates(long count) {
+    if (count > 0) {
+      duplicates.increment((double) count);
+      finished();
+    }
+  }
+
+  void finished() {
+    lastFinished = clock.instant();
+  }
+
+  public Instant lastFinished() {
+    return lastFinished;
+  }
+}

@@ -1,0 +1,15 @@
+package id.kabar.notification.store;
+
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Attempts that a provider may have accepted.
+ *
+ * @param since the time of the earliest
+ * @param ago its age by the database's clock
+ * @param provider null if version 0.1.0 made it
+ */
+public record UnknownAttempts(
+    OffsetDateTime since, Duration ago, int count, @Nullable String provider) {}
