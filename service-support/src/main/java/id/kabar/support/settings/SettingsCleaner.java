@@ -1,0 +1,162 @@
+package id.kabar.support.settings;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.boot.origin.OriginLookup;
+import org.springframework.boot.origin.OriginTrackedValue;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Replaces each property source that has blank, padded or quoted values with a clean copy, and then
+ * applies the aliases. A blank value is removed, so the next source or the default applies.
+ */
+final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
+
+  /** The JVM's own properties, and settings in which an empty or padded value has a meaning. */
+  private static final Pattern VERBATIM =
+      Pattern.compile(
+          "(?i)debug|trace|(java|jdk|sun|user|line)\\..*|logging.pattern.*|.*identification.algorithm");
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:${}]+)}");
+  private static final Path RAW_ENVIRONMENT = Path.of("/proc/self/environ");
+  private static final char UNDECODABLE = 0xFFFD;
+
+  private final Log log;
+
+  SettingsCleaner(DeferredLogFactory logs) {
+    this.log = logs.getLog(SettingsCleaner.class);
+  }
+
+  @Override
+  public int getOrder() {
+    return ConfigDataEnvironmentPostProcessor.ORDER + 1;
+  }
+
+  @Override
+  public void postProcessEnvironment(
+      ConfigurableEnvironment environment, SpringApplication application) {
+    // Replaced only afterwards, so that placeholders still find the blank variables.
+    List<PropertySource<?>> copies = new ArrayList<>();
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (source instanceof EnumerablePropertySource<?> enumerable) {
+        Map<String, String> changes = changesIn(enumerable, environment);
+        if (!changes.isEmpty()) {
+          copies.add(copy(enumerable, changes));
+        }
+      }
+    }
+    copies.forEach(copy -> environment.getPropertySources().replace(copy.getName(), copy));
+    SettingAliases.apply(environment.getPropertySources());
+  }
+
+  private Map<String, String> changesIn(
+      EnumerablePropertySource<?> source, ConfigurableEnvironment environment) {
+    Map<String, String> changes = new HashMap<>();
+    for (String name : source.getPropertyNames()) {
+      if (name.indexOf(0) >= 0) {
+        throw new IllegalStateException(
+            source.getName() + " is saved as UTF-16. Save it as UTF-8.");
+      }
+      if (source.getProperty(name) instanceof CharSequence value
+          && !VERBATIM.matcher(name).matches()) {
+        String decoded = decode(source, name, value.toString());
+        String clean = SettingText.clean(decoded);
+        if (!clean.equals(SettingText.trim(decoded))) {
+          log.info("Ignoring the quotes or the comment in the value of " + name);
+        }
+        clean = withoutBlankPlaceholders(clean, environment);
+        if (clean.isBlank() || !clean.contentEquals(value)) {
+          changes.put(name, clean);
+        }
+      }
+    }
+    return changes;
+  }
+
+  private static String decode(PropertySource<?> source, String name, String value) {
+    if (source instanceof SystemEnvironmentPropertySource && value.indexOf(UNDECODABLE) >= 0) {
+      return utf8Variable(name).orElse(value);
+    }
+    return source.getName().contains(".properties") ? SettingText.asUtf8(value) : value;
+  }
+
+  /** Without a UTF-8 locale, as in most containers, the JVM loses non-ASCII characters. */
+  private static Optional<String> utf8Variable(String name) {
+    if (!Files.isReadable(RAW_ENVIRONMENT)) {
+      return Optional.empty();
+    }
+    try {
+      return Stream.of(new String(Files.readAllBytes(RAW_ENVIRONMENT), UTF_8).split("\0", -1))
+          .filter(entry -> entry.startsWith(name + "="))
+          .map(entry -> entry.substring(name.length() + 1))
+          .findFirst();
+    } catch (IOException e) {
+      throw new UncheckedIOException("Failed to read " + name + " as UTF-8; set LANG=C.UTF-8", e);
+    }
+  }
+
+  /** Once a blank variable is removed, Spring would bind its placeholder as literal text. */
+  private static String withoutBlankPlaceholders(
+      String value, ConfigurableEnvironment environment) {
+    if (value.matches("\\$\\{[^:${}]+:}")) {
+      return firstValue(value.substring(2, value.length() - 2), environment).orElse("").isBlank()
+          ? ""
+          : value;
+    }
+    return PLACEHOLDER
+        .matcher(value)
+        .replaceAll(
+            placeholder ->
+                firstValue(placeholder.group(1), environment).filter(String::isBlank).isPresent()
+                    ? ""
+                    : "$0");
+  }
+
+  private static Optional<String> firstValue(String name, ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .flatMap(source -> Stream.ofNullable(source.getProperty(name)))
+        .map(value -> SettingText.clean(value.toString()))
+        .findFirst();
+  }
+
+  /** Keeps each value's origin, so that an error still names the file and line. */
+  private static PropertySource<?> copy(
+      EnumerablePropertySource<?> source, Map<String, String> changes) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    for (String name : source.getPropertyNames()) {
+      String changed = changes.get(name);
+      Object value = changed == null ? source.getProperty(name) : changed;
+      if (value != null && (changed == null || !changed.isBlank())) {
+        values.put(name, value);
+      }
+    }
+    if (source instanceof SystemEnvironmentPropertySource) {
+      return new SystemEnvironmentPropertySource(source.getName(), values);
+    }
+    values.replaceAll(
+        (name, value) -> OriginTrackedValue.of(value, OriginLookup.getOrigin(source, name)));
+    return new OriginTrackedMapPropertySource(source.getName(), values);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Reads settings as people save them, for every service: blank values, stray quotes, aliases and
+ * durations without a unit. META-INF/spring.factories registers it.
+ */
+@NullMarked
+package id.kabar.support.settings;
+
+import org.jspecify.annotations.NullMarked;
