@@ -1,68 +1,221 @@
 package id.kabar.notification.provider.smtp;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.Stage;
 import jakarta.mail.Address;
-import jakarta.mail.Message;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.URLName;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.time.Duration;
+import java.net.SocketException;
+import java.security.GeneralSecurityException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
-/** A connection to an SMTP server that knows how far its latest email has come. */
+/**
+ * One SMTP session. It tracks the stage of the dialogue and the server's first negative reply,
+ * because Jakarta Mail's exceptions lose both when the server hangs up.
+ */
 final class SmtpConnection extends SMTPTransport {
 
-  private static final Duration OLD = Duration.ofSeconds(30);
+  private static final Logger log = LoggerFactory.getLogger(SmtpConnection.class);
 
-  private volatile boolean atItsEnd;
-  private volatile long usedAt;
+  private static final Pattern NEGATIVE_REPLY = Pattern.compile("([45]\\d\\d)(?!\\d)");
+  private static final int NOOP_TIMEOUT_MILLIS = 2_000;
 
-  SmtpConnection(Session session, String protocol) {
-    super(session, new URLName(protocol, null, -1, null, null, null), protocol, isTls(protocol));
+  private final ConnectionSocket socket;
+  private Stage stage = Stage.CONNECT;
+  private @Nullable FailureReport rejection;
+  private Handover handover = Handover.NONE;
+  private boolean needsUtf8;
+  private boolean loggedIn;
+  private boolean hasDelivered;
+
+  SmtpConnection(Session session, String protocol, ConnectionSocket socket) {
+    super(
+        session,
+        new URLName(protocol, null, -1, null, null, null),
+        protocol,
+        protocol.equals("smtps"));
+    this.socket = socket;
   }
 
-  private static boolean isTls(String protocol) {
-    return protocol.equals("smtps");
+  /** Connects, starts TLS and logs in, or throws {@link EmailNotSent}. */
+  void open(String host, int port, @Nullable String username, @Nullable String password) {
+    try {
+      connect(host, port, username, password);
+    } catch (MessagingException e) {
+      throw notSent(rejection != null ? rejection : connectFailure(e, host + ":" + port));
+    }
   }
 
-  void used() {
-    usedAt = System.nanoTime();
+  /** Returns the server's reply to the final dot, or throws {@link EmailNotSent}. */
+  String submit(MimeEmail email, Handover beforeFinalDot) {
+    needsUtf8 = email.senderNeedsUtf8() || email.recipientNeedsUtf8();
+    if (needsUtf8 && !supportsExtension("SMTPUTF8")) {
+      throw new EmailNotSent(utf8Unsupported(email));
+    }
+    stage = Stage.SENDER;
+    rejection = null;
+    handover = beforeFinalDot;
+    email.setEnvelopeFrom(
+        session
+            .getProperties()
+            .getProperty("mail." + getURLName().getProtocol() + ".from", email.senderAddress()));
+    try {
+      sendMessage(email, new Address[] {email.recipient()});
+      hasDelivered = true;
+      return getLastServerResponse();
+    } catch (MessagingException e) {
+      throw notSent(rejection != null ? rejection : FailureReport.noResponse(stage, cause(e)));
+    }
   }
 
-  boolean isOld() {
-    return System.nanoTime() - usedAt > OLD.toNanos();
+  /** Whether the server replies promptly. A firewall may have dropped the connection silently. */
+  boolean respondsToNoop() {
+    try {
+      int timeout = socket.setReadTimeout(NOOP_TIMEOUT_MILLIS);
+      boolean responds = simpleCommand("NOOP") == 250;
+      socket.setReadTimeout(timeout);
+      return responds;
+    } catch (MessagingException | SocketException e) {
+      log.debug("An idle SMTP connection was lost: {}", cause(e));
+      return false;
+    }
   }
 
-  /** Whether the server may have the latest email, should it not have said so. */
-  boolean mayHaveIt() {
-    return atItsEnd;
+  boolean isLoggedIn() {
+    return loggedIn;
+  }
+
+  boolean hasDelivered() {
+    return hasDelivered;
+  }
+
+  /** Closes the connection. The server discards an email that lacks its final dot. */
+  void disconnect() {
+    try {
+      close();
+    } catch (MessagingException e) {
+      log.debug("Failed to send QUIT; the socket is closed: {}", cause(e));
+    }
   }
 
   @Override
-  public synchronized void sendMessage(Message message, Address[] to) throws MessagingException {
-    atItsEnd = false;
-    super.sendMessage(message, to);
+  protected void sendCommand(String command) throws MessagingException {
+    stage =
+        switch (command.split(" ", 2)[0]) {
+          case "EHLO" -> Stage.CONNECT;
+          case "STARTTLS" -> Stage.TLS;
+          case "AUTH" -> Stage.LOGIN;
+          case "RCPT" -> Stage.RECIPIENT;
+          case "DATA" -> Stage.DATA;
+          case "." -> Stage.END_OF_DATA;
+          default -> stage;
+        };
+    try {
+      // An email that is marked SMTPUTF8 without need may bounce at a later server that lacks it.
+      super.sendCommand(needsUtf8 ? command : command.replace("> SMTPUTF8", ">"));
+    } catch (MessagingException e) {
+      if (command.equals(".")) {
+        readServerResponse(); // the server may have sent a 421 before it hung up
+      }
+      throw e;
+    }
+  }
+
+  /** Skips the RSET after a rejection: the connection is closed instead. */
+  @Override
+  public synchronized void issueCommand(String command, int expected) throws MessagingException {
+    if (!command.equals("RSET")) {
+      super.issueCommand(command, expected);
+    }
   }
 
   @Override
   protected void finishData() throws IOException, MessagingException {
-    atItsEnd = true;
+    handover.begin();
     super.finishData();
   }
 
-  /** In chunks the last one is the end. */
   @Override
-  protected OutputStream bdat() throws MessagingException {
-    atItsEnd = true;
-    return super.bdat();
+  protected int readServerResponse() throws MessagingException {
+    int code = super.readServerResponse();
+    String reply = new String(getLastServerResponse().getBytes(ISO_8859_1), UTF_8);
+    Matcher negative = NEGATIVE_REPLY.matcher(reply);
+    if (code / 100 == 2) {
+      rejection = null; // such as a rejected EHLO that HELO has replaced
+      loggedIn |= code == 235;
+      return stage == Stage.END_OF_DATA ? 250 : code;
+    }
+    if (rejection == null && negative.lookingAt()) {
+      rejection = FailureReport.smtp(stage, Integer.parseInt(negative.group(1)), reply);
+    }
+    return code;
   }
 
-  void abandon() {
-    try {
-      close();
-    } catch (MessagingException e) {
-      // it is gone, which is what was wanted
+  private FailureReport connectFailure(MessagingException thrown, String server) {
+    String text = server + ": " + cause(thrown);
+    if (thrown instanceof AuthenticationFailedException && stage != Stage.LOGIN) {
+      // AUTH was never sent: the password is missing, or no mechanism matches.
+      return FailureReport.noResponse(Stage.LOGIN, text).withHint(FailureKind.ACCOUNT);
     }
+    return FailureReport.noResponse(isTlsMismatch(thrown) ? Stage.TLS : Stage.CONNECT, text);
+  }
+
+  /** Distinguishes a certificate or protocol problem from a connection lost in the handshake. */
+  private static boolean isTlsMismatch(MessagingException thrown) {
+    Throwable root = NestedExceptionUtils.getMostSpecificCause(thrown);
+    String message = String.valueOf(root.getMessage());
+    return root instanceof GeneralSecurityException
+        || (root instanceof SSLException && !message.contains("terminated the handshake"))
+        || Stream.of("STARTTLS is required", "verify identity", "not trusted")
+            .anyMatch(message::contains);
+  }
+
+  private static FailureReport utf8Unsupported(MimeEmail email) {
+    String cause =
+        " address has non-ASCII characters, and the mail server does not support SMTPUTF8";
+    return email.senderNeedsUtf8()
+        ? FailureReport.noResponse(Stage.PREPARE, "The sender's" + cause)
+            .withHint(FailureKind.ACCOUNT)
+            .withSettings("email.from and email.reply-to")
+        : FailureReport.noResponse(Stage.PREPARE, "The recipient's" + cause);
+  }
+
+  private static EmailNotSent notSent(FailureReport report) {
+    return new EmailNotSent(
+        report.withSettings(
+            switch (report.stage()) {
+              case CONNECT -> "spring.mail.host and spring.mail.port";
+              case TLS -> "spring.mail.host, spring.mail.port and spring.mail.ssl.bundle";
+              case LOGIN -> "spring.mail.username and spring.mail.password";
+              default -> "email.from, spring.mail.username and spring.mail.password";
+            }));
+  }
+
+  private static String cause(Exception thrown) {
+    Throwable root = NestedExceptionUtils.getMostSpecificCause(thrown);
+    String message = String.valueOf(root.getMessage());
+    if (message.contains("[EOF]")) {
+      return "The server closed the connection without a reply";
+    }
+    return root instanceof MessagingException
+        ? message
+        : root.getClass().getSimpleName() + ": " + message;
   }
 }

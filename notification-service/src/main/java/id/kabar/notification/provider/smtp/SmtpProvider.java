@@ -2,219 +2,182 @@ package id.kabar.notification.provider.smtp;
 
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailNotSent.Failure;
-import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.provider.EmailProvider;
-import id.kabar.notification.settings.EmailSettings;
-import jakarta.mail.AuthenticationFailedException;
-import jakarta.mail.Message.RecipientType;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.Stage;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.internet.InternetAddress;
-import jakarta.mail.internet.MimeBodyPart;
-import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.internet.MimeMultipart;
+import java.io.UnsupportedEncodingException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Date;
-import java.util.Deque;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.stereotype.Component;
 
-/**
- * Any SMTP server, by the settings {@code spring.mail}. A connection serves many emails. A server
- * knows no keys, as a rule: what counts is whether it may have got an email's last byte.
- */
+/** Sends through any SMTP server. An outcome is unknown only if the final dot gets no reply. */
 @Component("smtp")
 @Lazy
 final class SmtpProvider implements EmailProvider, DisposableBean {
 
-  /** The server's reply when it closes the connection, whatever it was asked. */
-  private static final int CLOSING = 421;
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final String SETTINGS =
-      "spring.mail.host, spring.mail.username, spring.mail.password and email.from";
+  /** As in "452 Too many messages in this session". */
+  private static final Pattern SESSION_LIMIT =
+      Pattern.compile("(?i)(per|this|one|single) (smtp )?(session|connection)");
 
-  private final JavaMailSenderImpl server;
-  private final Session session;
-  private final EmailSettings settings;
+  private final SmtpSettings settings;
+  private final Duration timeout;
+  private final SmtpServer server;
+  private final SmtpPool pool;
+  private final SmtpVendor vendor;
+  private final @Nullable String sesConfigurationSet;
   private final Clock clock;
-  private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
 
-  SmtpProvider(ObjectProvider<JavaMailSenderImpl> server, EmailSettings settings, Clock clock) {
-    JavaMailSenderImpl configured = server.getIfAvailable();
-    if (configured == null) {
-      throw new InvalidConfigurationPropertyValueException(
-          "spring.mail.host", "", "With email.provider=smtp it says which server takes emails.");
-    }
-    this.server = configured;
+  SmtpProvider(
+      ObjectProvider<JavaMailSenderImpl> springMail,
+      SmtpSettings settings,
+      Environment environment,
+      Clock clock) {
+    // The general timeouts apply only if they are set explicitly: their defaults suit HTTP.
+    Binder explicit = Binder.get(environment);
+    this.timeout =
+        Objects.requireNonNullElseGet(
+            settings.timeout(),
+            () -> explicit.bind("email.deadline", Duration.class).orElseGet(() -> DEFAULT_TIMEOUT));
+    Duration connectTimeout =
+        Objects.requireNonNullElseGet(
+            settings.connectTimeout(),
+            () ->
+                explicit
+                    .bind("email.connect-timeout", Duration.class)
+                    .orElseGet(() -> DEFAULT_CONNECT_TIMEOUT));
+    JavaMailSenderImpl mail = springMail.getIfAvailable(JavaMailSenderImpl::new);
+    var properties = new SessionProperties(mail, connectTimeout, timeout);
+    this.server = new SmtpServer(mail, properties, SmtpServer.portsOf(mail, properties));
+    this.pool = new SmtpPool(server, settings, timeout.dividedBy(4));
+    this.vendor = Objects.requireNonNullElse(settings.vendor(), SmtpVendor.of(server.host()));
+    this.sesConfigurationSet =
+        explicit.bind("email.ses.configuration-set", String.class).orElse(null);
     this.settings = settings;
     this.clock = clock;
-    limitWaits(configured.getJavaMailProperties());
-    this.session = configured.getSession();
-  }
-
-  private String protocol() {
-    return Objects.requireNonNullElse(server.getProtocol(), JavaMailSenderImpl.DEFAULT_PROTOCOL);
-  }
-
-  /**
-   * By default Jakarta Mail waits for ever. Whatever the shop sets, a call ends at its deadline.
-   */
-  private void limitWaits(Properties properties) {
-    String protocol = "mail." + protocol() + ".";
-    String deadline = Long.toString(settings.deadline().toMillis());
-    properties.putIfAbsent(
-        protocol + "connectiontimeout", Long.toString(settings.connectTimeout().toMillis()));
-    properties.putIfAbsent(protocol + "timeout", deadline);
-    properties.putIfAbsent(protocol + "writetimeout", deadline);
-    properties.setProperty(protocol + "quitwait", "false");
   }
 
   @Override
   public String send(UUID key, Email email) {
-    MimeMessage message = message(key, email);
-    SmtpConnection connection = idle.pollFirst();
-    if (connection == null || !connection.isConnected()) {
-      connection = connect();
+    return send(key, email, Handover.NONE);
+  }
+
+  @Override
+  public String send(UUID key, Email email, Handover handover) {
+    Handover inTime = onlyWithTimeForReply(handover);
+    MimeEmail message = compose(key, email);
+    // Each repeat discards a used connection, so the last try is normally on a new one.
+    for (int repeats = settings.maxConnections(); ; repeats--) {
+      SmtpConnection connection = pool.acquire();
+      boolean reusable = false;
+      try {
+        String reply = connection.submit(message, inTime);
+        reusable = true;
+        return vendor.messageId(reply, message.id());
+      } catch (EmailNotSent e) {
+        reusable = e.report().stage() == Stage.PREPARE;
+        if (reusable || repeats == 0 || !connection.hasDelivered() || !endsSession(e.report())) {
+          throw e;
+        }
+      } finally {
+        if (reusable) {
+          pool.release(connection);
+        } else {
+          pool.discard(connection);
+        }
+      }
     }
+  }
+
+  @Override
+  public boolean supportsIdempotencyKeys() {
+    return settings.keyHeader() != null;
+  }
+
+  @Override
+  public int concurrencyLimit() {
+    return pool.limit();
+  }
+
+  @Override
+  public Optional<Duration> maxCallTime() {
+    return Optional.of(timeout);
+  }
+
+  /** Uses the pool, because the server may not allow an additional connection. */
+  @Override
+  public Optional<String> checkLogin() {
+    SmtpConnection connection = pool.acquire();
     try {
-      connection.sendMessage(message, message.getAllRecipients());
-      keep(connection);
-      return message.getMessageID();
-    } catch (MessagingException e) {
-      Failure failure = failure(e, connection.mayHaveIt());
-      if (failure.status() == null) {
-        connection.abandon();
-      } else {
-        keep(connection);
-      }
-      throw new EmailNotSent(failure);
+      return Optional.of(server.describe(connection));
+    } finally {
+      pool.discard(connection);
     }
-  }
-
-  /** Those that were not needed for a while are closed. */
-  private void keep(SmtpConnection connection) {
-    connection.used();
-    idle.addFirst(connection);
-    SmtpConnection last = idle.peekLast();
-    if (last != null && last.isOld() && idle.remove(last)) {
-      last.abandon();
-    }
-  }
-
-  private SmtpConnection connect() {
-    SmtpConnection connection = new SmtpConnection(session, protocol());
-    try {
-      connection.connect(
-          server.getHost(), server.getPort(), server.getUsername(), server.getPassword());
-      return connection;
-    } catch (AuthenticationFailedException e) {
-      connection.abandon();
-      throw new EmailNotSent(
-          Failure.answered(Kind.CREDENTIALS_REFUSED, 535, null).toMendBy(SETTINGS));
-    } catch (MessagingException e) {
-      connection.abandon();
-      throw new EmailNotSent(Failure.noAnswer("cannot be connected to (" + cause(e) + ")", false));
-    }
-  }
-
-  private Failure failure(MessagingException thrown, boolean mayHaveIt) {
-    for (Exception e = thrown; e instanceof MessagingException next; e = next.getNextException()) {
-      if (e instanceof SMTPAddressFailedException customer) {
-        return replied(customer.getReturnCode(), false);
-      }
-      if (e instanceof SMTPSendFailedException refused && refused.getReturnCode() > 0) {
-        boolean sender = String.valueOf(refused.getCommand()).startsWith("MAIL");
-        return replied(refused.getReturnCode(), sender);
-      }
-    }
-    return Failure.noAnswer("connection lost (" + cause(thrown) + ")", mayHaveIt);
-  }
-
-  /**
-   * The server's last word on an email; some of them are on all emails.
-   *
-   * @param sender whether it is about the sender
-   */
-  private static Failure replied(int status, boolean sender) {
-    boolean login = status == 530 || status == 534 || status == 535 || status == 538;
-    if (login || (sender && status >= 500)) {
-      return Failure.answered(Kind.CREDENTIALS_REFUSED, status, null).toMendBy(SETTINGS);
-    }
-    if (status == CLOSING) {
-      return Failure.answered(Kind.UNAVAILABLE, status, null);
-    }
-    return Failure.answered(status >= 500 ? Kind.REJECTED : Kind.DEFERRED, status, null);
-  }
-
-  private static String cause(MessagingException e) {
-    Exception cause = e.getNextException();
-    return (cause == null ? e : cause).getClass().getSimpleName();
-  }
-
-  private MimeMessage message(UUID key, Email email) {
-    try {
-      MimeMessage message = new Keyed(session, key, domain(email.from()));
-      message.setFrom(new InternetAddress(email.from(), true));
-      message.setRecipient(RecipientType.TO, new InternetAddress(email.to(), false));
-      message.setSubject(email.subject(), "UTF-8");
-      message.setSentDate(Date.from(clock.instant()));
-      String header = settings.smtp().keyHeader();
-      if (header != null) {
-        message.setHeader(header, key.toString());
-      }
-      MimeMultipart parts = new MimeMultipart("alternative", part(email.text(), "plain"));
-      parts.addBodyPart(part(email.html(), "html"));
-      message.setContent(parts);
-      message.saveChanges();
-      return message;
-    } catch (MessagingException e) {
-      throw new EmailNotSent(
-          new Failure(Kind.REJECTED, "no email can be made of it", null, false, Duration.ZERO));
-    }
-  }
-
-  private static MimeBodyPart part(String text, String subtype) throws MessagingException {
-    MimeBodyPart part = new MimeBodyPart();
-    part.setText(text, "UTF-8", subtype);
-    return part;
-  }
-
-  private static String domain(String address) {
-    return address.substring(address.lastIndexOf('@') + 1).replaceAll("[>\\s]", "");
   }
 
   @Override
   public void destroy() {
-    for (SmtpConnection each = idle.poll(); each != null; each = idle.poll()) {
-      each.abandon();
+    pool.close();
+  }
+
+  /** A final dot just before the timeout would turn a slow dialogue into an unknown outcome. */
+  private Handover onlyWithTimeForReply(Handover handover) {
+    long latest = System.nanoTime() + timeout.minus(timeout.dividedBy(5)).toNanos();
+    return () -> {
+      if (System.nanoTime() - latest > 0) {
+        throw new EmailNotSent(
+            FailureReport.noResponse(Stage.DATA, "The server is too slow for email.smtp.timeout")
+                .withHint(FailureKind.UNAVAILABLE));
+      }
+      handover.begin();
+    };
+  }
+
+  private MimeEmail compose(UUID key, Email email) {
+    Map<String, String> headers = new TreeMap<>(vendor.metadata(key));
+    if (vendor == SmtpVendor.SES && sesConfigurationSet != null) {
+      headers.put("X-SES-CONFIGURATION-SET", sesConfigurationSet);
+    }
+    if (settings.keyHeader() != null) {
+      headers.put(settings.keyHeader(), key.toString());
+    }
+    try {
+      return new MimeEmail(key, email, headers, clock.instant());
+    } catch (MessagingException | UnsupportedEncodingException | IllegalArgumentException e) {
+      throw new EmailNotSent(
+          FailureReport.noResponse(Stage.PREPARE, "Failed to build the email: " + e.getMessage()));
     }
   }
 
-  /** Has the same Message-ID at each attempt, so that at least people can tell a second one. */
-  private static final class Keyed extends MimeMessage {
-
-    private final String id;
-
-    Keyed(Session session, UUID key, String domain) {
-      super(session);
-      this.id = "<" + key + "@" + domain + ">";
+  /** Whether the email was certainly not accepted, and a new session may accept it. */
+  private static boolean endsSession(FailureReport report) {
+    if (report.hint() != null || Thread.currentThread().isInterrupted()) {
+      return false;
     }
-
-    @Override
-    protected void updateMessageID() throws MessagingException {
-      setHeader("Message-ID", id);
+    Integer status = report.status();
+    if (status == null) {
+      return report.stage() != Stage.END_OF_DATA;
     }
+    return report.stage() == Stage.SENDER
+        || status == 421
+        || SESSION_LIMIT.matcher(report.text()).find();
   }
 }

@@ -1,162 +1,211 @@
 package id.kabar.notification.provider.smtp;
 
+import static id.kabar.notification.provider.smtp.GivenSmtp.emailTo;
+import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
+import static id.kabar.notification.provider.smtp.GivenSmtp.send;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
-import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailNotSent.Failure;
-import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.provider.EmailProvider;
-import id.kabar.notification.provider.http.HttpProviderTest;
-import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.provider.Stage;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.mail.javamail.JavaMailSenderImpl;
 
-/** An SMTP server with TLS and log-in, and one for each way in which a dialogue can end. */
+/** The SMTP dialogue, and each way in which it can end. */
 class SmtpProviderTest {
 
-  private static final Email EMAIL =
-      new Email(
-          "Toko <toko@kabar.example>", "budi@example.com", "Dibayar ✓", "Terima kasih", "<b>✓</b>");
+  private static final String BUDI = "budi@example.com";
 
+  @RegisterExtension final GivenSmtp given = new GivenSmtp();
+  @AutoClose final ScriptedSmtp server = new ScriptedSmtp();
   private final UUID key = UUID.randomUUID();
 
   @Test
-  void emailsGoThroughOneConnectionWithTlsAndLogIn() throws Exception {
-    GreenMail server = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTPS));
-    server.start();
+  void sendsWithImplicitTlsAndLogin() throws Exception {
+    var setup = new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTPS);
+    setup.setServerStartupTimeout(60_000);
+    GreenMail greenMail = new GreenMail(setup);
+    greenMail.start();
     try {
-      server.setUser("shop", "secret");
-      JavaMailSenderImpl sender = sender(server.getSmtps().getPort());
-      sender.setProtocol("smtps");
-      sender.setUsername("shop");
-      sender.setPassword("secret");
-      sender.getJavaMailProperties().setProperty("mail.smtps.ssl.trust", "*");
-      sender.getJavaMailProperties().setProperty("mail.smtps.ssl.checkserveridentity", "false");
-      sender.getJavaMailProperties().setProperty("mail.smtps.auth", "true");
-      EmailProvider provider = provider(sender, "smtp.key-header", "Resend-Idempotency-Key");
+      greenMail.setUser("shop", "secret");
+      EmailProvider provider =
+          given.provider(
+              greenMail.getSmtps().getPort(),
+              "spring.mail.protocol=SMTPS",
+              "spring.mail.username=shop",
+              "spring.mail.password=secret",
+              "spring.mail.properties.mail.smtps.ssl.trust=*",
+              "spring.mail.properties.mail.smtps.ssl.checkserveridentity=false",
+              "email.smtp.key-header=Resend-Idempotency-Key");
 
-      String id = provider.send(key, EMAIL);
-      provider.send(UUID.randomUUID(), EMAIL);
+      String id = provider.send(key, emailTo(BUDI));
 
-      MimeMessage message = server.getReceivedMessages()[0];
-      assertThat(id).isEqualTo("<" + key + "@kabar.example>").isEqualTo(message.getMessageID());
+      MimeMessage message = greenMail.getReceivedMessages()[0];
+      assertThat(provider.supportsIdempotencyKeys()).isTrue();
+      assertThat(id).isEqualTo("<" + key + "@toko.example>").isEqualTo(message.getMessageID());
       assertThat(message.getHeader("Resend-Idempotency-Key")).containsExactly(key.toString());
       assertThat(message.getSubject()).isEqualTo("Dibayar ✓");
-      assertThat(message.getFrom()[0]).hasToString("Toko <toko@kabar.example>");
+      assertThat(message.getFrom()[0]).hasToString("Toko <no-reply@toko.example>");
       var parts = (MimeMultipart) message.getContent();
       assertThat(parts.getBodyPart(0).getContent()).isEqualTo("Terima kasih");
       assertThat(parts.getBodyPart(1).getContent()).isEqualTo("<b>✓</b>");
-      assertThat(server.getReceivedMessages()).hasSize(2);
     } finally {
-      server.stop();
+      greenMail.stop();
     }
   }
 
   @ParameterizedTest
   @CsvSource({
-    "MAIL, 550 unverified, CREDENTIALS_REFUSED, false",
-    "MAIL, 530 log in first, CREDENTIALS_REFUSED, false",
-    "MAIL, 421 busy, UNAVAILABLE, false",
-    "MAIL, closes, UNAVAILABLE, false",
-    "RCPT, 550 unknown, REJECTED, false",
-    "RCPT, 450 later, DEFERRED, false",
-    "RCPT, is silent, UNAVAILABLE, false",
-    "DATA, 451 later, DEFERRED, false",
-    "DATA, closes, UNAVAILABLE, false",
-    "., 554 spam, REJECTED, false",
-    "., 452 full, DEFERRED, false",
-    "., 421 closing, UNAVAILABLE, false",
-    "., closes, UNAVAILABLE, true",
-    "., is silent, UNAVAILABLE, true"
+    "greeting, 554 5.7.1 blocked, CONNECT",
+    "EHLO, 421 4.3.2 closing, CONNECT",
+    "AUTH, 454 4.7.0 try later, LOGIN",
+    "AUTH, 535 5.7.8 wrong, LOGIN",
+    "MAIL, 550 5.7.1 unverified, SENDER",
+    "MAIL, 530 5.7.0 log in first, SENDER",
+    "MAIL, 421 4.3.2 busy, SENDER",
+    "RCPT, 550 5.1.1 Empfänger unbekannt, RECIPIENT",
+    "RCPT, 450 4.2.0 later, RECIPIENT",
+    "RCPT, 421 4.3.2 closing, RECIPIENT",
+    "DATA, 451 4.3.0 later, DATA",
+    "., 554 5.7.1 spam, END_OF_DATA",
+    "., 452 4.2.2 full, END_OF_DATA",
+    "., 421 4.3.2 closing, END_OF_DATA"
   })
-  void aReplyDecidesAndALostOneMattersOnlyAfterTheLastByte(
-      String command, String reply, Kind kind, boolean unknown) throws Exception {
-    try (ScriptedSmtp server = new ScriptedSmtp().to(command, reply)) {
-      EmailProvider provider = provider(sender(server.port()), "deadline", "700ms");
+  void reportsTheStageAndTheRealReplyAlsoIfTheServerHangsUp(
+      String command, String reply, Stage stage) {
+    server.to("EHLO", "250-hello\r\n250 AUTH PLAIN").to("AUTH", "235 ok").to(command, reply);
 
-      Failure failure = failureOf(provider);
+    FailureReport report =
+        failureOf(provider("spring.mail.username=shop", "spring.mail.password=secret"), BUDI);
 
-      assertThat(failure.kind()).isEqualTo(kind);
-      assertThat(failure.outcomeUnknown()).isEqualTo(unknown);
-      assertThat(failure.why()).doesNotContain("budi");
-    }
+    assertThat(report.stage()).isEqualTo(stage);
+    assertThat(report.status() + " " + report.enhancedStatus() + " " + report.text())
+        .isEqualTo(reply);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MAIL, closes, SENDER, 0",
+    "RCPT, is silent, RECIPIENT, 0",
+    "DATA, closes, DATA, 0",
+    "., closes, END_OF_DATA, 1",
+    "., is silent, END_OF_DATA, 1"
+  })
+  void anEmailMayBeSentOnlyFromTheFinalDot(
+      String command, String reply, Stage stage, int handovers) {
+    server.to(command, reply);
+    EmailProvider provider = provider("spring.mail.properties.mail.smtp.timeout=3000");
+    var begun = new AtomicInteger();
+
+    FailureReport report =
+        catchThrowableOfType(
+                EmailNotSent.class, () -> provider.send(key, emailTo(BUDI), begun::incrementAndGet))
+            .report();
+
+    assertThat(report.stage()).isEqualTo(stage);
+    assertThat(report.status()).isNull();
+    assertThat(begun).hasValue(handovers);
   }
 
   @Test
-  void aConnectionServesManyEmailsAndIsReplacedWhenItHasGone() throws Exception {
-    try (ScriptedSmtp server = new ScriptedSmtp()) {
-      EmailProvider provider = provider(sender(server.port()));
-      provider.send(key, EMAIL);
-      provider.send(key, EMAIL);
-      assertThat(server.connections()).isEqualTo(1);
+  void aDeniedHandoverSendsNothing() {
+    EmailProvider provider = provider("email.smtp.max-connections=1");
+    Handover denied =
+        () -> {
+          throw new HandoverDenied("The claim was lost", null);
+        };
 
-      server.to("NOOP", ScriptedSmtp.CLOSES);
-      provider.send(key, EMAIL);
+    assertThatThrownBy(() -> provider.send(key, emailTo(BUDI), denied))
+        .isInstanceOf(HandoverDenied.class);
 
-      assertThat(server.connections()).isEqualTo(2);
-      assertThat(server.received()).isEqualTo(3);
-    }
-  }
-
-  /** Each reply may take its time, all of them together may not. */
-  @Test
-  void aSlowDialogueEndsAtTheDeadline() throws Exception {
-    try (ScriptedSmtp server = new ScriptedSmtp().to("EHLO", ScriptedSmtp.IS_SILENT)) {
-      JavaMailSenderImpl sender = sender(server.port());
-      sender.getJavaMailProperties().setProperty("mail.smtp.timeout", "0"); // for ever
-      EmailProvider provider = provider(sender, "deadline", "700ms");
-      long begun = System.nanoTime();
-
-      assertThat(failureOf(provider).outcomeUnknown()).isFalse();
-
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(10));
-    }
+    await().atMost(Duration.ofMinutes(1)).until(() -> server.openConnections() == 0);
+    assertThat(server.received()).isZero();
+    send(provider, BUDI);
+    assertThat(server.received()).isOne();
   }
 
   @Test
-  void whatWasNeverConnectedWasNeverAccepted() throws Exception {
-    int port;
-    try (ScriptedSmtp server = new ScriptedSmtp()) {
-      port = server.port();
-    }
-    Failure failure = failureOf(provider(sender(port)));
-    assertThat(failure.kind()).isEqualTo(Kind.UNAVAILABLE);
-    assertThat(failure.outcomeUnknown()).isFalse();
+  void withholdsTheFinalDotWhenNoTimeIsLeftForItsReply() {
+    server.to("DATA", "354-" + "long reply\r\n354-".repeat(50_000) + "\r\n354 go");
+    EmailProvider provider =
+        provider("email.smtp.timeout=1ms", "spring.mail.properties.mail.smtp.timeout=0");
+
+    assertThat(failureOf(provider, BUDI).text()).contains("email.smtp.timeout");
+    assertThat(server.received()).isZero();
   }
 
-  private Failure failureOf(EmailProvider provider) {
-    return catchThrowableOfType(
-            EmailNotSent.class,
-            () -> HttpProviderTest.onVirtualThread(() -> provider.send(key, EMAIL)))
-        .failure();
+  @Test
+  void aSlowDialogueEndsAtTheDeadline() {
+    server.to("EHLO", ScriptedSmtp.IS_SILENT);
+    var provider =
+        new SelectedProvider(
+            "smtp",
+            provider("spring.mail.properties.mail.smtp.timeout=0"),
+            Duration.ofMillis(700),
+            Duration.ZERO);
+
+    var failure =
+        CompletableFuture.supplyAsync(
+            () ->
+                catchThrowableOfType(
+                        EmailNotSent.class, () -> provider.send(key, emailTo(BUDI), Handover.NONE))
+                    .report()
+                    .stage(),
+            Thread::startVirtualThread);
+
+    assertThat(failure).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(Stage.CONNECT);
   }
 
-  private static JavaMailSenderImpl sender(int port) {
-    JavaMailSenderImpl sender = new JavaMailSenderImpl();
-    sender.setProtocol("smtp");
-    sender.setHost("127.0.0.1");
-    sender.setPort(port);
-    return sender;
+  @Test
+  void aRefusedConnectionNamesTheServer() {
+    server.close();
+
+    FailureReport report = failureOf(provider(), BUDI);
+
+    assertThat(report.stage()).isEqualTo(Stage.CONNECT);
+    assertThat(report.text()).contains("localhost:" + server.port());
   }
 
-  private static EmailProvider provider(JavaMailSenderImpl sender, String... settings) {
-    var beans = new DefaultListableBeanFactory();
-    beans.registerSingleton("sender", sender);
-    return new SmtpProvider(
-        beans.getBeanProvider(JavaMailSenderImpl.class),
-        GivenSettings.email(settings),
-        Clock.systemUTC());
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          email-smtp.eu-west-1.amazonaws.com | X-SES-MESSAGE-TAGS: kabar_event_id=KEY              | 250 Ok 0102018c2f6e1a2b-7d1b5c3e-1f2a-000000 | 0102018c2f6e1a2b-7d1b5c3e-1f2a-000000
+          email-smtp.us-east-1.amazonaws.com | X-SES-CONFIGURATION-SET: reports                    | 250 Ok                                       | <KEY@toko.example>
+          smtp.postmarkapp.com               | X-PM-Metadata-kabar_event_id: KEY                   | 250 2.0.0 Ok: queued as 4F2A1                | 4F2A1
+          SMTP.sendgrid.net                  | X-SMTPAPI: {"unique_args":{"kabar_event_id":"KEY"}} | 250 Ok: queued as x-Y_z1                     | x-Y_z1
+          smtp.eu.mailgun.org                | X-Mailgun-Variables: {"kabar_event_id":"KEY"}       | 250 Great success                            | KEY@toko.example
+          mail.example.com                   | Message-ID: <KEY@toko.example>                      | 251 OK id=1tA-0003                           | 1tA-0003
+          """)
+  void sendsTheVendorsMetadataAndReturnsItsId(String host, String header, String reply, String id) {
+    server.to(".", reply);
+    EmailProvider provider =
+        provider("email.smtp.vendor=" + SmtpVendor.of(host), "email.ses.configuration-set=reports");
+
+    assertThat(provider.send(key, emailTo(BUDI))).isEqualTo(id.replace("KEY", key.toString()));
+    assertThat(server.lines()).contains(header.replace("KEY", key.toString()));
+  }
+
+  private EmailProvider provider(String... settings) {
+    return given.provider(server.port(), settings);
   }
 }

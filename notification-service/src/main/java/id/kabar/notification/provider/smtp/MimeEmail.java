@@ -1,0 +1,111 @@
+package id.kabar.notification.provider.smtp;
+
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.settings.Mailbox;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimeUtility;
+import java.io.UnsupportedEncodingException;
+import java.time.Instant;
+import java.util.Date;
+import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+import org.eclipse.angus.mail.smtp.SMTPMessage;
+import org.jspecify.annotations.Nullable;
+
+/** An email in MIME format, with its envelope. Every attempt has the same Message-ID. */
+final class MimeEmail extends SMTPMessage {
+
+  private static final Session UTF8_HEADERS = utf8Session();
+
+  private final Mailbox from;
+  private final Mailbox to;
+  private final @Nullable Mailbox replyTo;
+  private final String id;
+
+  /**
+   * Builds the message.
+   *
+   * @throws IllegalArgumentException if an address is invalid
+   */
+  MimeEmail(UUID key, Email email, Map<String, String> extraHeaders, Instant now)
+      throws MessagingException, UnsupportedEncodingException {
+    super(UTF8_HEADERS);
+    from = Mailbox.parse(email.from());
+    to = Mailbox.ofAddress(email.to());
+    replyTo = email.replyTo() == null ? null : Mailbox.parse(email.replyTo());
+    id = "<" + key + "@" + from.domain() + ">";
+    setMailbox("From", from);
+    setMailbox("To", to);
+    if (replyTo != null) {
+      setMailbox("Reply-To", replyTo);
+    }
+    setSubject(oneLine(email.subject()), "UTF-8");
+    setSentDate(Date.from(now));
+    setTextHeaders(email.headers());
+    setTextHeaders(extraHeaders);
+    setContent(
+        new MimeMultipart("alternative", part(email.text(), "plain"), part(email.html(), "html")));
+    saveChanges();
+  }
+
+  String id() {
+    return id;
+  }
+
+  String senderAddress() {
+    return from.address();
+  }
+
+  /** Bypasses Jakarta Mail's parser, which reads some valid addresses as other mailboxes. */
+  InternetAddress recipient() {
+    InternetAddress recipient = new InternetAddress();
+    recipient.setAddress(to.address());
+    return recipient;
+  }
+
+  boolean recipientNeedsUtf8() {
+    return !to.hasAsciiAddress();
+  }
+
+  boolean senderNeedsUtf8() {
+    return !from.hasAsciiAddress() || (replyTo != null && !replyTo.hasAsciiAddress());
+  }
+
+  @Override
+  protected void updateMessageID() throws MessagingException {
+    setHeader("Message-ID", id);
+  }
+
+  private void setMailbox(String header, Mailbox mailbox) throws MessagingException {
+    setHeader(header, MimeUtility.fold(header.length() + 2, mailbox.encoded()));
+  }
+
+  private void setTextHeaders(Map<String, String> values)
+      throws MessagingException, UnsupportedEncodingException {
+    for (var header : values.entrySet()) {
+      setHeader(header.getKey(), MimeUtility.encodeText(oneLine(header.getValue()), "UTF-8", null));
+    }
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("\\p{Cc}+", " ");
+  }
+
+  private static MimeBodyPart part(String text, String subtype) throws MessagingException {
+    MimeBodyPart part = new MimeBodyPart();
+    part.setText(text, "UTF-8", subtype);
+    return part;
+  }
+
+  /** Without this property Jakarta Mail writes the low byte of each character: "ł" becomes "B". */
+  private static Session utf8Session() {
+    Properties properties = new Properties();
+    properties.setProperty("mail.mime.allowutf8", "true");
+    return Session.getInstance(properties);
+  }
+}

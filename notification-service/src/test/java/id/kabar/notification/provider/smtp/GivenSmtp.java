@@ -1,0 +1,78 @@
+package id.kabar.notification.provider.smtp;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.FailureReport;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.mail.autoconfigure.MailSenderAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Import;
+
+/** Creates SMTP providers from settings as the service does, and closes them after the test. */
+final class GivenSmtp implements AfterEachCallback {
+
+  @EnableConfigurationProperties(SmtpSettings.class)
+  @Import({SslAutoConfiguration.class, MailSenderAutoConfiguration.class, SmtpProvider.class})
+  static class ProviderOnly {}
+
+  private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+
+  EmailProvider provider(int port, String... settings) {
+    var context = new AnnotationConfigApplicationContext();
+    contexts.add(context);
+    TestPropertyValues.of(
+            "spring.mail.host=localhost",
+            "spring.mail.port=" + port,
+            "spring.mail.properties.mail.smtp.localhost=client.example")
+        .and(settings)
+        .applyTo(context);
+    context.registerBean(Clock.class, Clock::systemUTC);
+    context.register(ProviderOnly.class);
+    context.refresh();
+    return context.getBean(EmailProvider.class);
+  }
+
+  static Email emailTo(String recipient) {
+    return new Email(
+        "Toko <no-reply@toko.example>", recipient, "Dibayar ✓", "Terima kasih", "<b>✓</b>");
+  }
+
+  static String send(EmailProvider provider, String recipient) {
+    return provider.send(UUID.randomUUID(), emailTo(recipient));
+  }
+
+  static FailureReport failureOf(EmailProvider provider, String recipient) {
+    return assertThatExceptionOfType(EmailNotSent.class)
+        .isThrownBy(() -> send(provider, recipient))
+        .actual()
+        .report();
+  }
+
+  /** Sends from eight threads, and fails if any email does. */
+  static void sendAll(EmailProvider provider, List<String> recipients) {
+    try (var threads = Executors.newFixedThreadPool(8, Thread.ofVirtual().factory())) {
+      recipients.stream()
+          .map(recipient -> CompletableFuture.runAsync(() -> send(provider, recipient), threads))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  @Override
+  public void afterEach(ExtensionContext test) {
+    contexts.forEach(AnnotationConfigApplicationContext::close);
+  }
+}

@@ -1,0 +1,140 @@
+package id.kabar.notification.provider.smtp;
+
+import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
+import static id.kabar.notification.provider.smtp.GivenSmtp.send;
+import static id.kabar.notification.provider.smtp.GivenSmtp.sendAll;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import id.kabar.testservers.Postfix;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The provider against a real Postfix. */
+class PostfixIT {
+
+  private static final List<String> INTERNATIONAL =
+      List.of("saša@example.com", "michał@example.com", "kovač@example.com", "用户@example.com");
+  private static final List<String> BURST =
+      IntStream.range(0, 40).mapToObj(i -> "customer" + i + "@example.com").toList();
+  private static final String BUDI = "budi@example.com";
+
+  private static Postfix postfix;
+
+  @RegisterExtension final GivenSmtp given = new GivenSmtp();
+
+  @BeforeAll
+  static void start() throws IOException {
+    postfix =
+        Postfix.start(
+            Stream.of(INTERNATIONAL, BURST, List.of(BUDI)).flatMap(List::stream).toList());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (postfix != null) {
+      postfix.close();
+    }
+  }
+
+  /** Postfix counts the previous test's connections until it has logged their end. */
+  @BeforeEach
+  void awaitFreeConnections() {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            postfix::log, log -> count(log, ": connect from") == count(log, ": disconnect from"));
+  }
+
+  @Test
+  void deliversToInternationalMailboxesWithOnlyHostAndLogin() {
+    EmailProvider provider = provider();
+
+    for (String mailbox : INTERNATIONAL) {
+      String id = send(provider, mailbox);
+
+      assertThat(awaitEmails(mailbox))
+          .singleElement()
+          .asString()
+          .contains("\nTo: " + mailbox, "with UTF8SMTPSA id " + id);
+    }
+  }
+
+  @Test
+  void shrinksToTheConnectionLimitWithoutFailingAnEmail() {
+    EmailProvider provider = provider("email.smtp.timeout=10m");
+
+    sendAll(provider, BURST);
+
+    assertThat(provider.concurrencyLimit()).isLessThanOrEqualTo(Postfix.CONNECTION_LIMIT + 1);
+    assertThat(BURST).allSatisfy(mailbox -> assertThat(awaitEmails(mailbox)).hasSize(1));
+  }
+
+  @Test
+  void reportsAnUnknownMailbox() {
+    assertThat(failureOf(provider(), "žofia@example.com").masked())
+        .contains("550 5.1.1", "User unknown")
+        .doesNotContain("ofia");
+  }
+
+  @Test
+  void checksTheLogin() {
+    assertThat(provider().checkLogin().orElseThrow()).endsWith("with TLS and logged in");
+
+    FailureReport report =
+        catchThrowableOfType(EmailNotSent.class, provider("spring.mail.password=wrong")::checkLogin)
+            .report();
+
+    assertThat(report.describe()).contains("535 5.7.8", "login");
+    assertThat(report.settings()).contains("spring.mail.password");
+  }
+
+  @Test
+  void requiredTlsVerifiesTheCertificateAndTheHostName() {
+    String required = "spring.mail.properties.mail.smtp.starttls.required=true";
+    String bundle = "spring.mail.ssl.bundle=mail";
+    String trusted =
+        "spring.ssl.bundle.pem.mail.truststore.certificate=file:" + postfix.certificate();
+
+    assertThat(failureOf(provider(required), BUDI).stage()).isEqualTo(Stage.TLS);
+    assertThat(
+            failureOf(provider(required, bundle, trusted, "spring.mail.host=127.0.0.1"), BUDI)
+                .stage())
+        .isEqualTo(Stage.TLS);
+    send(provider(required, bundle, trusted), BUDI);
+
+    assertThat(awaitEmails(BUDI)).singleElement().asString().contains("with ESMTPSA");
+  }
+
+  private EmailProvider provider(String... settings) {
+    var login =
+        Stream.of(
+            "spring.mail.username=" + Postfix.USERNAME, "spring.mail.password=" + Postfix.PASSWORD);
+    return given.provider(
+        postfix.port(), Stream.concat(login, Stream.of(settings)).toArray(String[]::new));
+  }
+
+  private static List<String> awaitEmails(String mailbox) {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> postfix.emailsOf(mailbox), emails -> !emails.isEmpty());
+  }
+
+  private static long count(String log, String text) {
+    return log.lines().filter(line -> line.contains(text)).count();
+  }
+}

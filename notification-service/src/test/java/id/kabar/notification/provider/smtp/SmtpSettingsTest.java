@@ -1,0 +1,108 @@
+package id.kabar.notification.provider.smtp;
+
+import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mail.javamail.JavaMailSenderImpl;
+
+class SmtpSettingsTest {
+
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  @RegisterExtension final GivenSmtp given = new GivenSmtp();
+  @AutoClose final ScriptedSmtp server = new ScriptedSmtp();
+
+  @Test
+  void anEmptyKeyHeaderIsNoIdempotencySupport() {
+    assertThat(given.provider(server.port(), "email.smtp.key-header=").supportsIdempotencyKeys())
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"email.provider=smtp, 60", "email.deadline=10s, 10", "email.smtp.timeout=20s, 20"})
+  void hasItsOwnDefaultTimeout(String setting, int seconds) {
+    assertThat(given.provider(server.port(), setting).maxCallTime())
+        .contains(Duration.ofSeconds(seconds));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mail.smtp.starttls.required=true",
+        "mail.smtp.starttls.required=Yes",
+        "mail.smtps.starttls.required=1",
+        "smtp.starttls.require=on"
+      })
+  void sendsNothingWithoutRequiredTls(String property) {
+    FailureReport report =
+        failureOf(
+            given.provider(server.port(), "spring.mail.properties." + property),
+            "budi@example.com");
+
+    assertThat(report.stage()).isEqualTo(Stage.TLS);
+    assertThat(report.text()).contains("does not support STARTTLS");
+    assertThat(server.lines()).noneMatch(line -> line.startsWith("MAIL"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "spring.mail.properties.mail.smtp.starttls.required, ture",
+    "spring.mail.properties.mail.smtp.starttls.mandatory, true",
+    "spring.mail.properties.mail.smtp.ssl.enable, tls",
+    "spring.mail.properties.mail.smtp.timeout, 10s",
+    "spring.mail.protocol, ssl",
+    "spring.mail.host, localhost:587",
+    "email.smtp.key-header, false",
+    "email.smtp.max-connections, 0"
+  })
+  void rejectsAValueThatItDoesNotUnderstand(String name, String value) {
+    assertThatThrownBy(() -> given.provider(server.port(), name + "=" + value))
+        .rootCause()
+        .hasMessageContaining(name);
+  }
+
+  @Test
+  void aLoginAtARemoteServerUsesTheSubmissionPortAndVerifiesTheCertificate() {
+    var mail = new JavaMailSenderImpl();
+    mail.setHost("smtp.example.com");
+    mail.setUsername("shop");
+    var properties = new SessionProperties(mail, MINUTE, MINUTE);
+
+    assertThat(SmtpServer.portsOf(mail, properties)).containsExactly(587, 25);
+    assertThat(properties.forConnection(new ConnectionSocket()))
+        .containsEntry("mail.smtp.starttls.enable", "true")
+        .doesNotContainKeys("mail.smtp.ssl.trust", "mail.smtp.ssl.checkserveridentity");
+    mail.setPort(465);
+    assertThat(new SessionProperties(mail, MINUTE, MINUTE).usesImplicitTls()).isTrue();
+  }
+
+  @Test
+  void fallsBackToTheSecondPortAndKeepsIt() {
+    try (var broken = new ScriptedSmtp().to(ScriptedSmtp.GREETING, ScriptedSmtp.CLOSES)) {
+      var mail = new JavaMailSenderImpl();
+      mail.setHost("localhost");
+      var smtp =
+          new SmtpServer(
+              mail,
+              new SessionProperties(mail, MINUTE, MINUTE),
+              List.of(broken.port(), server.port()));
+
+      smtp.connect().disconnect();
+      smtp.connect().disconnect();
+
+      assertThat(broken.connections()).isOne();
+      assertThat(server.connections()).isEqualTo(2);
+    }
+  }
+}
