@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,8 +93,8 @@ class SavedSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "ISO-8859-1"})
-  void readsAPropertiesFileSavedOnWindows(String encoding) throws IOException {
-    String byteOrderMark = encoding.equals("UTF-8") ? "\ufeff" : "";
+  void readsAPropertiesFileSavedOnWindows(Charset encoding) throws IOException {
+    String byteOrderMark = encoding.equals(UTF_8) ? "\ufeff" : "";
     String file = file((byteOrderMark + "shop.name=Café Müller \r\n").getBytes(encoding));
 
     assertThat(start(Map.of(), file).name()).isEqualTo("Café Müller");
