@@ -20,6 +20,7 @@ public final class KafkaServer extends ServerProcess {
 
   private final Path home;
   private final List<Listener> listeners;
+  private Map<String, String> overrides = Map.of();
 
   /**
    * Where clients reach the broker; other ports differ where something is in between.
@@ -46,6 +47,11 @@ public final class KafkaServer extends ServerProcess {
     super("kafka", List.of(port, controllerPort), log);
     this.listeners = Stream.concat(Stream.of(new Listener(port, port)), Stream.of(more)).toList();
     this.home = home.toAbsolutePath();
+  }
+
+  /** Overrides broker settings from the next start on, for example to form a cluster. */
+  public void configure(Map<String, String> settings) {
+    overrides = Map.copyOf(settings);
   }
 
   public String bootstrapServers() {
@@ -92,6 +98,7 @@ public final class KafkaServer extends ServerProcess {
                 each(it -> it.name() + ":PLAINTEXT"));
     Properties configuration = new Properties();
     configuration.load(new StringReader(settings));
+    configuration.putAll(overrides);
     configuration.setProperty("log.dirs", data.toString()); // as it is: a backslash would be lost
     try (OutputStream out = Files.newOutputStream(configuration())) {
       configuration.store(out, "Written at each start of the broker");

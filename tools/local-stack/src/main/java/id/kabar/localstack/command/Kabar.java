@@ -59,6 +59,7 @@ import picocli.CommandLine.TypeConversionException;
       Notifications.class,
       Email.class,
       Order.class,
+      Reconcile.class,
       Forget.class,
       Outbox.class,
       Provider.class,

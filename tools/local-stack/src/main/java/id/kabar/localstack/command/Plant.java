@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.localstack.history.Fact.TopicRecord;
 import id.kabar.localstack.history.History;
 import id.kabar.localstack.history.Topics;
+import id.kabar.localstack.history.chaos.DatabaseCopy;
+import id.kabar.localstack.history.chaos.RecordLoss;
 import id.kabar.localstack.servers.ServerFailed;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "inject",
     aliases = "plant",
-    description = "Publish duplicate or malformed test records to order.paid.")
+    description = "Inject duplicate or malformed records, or data loss, into a test stack.")
 final class Plant {
 
   @Command(
@@ -71,6 +73,54 @@ final class Plant {
     try (Site site = on.site()) {
       write(site.sources().kafka(), IntStream.range(0, count).mapToObj(Plant::unreadable));
       Terminal.say("Published %s malformed records.", count);
+    }
+  }
+
+  @Command(
+      name = "drop-records",
+      description = "Delete all records of the event topics, read or not.")
+  void dropRecords(@Mixin SiteOption on, @Mixin Confirmation confirmation) {
+    confirmation.require();
+    try (Site site = on.site()) {
+      RecordLoss.dropAll(site.sources().kafka());
+      Terminal.say("Deleted all records of the event topics.");
+    }
+  }
+
+  @Command(
+      name = "copy-database",
+      description = "Copy the notifications database for restore-database.")
+  void copyDatabase(@Mixin SiteOption on) {
+    try (Site site = on.site()) {
+      new DatabaseCopy(site.sources()).take();
+      Terminal.say("Copied the notifications database.");
+    }
+  }
+
+  @Command(
+      name = "restore-database",
+      description = "Replace the notifications database with its older copy.")
+  void restoreDatabase(@Mixin SiteOption on, @Mixin Confirmation confirmation) {
+    confirmation.require();
+    try (Site site = on.site()) {
+      new DatabaseCopy(site.sources()).restore();
+      Terminal.say("Replaced the notifications database with its copy.");
+    }
+  }
+
+  /** Guards the faults that cannot be reverted. */
+  static final class Confirmation {
+
+    @Option(
+        names = "--discard-data",
+        description = "Confirm that data is deleted permanently. Required.")
+    private boolean confirmed;
+
+    void require() {
+      if (!confirmed) {
+        throw new IllegalArgumentException(
+            "This command deletes data permanently. Confirm with --discard-data.");
+      }
     }
   }
 

@@ -1,0 +1,55 @@
+package id.kabar.localstack.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@ResourceLock(Resources.SYSTEM_OUT)
+class ReconcileTest {
+
+  private static final String REPORT =
+      """
+      {"state":"%s","problem":null,"lastRunAt":"%s","coveredFrom":"2026-12-01T00:00:00Z",
+       "ledger":{"verified":%s,"lastRewindAt":null},"balance":{"from":null,"unread":0,"missing":%s}}
+      """;
+
+  @TempDir Path data;
+
+  @ParameterizedTest
+  @CsvSource({
+    "OK, true, 0, 0",
+    "OK, true, 1, 1",
+    "OK, false, 0, 1",
+    "FAILING, true, 0, 1",
+    "DISABLED, true, 0, 1"
+  })
+  void succeedsOnlyWhenRunningWithNothingMissing(
+      String state, boolean verified, int missing, int exitCode) throws IOException {
+    try (var stack =
+        new AnsweringStack(data, REPORT.formatted(state, Instant.EPOCH, verified, missing))) {
+      assertThat(stack.kabar("reconcile", "--from=2026-12-02T00:00:00Z").code())
+          .isEqualTo(exitCode);
+      assertThat(stack.requests())
+          .containsExactly("GET /reconciliation?from=2026-12-02T00%3A00%3A00Z");
+    }
+  }
+
+  @Test
+  void waitDoesNotAcceptTheBalanceOfAnEarlierRun() throws IOException {
+    try (var stack = new AnsweringStack(data, REPORT.formatted("OK", Instant.EPOCH, true, 0))) {
+      assertThat(stack.kabar("reconcile", "--wait=1").code()).isEqualTo(1);
+    }
+    try (var stack =
+        new AnsweringStack(data, _ -> REPORT.formatted("OK", Instant.now(), true, 0))) {
+      assertThat(stack.kabar("reconcile", "--wait=60").code()).isZero();
+    }
+  }
+}
