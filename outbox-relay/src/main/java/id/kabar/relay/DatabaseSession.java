@@ -1,5 +1,6 @@
 package id.kabar.relay;
 
+import id.kabar.support.database.PostgresVersion;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -28,6 +29,7 @@ final class DatabaseSession {
         "socketTimeout", Long.toString(timeouts.statement().plusSeconds(5).toSeconds()));
     Connection connection = DriverManager.getConnection(database.getJdbcUrl(), properties);
     try (PreparedStatement session = connection.prepareStatement(OutboxSql.SESSION)) {
+      PostgresVersion.requireSupported(connection);
       session.setString(1, Long.toString(timeouts.session().toMillis()));
       session.setString(2, Long.toString(timeouts.statement().toMillis()));
       session.execute();

@@ -4,6 +4,19 @@ package id.kabar.relay;
 final class MonitorSql {
 
   /**
+   * A plan cached while the outbox was empty would scan the whole table for each bucket after a
+   * burst. The settings end with the transaction, because the connection is shared.
+   */
+  static final String INDEX_SCANS_ONLY =
+      """
+      select set_config('enable_seqscan', 'off', true),
+        set_config('enable_bitmapscan', 'off', true),
+        set_config('enable_sort', 'off', true),
+        set_config('jit', 'off', true),
+        set_config('statement_timeout', '10s', true)
+      """;
+
+  /**
    * Counts in each bucket, up to a limit, the pending events and those that are due. Both counts
    * start where a claim would. Only where a bucket holds refused events, which may wait before that
    * position, its pending ones are counted from the first.

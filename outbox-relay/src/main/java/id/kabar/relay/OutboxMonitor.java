@@ -5,9 +5,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Measures the outbox by short index scans, however many events it holds. */
 public final class OutboxMonitor {
@@ -16,12 +20,14 @@ public final class OutboxMonitor {
   private static final int EVENTS_FOR_OPERATORS = 1000;
 
   private final JdbcClient jdbc;
+  private final TransactionTemplate transaction;
   private final Watermarks watermarks;
   private final Doorbell doorbell;
   private volatile @Nullable OutboxStatus last;
 
-  OutboxMonitor(JdbcClient jdbc, Watermarks watermarks, Doorbell doorbell) {
-    this.jdbc = jdbc;
+  OutboxMonitor(DataSource dataSource, Watermarks watermarks, Doorbell doorbell) {
+    this.jdbc = JdbcClient.create(dataSource);
+    this.transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
     this.watermarks = watermarks;
     this.doorbell = doorbell;
   }
@@ -30,7 +36,7 @@ public final class OutboxMonitor {
   void measure() {
     try {
       last = measure(EVENTS_FOR_METRICS);
-    } catch (DataAccessException e) {
+    } catch (DataAccessException | TransactionException e) {
       last = null;
       throw e;
     }
@@ -54,6 +60,14 @@ public final class OutboxMonitor {
   }
 
   private OutboxStatus measure(int eventsOfEachBucket) {
+    return transaction.execute(
+        _ -> {
+          jdbc.sql(MonitorSql.INDEX_SCANS_ONLY).query().singleRow();
+          return read(eventsOfEachBucket);
+        });
+  }
+
+  private OutboxStatus read(int eventsOfEachBucket) {
     Watermarks.Starts starts = watermarks.peek();
     List<OutboxStatus.Bucket> buckets =
         jdbc.sql(MonitorSql.BUCKETS)

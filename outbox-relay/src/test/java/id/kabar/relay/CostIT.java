@@ -176,9 +176,11 @@ class CostIT {
   /** The plan that a session keeps, whatever the parameters will be. */
   private String plan(String sql) throws SQLException {
     try (Connection connection = simpleSession()) {
-      return new JdbcTemplate(new SingleConnectionDataSource(connection, true))
-          .queryForList("explain (generic_plan) " + numbered(sql), String.class)
-          .toString();
+      var jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+      jdbc.execute("prepare planned as " + numbered(sql));
+      String nulls =
+          sql.chars().filter(c -> c == '?').mapToObj(_ -> "null").collect(Collectors.joining(", "));
+      return jdbc.queryForList("explain execute planned (" + nulls + ")", String.class).toString();
     }
   }
 
