@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RelaySettingsTest {
@@ -20,5 +21,14 @@ class RelaySettingsTest {
     assertThatThrownBy(() -> Settings.of(setting + "=0s"))
         .rootCause()
         .hasMessageStartingWith("relay." + setting + " is ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"max-block, 10s, delivery", "delivery, 13s, round", "round, 20s, session"})
+  void rejectsTimeoutsInTheWrongOrder(String timeout, String value, String next) {
+    assertThatThrownBy(() -> Settings.of("timeouts." + timeout + "=" + value))
+        .rootCause()
+        .hasMessageStartingWith(
+            "relay.timeouts.%s (%s) must be shorter than relay.timeouts.%s", timeout, value, next);
   }
 }
