@@ -15,6 +15,7 @@ import org.springframework.util.backoff.ExponentialBackOff;
 final class Worker implements Runnable {
 
   private static final Logger log = LoggerFactory.getLogger(Worker.class);
+  private static final Duration POLL_BESIDE_NOTIFICATIONS = Duration.ofMillis(200);
 
   /** Opens a session; again after each time one was lost. */
   interface Sessions {
@@ -35,6 +36,8 @@ final class Worker implements Runnable {
   private BackOffExecution poll;
   private BackOffExecution retry = retries.start();
   private boolean writerRang;
+  private long notificationsAtClaim;
+  private long notificationsAtWait;
 
   Worker(
       RelaySettings.Poll settings,
@@ -90,6 +93,7 @@ final class Worker implements Runnable {
         outbox = sessions.open();
         session = outbox;
       }
+      notificationsAtClaim = wakeUp.notifications();
       Pace pace = relay.relayOnce(outbox);
       database.answered();
       return pace;
@@ -120,10 +124,22 @@ final class Worker implements Runnable {
       writerRang = false;
       wakeUp.moreToDo();
     } else {
-      Duration longest = doorbell.longestWait();
-      Duration wait = Duration.ofMillis(poll.nextBackOff());
-      writerRang = wakeUp.await(wait.compareTo(longest) < 0 ? wait : longest);
+      writerRang = wakeUp.await(nextPoll(pace));
     }
+  }
+
+  /**
+   * While writers send notifications, early polls would only split their batches. But after a
+   * notification during this worker's batch, another worker may have skipped its locked buckets.
+   */
+  private Duration nextPoll(Pace pace) {
+    long notifications = wakeUp.notifications();
+    boolean writersNotify = notifications != notificationsAtWait;
+    boolean maybeSkipped = pace != Pace.IDLE && notifications != notificationsAtClaim;
+    notificationsAtWait = notifications;
+    long minimum = writersNotify && !maybeSkipped ? POLL_BESIDE_NOTIFICATIONS.toMillis() : 0;
+    long wait = Math.max(minimum, poll.nextBackOff());
+    return Duration.ofMillis(Math.min(wait, doorbell.longestWait().toMillis()));
   }
 
   private static String reason(SQLException e) {

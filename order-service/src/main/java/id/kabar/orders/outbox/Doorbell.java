@@ -19,18 +19,18 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells the relays that events were committed, without any promise: a ring that is lost costs them
- * one wait of their poll, nothing else.
+ * Sends the relays a wake-up notification after events are committed. A lost notification only
+ * delays them until the next poll. A lone payment is announced at once; under load, one
+ * notification covers many payments, so that the relays and consumers work in batches.
  *
- * <p>Rung after the commit and on a connection of its own, because NOTIFY takes a lock of the whole
- * cluster until its transaction ends: inside the payments' transactions it makes their commits wait
- * for each other. A lone payment is told of at once, and several that are about to commit by one
- * ring, so that a ring for each does not slow down payments that keep all processors busy.
+ * <p>It uses a separate connection after the commit, because NOTIFY holds a cluster-wide lock until
+ * its transaction ends, which would serialize the payments' commits.
  */
 @Component
 class Doorbell {
 
   private static final Logger log = LoggerFactory.getLogger(Doorbell.class);
+  private static final int STEPS = 4;
 
   private final JdbcConnectionDetails database;
   private final DoorbellSettings settings;
@@ -43,8 +43,11 @@ class Doorbell {
   /** Transactions with an event that are not over. */
   private int underway;
 
-  /** Whether an event was committed since the last ring. */
-  private boolean committed;
+  /** Transactions that have committed an event since the last notification. */
+  private int committed;
+
+  /** How many transactions the last notification announced. */
+  private int announced;
 
   /** Whether the next ring is decided, and waits for others that are about to commit. */
   private boolean gathering;
@@ -69,30 +72,43 @@ class Doorbell {
 
   /** It has committed: the bell rings when it is over, or soon after, for others too. */
   synchronized void ring() {
-    committed = true;
+    committed++;
   }
 
   /** It is over, committed or not. */
   synchronized void over() {
     underway--;
-    if (committed && (underway == 0 || !gathering)) {
+    if (committed > 0 && (underway == 0 || !gathering)) {
       notifyAll();
     }
   }
 
   /** Waits until it is time to ring. */
   synchronized void awaitEvents() throws InterruptedException {
-    while (!committed) {
+    while (committed == 0) {
       wait();
     }
     gathering = true;
-    long end = lastRing + settings.pause().toNanos();
-    while (underway > 0 && end - System.nanoTime() > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    for (long left = nanosLeft(); left > 0; left = nanosLeft()) {
+      TimeUnit.NANOSECONDS.timedWait(this, left);
     }
     gathering = false;
-    committed = false;
+    announced = committed;
+    committed = 0;
     lastRing = System.nanoTime();
+  }
+
+  private long nanosLeft() {
+    long forOthers = underway > 0 ? settings.pause().toNanos() : 0;
+    return lastRing + Math.max(forOthers, intervalAfter(announced).toNanos()) - System.nanoTime();
+  }
+
+  /**
+   * Zero after a lone payment. A longer interval collects more payments, so it grows to its maximum
+   * while they arrive faster than one per step, and otherwise shrinks back to zero.
+   */
+  Duration intervalAfter(int payments) {
+    return settings.maxInterval().multipliedBy(Math.clamp(payments - 1, 0, STEPS)).dividedBy(STEPS);
   }
 
   @PostConstruct
@@ -140,14 +156,14 @@ class Doorbell {
       statement.execute(OutboxSql.RING);
       rings.increment();
       if (!working) {
-        log.info("The doorbell rings again");
+        log.info("Wake-up notifications work again");
       }
       working = true;
       return true;
     } catch (SQLException | RuntimeException lost) {
       if (working) {
         log.warn(
-            "The doorbell's connection is lost, the relays poll meanwhile: {}", lost.getMessage());
+            "Failed to send a wake-up notification; relays poll meanwhile: {}", lost.getMessage());
       }
       working = false;
       losses.increment();
@@ -180,7 +196,7 @@ class Doorbell {
       try {
         old.close();
       } catch (SQLException alreadyBroken) {
-        log.debug("The doorbell's old connection did not close", alreadyBroken);
+        log.debug("Failed to close the wake-up connection", alreadyBroken);
       }
     }
   }

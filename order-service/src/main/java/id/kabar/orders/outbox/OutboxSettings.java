@@ -23,25 +23,30 @@ record OutboxSettings(
   }
 
   /**
-   * The doorbell saves the relay waiting; without it, the relay's poll finds the events.
+   * Wake-up notifications for the relays. Without them, the next poll finds the events.
    *
-   * @param enabled false: nobody is rung
-   * @param pause how long after a ring the next may wait for payments that are about to commit; it
-   *     waits for nothing else
-   * @param firstRetry the wait after the bell's connection is lost; it doubles up to {@code
-   *     lastRetry}
-   * @param lastRetry the longest wait
+   * @param enabled Whether to notify the relays after a commit.
+   * @param pause How long after a notification the next one waits for transactions that are about
+   *     to commit.
+   * @param maxInterval Maximum time between notifications under load. Longer intervals make larger
+   *     batches; 0s gives the lowest latency. A lone payment never waits.
+   * @param firstRetry Initial delay before reconnecting; doubles after each failure.
+   * @param lastRetry Maximum delay before reconnecting.
    */
   record DoorbellSettings(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("4ms") Duration pause,
+      @DefaultValue("60ms") Duration maxInterval,
       @DefaultValue("100ms") Duration firstRetry,
       @DefaultValue("5s") Duration lastRetry) {
 
     DoorbellSettings {
-      if (pause.isNegative() || !firstRetry.isPositive() || lastRetry.compareTo(firstRetry) < 0) {
+      if (pause.isNegative()
+          || maxInterval.isNegative()
+          || !firstRetry.isPositive()
+          || lastRetry.compareTo(firstRetry) < 0) {
         throw new IllegalArgumentException(
-            "outbox.doorbell: pause must not be negative, first-retry must be positive and at most last-retry");
+            "outbox.doorbell: pause and max-interval must not be negative, first-retry must be positive and at most last-retry");
       }
     }
   }

@@ -78,13 +78,35 @@ class DoorbellTest {
     assertThat(ring.get()).isTrue();
   }
 
+  @Test
+  void collectsPaymentsOnlyAfterSeveralArrivedTogether() throws InterruptedException {
+    Doorbell batching = doorbell(Duration.ZERO, FOR_EVER);
+    for (int payments : new int[] {1, 1, 2}) {
+      for (int i = 0; i < payments; i++) {
+        batching.ring();
+      }
+      batching.awaitEvents();
+    }
+
+    batching.ring();
+
+    assertThat(await(batching).isDone()).isFalse();
+    assertThat(batching.intervalAfter(2)).isLessThan(FOR_EVER);
+    assertThat(batching.intervalAfter(1_000)).isEqualTo(FOR_EVER);
+  }
+
   /** Which rings for nobody, as nobody has opened it. */
   private static Doorbell doorbell(Duration pause) {
+    return doorbell(pause, Duration.ZERO);
+  }
+
+  private static Doorbell doorbell(Duration pause, Duration maxInterval) {
     Duration second = Duration.ofSeconds(1);
     return new Doorbell(
         mock(),
         new OutboxSettings(
-            DataSize.ofKilobytes(900), new DoorbellSettings(true, pause, second, second)),
+            DataSize.ofKilobytes(900),
+            new DoorbellSettings(true, pause, maxInterval, second, second)),
         new SimpleMeterRegistry());
   }
 
