@@ -44,7 +44,7 @@ final class Availability {
     synchronized (this) {
       if (reason != null) {
         reason = null;
-        log.info("{} answers again after {} s", name, since(firstMissed).toSeconds());
+        log.info("{} is available again after {} s", name, since(firstMissed).toSeconds());
       }
     }
   }
@@ -53,7 +53,7 @@ final class Availability {
     lastMissed = nanoTime.getAsLong();
     if (this.reason == null) {
       firstMissed = lastMissed;
-      log.warn("{} does not answer as it should; trying again until it does: {}", name, reason);
+      log.warn("{} is unavailable; retrying: {}", name, reason);
     }
     this.reason = reason;
   }

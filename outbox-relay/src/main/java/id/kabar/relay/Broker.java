@@ -168,7 +168,7 @@ final class Broker {
         if (!(e.getCause() instanceof TopicExistsException)) {
           String why = Failure.of(requireNonNull(e.getCause())).reason();
           failures.put(
-              answer.getKey(), absent(answer.getKey(), " and cannot be made (" + why + ")"));
+              answer.getKey(), absent(answer.getKey(), " and cannot be created (" + why + ")"));
         }
       }
     }

@@ -105,8 +105,8 @@ record EventRecords(RelaySettings settings, Function<String, @Nullable Failure> 
         Failure.park(
             name == null
                 ? "headers is not a JSON object"
-                : "headers must be a flat JSON object of texts, but \""
+                : "headers must be a flat JSON object of strings, but \""
                     + name
-                    + "\" is something else"));
+                    + "\" is not a string"));
   }
 }

@@ -46,7 +46,7 @@ record Failure(Fate fate, String reason) {
     return switch (cause) {
       case UnfitEvent unfit -> unfit.failure();
       case RecordTooLargeException _, RecordBatchTooLargeException _ ->
-          park("Too large for its topic, whose max.message.bytes decides: " + reason(cause));
+          park("Too large for its topic; raise max.message.bytes: " + reason(cause));
       default -> new Failure(fate(cause), reason(cause));
     };
   }

@@ -42,7 +42,7 @@ final class Housekeeping {
   void start() {
     every(settings.health().sample(), "measure the outbox", monitor::measure);
     every(Duration.ofMillis(500), "replay published events", this::replay);
-    every(settings.topics().refresh(), "ask about the topics", broker::refresh);
+    every(settings.topics().refresh(), "describe Kafka topics", broker::refresh);
     every(Duration.ofMinutes(1), "extend the archive", this::extendArchive);
     every(Duration.ofHours(1), "prune the archive", this::pruneArchive);
   }
@@ -54,7 +54,7 @@ final class Housekeeping {
   /**
    * Logs only the first of several failures in a row.
    *
-   * @param name completes the sentence "Could not …"
+   * @param name completes the sentence "Failed to …"
    */
   @SuppressWarnings("FutureReturnValueIgnored") // the task tells its failures itself
   private void every(Duration pause, String name, Runnable task) {
@@ -67,7 +67,7 @@ final class Housekeeping {
           } catch (RuntimeException e) {
             if (!failing[0] && !tasks.isShutdown()) {
               log.warn(
-                  "Could not {}, will try again: {}",
+                  "Failed to {}; retrying: {}",
                   name,
                   NestedExceptionUtils.getMostSpecificCause(e).getMessage());
             }
@@ -89,7 +89,7 @@ final class Housekeeping {
     if (moved > 0) {
       metrics.replayed(moved);
       Doorbell.ring(jdbc);
-      log.info("Put {} events back from the archive", moved);
+      log.info("Queued {} archived events for replay", moved);
     }
   }
 
@@ -97,7 +97,7 @@ final class Housekeeping {
     int days = settings.archive().daysAhead();
     int made = number("select outbox_archive_extend(?)", days);
     if (made > 0) {
-      log.info("Made {} partitions of the archive, {} days ahead", made, days);
+      log.info("Created {} archive partitions, {} days ahead", made, days);
     }
   }
 

@@ -24,9 +24,9 @@ record LadderHealthIndicator(RelaySettings settings, RelayMetrics metrics)
           .down()
           .withDetail(
               "reason",
-              "Kafka's confirmations took "
+              "Recent Kafka acknowledgments took "
                   + longest.toSeconds()
-                  + " s lately, longer than relay.timeouts.session allows");
+                  + " s, longer than relay.timeouts.session allows");
     }
     return health
         .withDetail("relay.timeouts.max-block", RelaySettings.text(timeouts.maxBlock()))

@@ -285,7 +285,7 @@ final class Outbox implements AutoCloseable {
    */
   static final class SettlementMismatch extends SQLException {
     SettlementMismatch(int expected) {
-      super(expected + " events were to be settled, fewer were found");
+      super(expected + " events were to be marked published, but fewer were found");
     }
   }
 }

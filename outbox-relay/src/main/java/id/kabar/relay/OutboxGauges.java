@@ -25,17 +25,15 @@ record OutboxGauges(OutboxMonitor monitor, Doorbell doorbell) implements MeterBi
     gauge("outbox.paused", status -> status.pausedSince() == null ? 0 : 1)
         .description("Whether an operator has stopped all relays")
         .register(meters);
-    gauge("outbox.replays", OutboxStatus::replays)
-        .description("Replays under way")
-        .register(meters);
+    gauge("outbox.replays", OutboxStatus::replays).description("Running replays").register(meters);
     gauge("outbox.dead.tuples", OutboxStatus::deadRows)
-        .description("Rows of published events that PostgreSQL has not cleaned yet")
+        .description("Rows of published events that PostgreSQL has not vacuumed yet")
         .register(meters);
     gauge("outbox.oldest.xmin.age", OutboxStatus::oldestXminAge)
         .description("Transactions since the oldest one or the oldest snapshot began")
         .register(meters);
     gauge("outbox.archive.days.ahead", OutboxStatus::archiveDaysAhead)
-        .description("Days after today whose partition of the archive is made")
+        .description("Days after today that have an archive partition")
         .register(meters);
     Gauge.builder("outbox.doorbell.deaf", doorbell, bell -> bell.isDeaf() ? 1 : 0)
         .description("Whether the relay does not receive its own test notification")

@@ -116,7 +116,10 @@ final class OutboxRelay implements AutoCloseable {
       if (parked.contains(refused.event().id())) {
         log.warn("Parked {}: {}", refused.event(), refused.failure().reason());
       } else {
-        log.info("Refused {}: {}", refused.event(), refused.failure().reason());
+        log.info(
+            "Failed to publish {}; retrying later: {}",
+            refused.event(),
+            refused.failure().reason());
       }
     }
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldestXminAge how many transactions ago the oldest one or the oldest snapshot began that
  *     this role may know of; published rows younger than that cannot be cleaned
  * @param replays how many replays are under way
- * @param archiveDaysAhead days after today whose partition of the archive is made
+ * @param archiveDaysAhead days after today that have an archive partition
  * @param relays with sessions on this outbox
  * @param workers database sessions that publish, of all relays
  */

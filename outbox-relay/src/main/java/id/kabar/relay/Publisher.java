@@ -66,7 +66,7 @@ final class Publisher implements AutoCloseable {
     Failure failure() {
       return answer.state() == Future.State.FAILED
           ? Failure.of(answer.exceptionNow())
-          : Failure.outage("no answer from the broker in time");
+          : Failure.outage("timed out waiting for the broker");
     }
   }
 

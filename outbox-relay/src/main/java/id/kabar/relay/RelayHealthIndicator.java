@@ -53,7 +53,7 @@ record RelayHealthIndicator(
           "archive",
           "only "
               + outbox.archiveDaysAhead()
-              + " days are made ahead: published events will go to its default partition");
+              + " days have partitions: published events will go to its default partition");
     }
     return health.build();
   }

@@ -29,23 +29,23 @@ final class RelayMetrics {
     this.nanoTime = nanoTime;
     this.lastPublished = nanoTime.getAsLong();
     published =
-        counter("outbox.published", "Events that Kafka confirmed and the outbox settled", meters);
+        counter("outbox.published", "Events acknowledged by Kafka and marked published", meters);
     publish =
         Timer.builder("outbox.publish")
-            .description("From a round's first send to its last confirmation")
+            .description("Time from a batch's first send to its last acknowledgment")
             .register(meters);
     claim =
         Timer.builder("outbox.claim")
-            .description("Locking a round's buckets and reading their events")
+            .description("Time to lock a batch's buckets and read their events")
             .register(meters);
     batch =
         DistributionSummary.builder("outbox.batch.size")
-            .description("Events of a round that found any")
+            .description("Events per non-empty batch")
             .register(meters);
-    String doorbell = "Whether a notification led to the work, or a poll";
+    String doorbell = "Batches started by a wake-up notification (hit) or a poll (miss)";
     doorbellHits = counter("outbox.doorbell", doorbell, meters, "result", "hit");
     doorbellMisses = counter("outbox.doorbell", doorbell, meters, "result", "miss");
-    String repeats = "Events that Kafka gets again: settlements that were lost, and replays";
+    String repeats = "Events published again after a failed commit or in a replay";
     unsettled = counter("outbox.repeats", repeats, meters, "cause", "unsettled");
     replayed = counter("outbox.repeats", repeats, meters, "cause", "replay");
   }

@@ -9,24 +9,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * How this relay works; every value has a default that suits one or two replicas.
+ * Settings of the relay. The defaults suit one or two replicas.
  *
- * @param routes the topic of each event type; letter case of the type does not matter, so that an
- *     environment variable can add one
- * @param types the CloudEvents type of each event type, for events that do not name their own; else
- *     the event type itself
- * @param workers threads that publish, each with a database session and a producer of its own
- * @param buckets how many of the 64 buckets a worker takes at once: about 64 / (2 × workers), at
- *     least 4
- * @param maxBuckets what buckets grows to while more wait than it takes, with few events in each
- * @param attempts how often an event may be refused before it is parked
- * @param batch how much one round takes
- * @param timeouts how long anything may take
- * @param poll how soon to look again when there is no work
- * @param doorbell whether to be woken by the services that write events
- * @param topics how absent topics are made
- * @param archive what is kept of a published event
- * @param health when this relay reports itself as down
+ * @param routes Topic for each event type. Types are case-insensitive, so an environment variable
+ *     can add one.
+ * @param types CloudEvents type for each event type, for events without a ce_type header. Defaults
+ *     to the event type.
+ * @param workers Publishing threads, each with its own database session and Kafka producer.
+ * @param buckets How many of the 64 buckets a worker locks at once. Use about 64 / (2 × workers),
+ *     at least 4.
+ * @param maxBuckets Maximum buckets per claim while many buckets hold few events each.
+ * @param attempts Failed attempts before an event is parked. An outage counts no attempt.
  */
 @ConfigurationProperties("relay")
 record RelaySettings(
@@ -76,11 +69,11 @@ record RelaySettings(
   }
 
   /**
-   * How much one round takes.
+   * Limits of one batch.
    *
-   * @param size events of a round
-   * @param maxSize what size grows to while every claim comes back full
-   * @param bytes payload of a round, unless a single event is larger
+   * @param size Initial number of events per batch.
+   * @param maxSize Maximum number of events per batch, reached during a backlog.
+   * @param bytes Maximum payload per batch. A larger event is still published.
    */
   record Batch(
       @DefaultValue("500") int size,
@@ -94,17 +87,19 @@ record RelaySettings(
   }
 
   /**
-   * How long anything may take. Each of the first four must end before the next. Otherwise Kafka
-   * could confirm an event after its round gave up, or the database could release the lock while
-   * the event is being sent.
+   * Each of the first four must be shorter than the next. Otherwise Kafka could acknowledge an
+   * event after its batch timed out, or the database could release a lock during a send.
    *
-   * @param maxBlock for handing one record to the producer
-   * @param delivery for the broker's confirmation of a record, retries included
-   * @param round for all of a round's confirmations; the locks are held so long at most
-   * @param session for a silent transaction before the database ends it: how soon the buckets of a
-   *     frozen relay are free again
-   * @param statement for one statement of the relay
-   * @param stop for finishing what is sent when the service is told to stop
+   * @param maxBlock Timeout for handing one record to the producer. Must be shorter than
+   *     relay.timeouts.delivery.
+   * @param delivery Timeout for Kafka's acknowledgment of a record, including retries. Must be
+   *     shorter than relay.timeouts.round.
+   * @param round Timeout for all acknowledgments of a batch. Must be shorter than
+   *     relay.timeouts.session.
+   * @param session Idle transaction timeout, after which PostgreSQL releases the buckets of a
+   *     frozen relay.
+   * @param statement Timeout for one SQL statement of a worker.
+   * @param stop Time to finish the batches in flight at shutdown.
    */
   record Timeouts(
       @DefaultValue("5s") Duration maxBlock,
@@ -140,11 +135,13 @@ record RelaySettings(
   }
 
   /**
-   * How soon to look again when there is no work.
+   * Polling while there is no work.
    *
-   * @param first wait after the last event
-   * @param longest wait, reached by doubling
-   * @param longestDeaf the same while no notifications arrive
+   * @param first Poll interval after the last event; doubles while the outbox is empty. At least
+   *     200ms applies while writers send wake-up notifications.
+   * @param longest Maximum poll interval.
+   * @param longestDeaf Maximum poll interval while wake-up notifications are disabled or do not
+   *     arrive.
    */
   record Poll(
       @DefaultValue("20ms") Duration first,
@@ -152,11 +149,12 @@ record RelaySettings(
       @DefaultValue("400ms") Duration longestDeaf) {}
 
   /**
-   * The notifications that writers send after their commits.
+   * Wake-up notifications that writers send after their commits.
    *
-   * @param enabled false behind a transaction-pooling proxy, which cannot deliver notifications
-   * @param test how often the relay sends itself a test notification
-   * @param patience how long that may take to arrive
+   * @param enabled Whether to listen for wake-up notifications. Disable behind a
+   *     transaction-pooling proxy, which cannot deliver them.
+   * @param test Interval between the test notifications that the relay sends itself.
+   * @param patience Timeout for a test notification.
    */
   record Doorbell(
       @DefaultValue("true") boolean enabled,
@@ -169,12 +167,12 @@ record RelaySettings(
   }
 
   /**
-   * How absent topics are made, at the start and later; an existing topic is respected as it is.
+   * Creation of missing topics. An existing topic is never changed.
    *
-   * @param create false where others create the topics
-   * @param partitions of a new topic
-   * @param replicationFactor of a new topic; -1 is the broker's own default
-   * @param refresh how often the broker is asked about the topics
+   * @param create Whether to create missing topics.
+   * @param partitions Partitions of a new topic.
+   * @param replicationFactor Replication factor of a new topic; -1 uses the broker's default.
+   * @param refresh Interval between checks of the topics.
    */
   record Topics(
       @DefaultValue("true") boolean create,
@@ -187,11 +185,11 @@ record RelaySettings(
   }
 
   /**
-   * What is kept of a published event.
+   * Retention of published events.
    *
-   * @param keepPayload whether payload and headers are kept too, so that an event can be sent again
-   * @param retention how long; days in full
-   * @param daysAhead how many days' partitions are made in advance
+   * @param keepPayload Whether to archive payload and headers, which a replay needs.
+   * @param retention How long published events are kept, in whole days.
+   * @param daysAhead How many daily partitions are created in advance.
    */
   record Archive(
       @DefaultValue("true") boolean keepPayload,
@@ -205,10 +203,11 @@ record RelaySettings(
   }
 
   /**
-   * When this relay reports itself as down.
+   * When the relay reports DOWN.
    *
-   * @param stalledAfter due work this old and nothing published for as long
-   * @param sample how often the outbox is measured
+   * @param stalledAfter Health is DOWN when events have been due and none was published for this
+   *     long.
+   * @param sample Interval between measurements of the outbox.
    */
   record Health(@DefaultValue("60s") Duration stalledAfter, @DefaultValue("5s") Duration sample) {
     Health {
@@ -218,7 +217,7 @@ record RelaySettings(
 
   private static void require(boolean holds, String setting, Object value, String allowed) {
     if (!holds) {
-      throw new IllegalArgumentException(setting + " is " + value + ": allowed is " + allowed);
+      throw new IllegalArgumentException(setting + " is " + value + ": it must be " + allowed);
     }
   }
 }

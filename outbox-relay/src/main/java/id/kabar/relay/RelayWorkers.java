@@ -57,15 +57,16 @@ final class RelayWorkers implements SmartLifecycle {
     boolean ended = ended(finish);
     if (!ended) {
       log.warn(
-          "Kafka has not confirmed everything within {} s, giving up the rest", finish.toSeconds());
+          "Kafka did not acknowledge all events within {} s; the rest will be published again",
+          finish.toSeconds());
       workers.forEach(Worker::giveUp);
       ended = ended(GIVE_UP);
     }
     if (ended) {
-      log.info("All rounds have ended, all buckets are free");
+      log.info("All batches finished and all bucket locks are released");
     } else {
       log.warn(
-          "Some rounds have not ended; PostgreSQL ends their sessions and frees their buckets");
+          "Some batches did not finish; PostgreSQL releases their locks when their sessions end");
     }
     threads = List.of();
   }

@@ -104,7 +104,7 @@ final class Worker implements Runnable {
         database.missed(reason(e));
       }
     } catch (Throwable e) { // nobody would start the worker again
-      log.error("Round failed; a new session will try again", e);
+      log.error("Batch failed; retrying with a new database session", e);
     }
     closeSession();
     return Pace.BACK_OFF;
@@ -145,12 +145,12 @@ final class Worker implements Runnable {
   private static String reason(SQLException e) {
     String said = String.valueOf(e.getMessage());
     return switch (String.valueOf(e.getSQLState())) {
-      case "42P01" -> "the outbox tables are not there yet; order-service's migration makes them";
+      case "42P01" -> "the outbox tables do not exist yet; order-service's migration creates them";
       case "42703", "42883" ->
           "the outbox tables are older than this relay; order-service's migration brings them up to"
               + " date";
       case "25006", "42501", "53100" ->
-          "nothing is published, as the outbox could not note it: " + said;
+          "publishing is suspended because events cannot be marked published: " + said;
       default -> said;
     };
   }

@@ -36,6 +36,6 @@ class LadderHealthIndicatorTest {
     assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);
     assertThat(indicator.health().getDetails().get("reason"))
         .isEqualTo(
-            "Kafka's confirmations took 21 s lately, longer than relay.timeouts.session allows");
+            "Recent Kafka acknowledgments took 21 s, longer than relay.timeouts.session allows");
   }
 }

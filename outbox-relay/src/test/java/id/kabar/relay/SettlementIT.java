@@ -115,7 +115,7 @@ class SettlementIT {
   private static void assertSettledNothing(Outbox outbox, Claim claim) throws SQLException {
     assertThatExceptionOfType(Outbox.SettlementMismatch.class)
         .isThrownBy(() -> outbox.settle(confirmed(claim), true))
-        .withMessage("3 events were to be settled, fewer were found");
+        .withMessage("3 events were to be marked published, but fewer were found");
     outbox.rollback();
   }
 

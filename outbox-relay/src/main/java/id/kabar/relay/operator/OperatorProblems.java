@@ -44,11 +44,11 @@ class OperatorProblems {
 
   @ExceptionHandler({SQLException.class, DataAccessException.class, TransactionException.class})
   ProblemDetail databaseAway(Exception e) {
-    log.warn("The outbox cannot be reached for an operator: {}", e.getMessage());
+    log.warn("Database access failed for an operator request: {}", e.getMessage());
     return detail(
         HttpStatus.SERVICE_UNAVAILABLE,
         "database-unavailable",
-        "The outbox did not answer in time; nothing was changed. A long time range may be why.");
+        "The database is unavailable or timed out; nothing was changed. Retry, or use a shorter time range.");
   }
 
   /** Names the field, in words of this API. */

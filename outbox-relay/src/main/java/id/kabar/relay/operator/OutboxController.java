@@ -87,7 +87,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
   /** Answers when no relay publishes any more. */
   @PostMapping("/pause")
   Switched pause(@RequestBody Reason why, Principal operator) {
-    String reason = requireReason(why.reason(), "Others will ask why nothing is sent");
+    String reason = requireReason(why.reason(), "Pausing stops all relays and is audited");
     boolean changed = pause.pause(operator.getName(), reason);
     log.warn("Operator {}: all relays are paused: {}", operator.getName(), reason);
     return new Switched(true, changed);

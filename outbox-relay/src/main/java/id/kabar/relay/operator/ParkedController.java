@@ -120,11 +120,11 @@ record ParkedController(ParkedEvents parked) {
       throw problem(
           HttpStatus.BAD_REQUEST,
           "nothing-selected",
-          "Give id, eventType, aggregateId or error, or all: true for every parked event");
+          "Specify id, eventType, aggregateId or error, or all: true for every parked event");
     }
     String reason = selection.reason();
     if (action == ParkedEvents.Action.DISCARD) {
-      reason = requireReason(reason, "A discarded event is gone");
+      reason = requireReason(reason, "A discarded event cannot be restored");
     }
     if (Boolean.TRUE.equals(selection.dryRun())) {
       return new Result(parked.count(which), true);

@@ -65,8 +65,8 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
       throw problem(
           HttpStatus.BAD_REQUEST,
           "nothing-selected",
-          "Give id, aggregateId, eventType, publishedFrom, publishedBefore, firstId or lastId, or"
-              + " all: true for everything the archive can send again");
+          "Specify id, aggregateId, eventType, publishedFrom, publishedBefore, firstId or lastId, or"
+              + " all: true for every archived event");
     }
     int perSecond = selection.perSecond() == null ? settings.perSecond() : selection.perSecond();
     if (perSecond < 1 || perSecond > ReplaySettings.FASTEST) {
@@ -79,7 +79,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
       }
       return new Result(events, true, null);
     }
-    String reason = requireReason(selection.reason(), "Readers will see these events again");
+    String reason = requireReason(selection.reason(), "Consumers will receive these events again");
     Replays.Replay replay =
         replays.start(which, perSecond, operator.getName(), reason).orElseThrow(this::tooMany);
     monitor.look(); // so that this relay begins at once
@@ -113,7 +113,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
       throw problem(
           HttpStatus.BAD_REQUEST,
           "invalid-time",
-          field + " is \"" + typed + "\": give a time like " + TypedTime.EXAMPLES);
+          field + " is \"" + typed + "\": use a time such as " + TypedTime.EXAMPLES);
     }
     return time;
   }
@@ -139,9 +139,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
             .orElseThrow(
                 () ->
                     problem(
-                        HttpStatus.NOT_FOUND,
-                        "no-such-replay",
-                        "No replay " + id + " is under way"));
+                        HttpStatus.NOT_FOUND, "no-such-replay", "No replay " + id + " is running"));
     log.info("Operator {}: replay {} is cancelled", operator.getName(), id);
     return new Cancelled(unsent);
   }
@@ -150,6 +148,6 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
     return problem(
         HttpStatus.BAD_REQUEST,
         "too-many-events",
-        "More than " + settings.most() + " events (relay.replay.most): narrow the choice");
+        "More than " + settings.most() + " events (relay.replay.most): narrow the filter");
   }
 }

@@ -4,10 +4,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How published events are sent again when an operator asks.
+ * Limits of a replay from the archive.
  *
- * @param perSecond unless the operator says otherwise
- * @param most events of one replay
+ * @param perSecond Default number of events per second.
+ * @param most Maximum number of events in one replay.
  */
 @ConfigurationProperties("relay.replay")
 record ReplaySettings(@DefaultValue("100") int perSecond, @DefaultValue("100000") int most) {
@@ -17,10 +17,10 @@ record ReplaySettings(@DefaultValue("100") int perSecond, @DefaultValue("100000"
   ReplaySettings {
     if (perSecond < 1 || perSecond > FASTEST) {
       throw new IllegalArgumentException(
-          "relay.replay.per-second is " + perSecond + ": allowed is 1 to " + FASTEST);
+          "relay.replay.per-second is " + perSecond + ": it must be 1 to " + FASTEST);
     }
     if (most < 1) {
-      throw new IllegalArgumentException("relay.replay.most is " + most + ": allowed is 1 or more");
+      throw new IllegalArgumentException("relay.replay.most is " + most + ": it must be 1 or more");
     }
   }
 }
