@@ -64,7 +64,7 @@ class OutageIT {
     GivenOutbox early = GivenOutbox.withoutTables();
     try (GivenRelay relay = new GivenRelay(early, topic, QUICK).start()) {
       await().until(() -> relay.database.outage() != null);
-      assertThat(relay.database.outage().reason()).contains("the outbox tables are not there yet");
+      assertThat(relay.database.outage().reason()).contains("the outbox tables do not exist yet");
       assertThat(relay.meters.get("outbox.pending").gauge().value()).as("unknown").isNaN();
 
       early.migrate();

@@ -140,7 +140,8 @@ class DoorbellIT {
   private static OutboxSettings settings(boolean enabled, Duration pause) {
     return new OutboxSettings(
         DataSize.ofKilobytes(900),
-        new DoorbellSettings(enabled, pause, Duration.ofMillis(20), Duration.ofMillis(100)));
+        new DoorbellSettings(
+            enabled, pause, Duration.ZERO, Duration.ofMillis(20), Duration.ofMillis(100)));
   }
 
   /** Counts what comes over the channel. */
