@@ -28,20 +28,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Services of the last released version are replaced by today's, one instance after the other, and
  * back, while customers buy and the provider is unwell: no promise is broken.
  */
-@EnabledIfSystemProperty(
-    named = Proof.PROPERTY,
-    matches = "true",
-    disabledReason = "takes ten minutes: ./kabar prove upgrade")
+@EnabledIf(value = "isRequested", disabledReason = "builds the last release: ./kabar prove upgrade")
 class RollingUpgradeIT {
 
   /** So many pass each mixture of versions. */
-  private static final int EMAILS = 40;
+  private static final int EMAILS = Proof.size("kabar.upgrade.emails", 15, 40);
 
   private static final String UNWELL =
       """
@@ -53,6 +51,10 @@ class RollingUpgradeIT {
   private static final Pattern SQL = Pattern.compile("```sql\n(.+?)```", Pattern.DOTALL);
 
   private Path released = Path.of("");
+
+  static boolean isRequested() {
+    return Proof.LONG || Boolean.getBoolean("kabar.rolling-upgrade");
+  }
 
   @BeforeEach
   void buildReleasedVersion() throws IOException {
@@ -72,6 +74,10 @@ class RollingUpgradeIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(
+      named = Proof.PROPERTY,
+      matches = "true",
+      disabledReason = "./kabar prove upgrade")
   void fromEmailsToOrdersAndBack() {
     LocalStack stack = releasedStack("to-orders-and-back");
     watch(
@@ -79,9 +85,8 @@ class RollingUpgradeIT {
         () -> {
           List.of(NOTIFICATION_SERVICE, OUTBOX_RELAY, ORDER_SERVICE)
               .forEach(service -> replace(stack, service, Checkout.find().sources()));
-          List.of(ORDER_SERVICE, OUTBOX_RELAY)
+          List.of(ORDER_SERVICE, OUTBOX_RELAY, NOTIFICATION_SERVICE)
               .forEach(service -> replace(stack, service, released));
-          bringNotificationsBack(stack);
         });
   }
 

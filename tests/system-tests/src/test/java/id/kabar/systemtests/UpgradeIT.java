@@ -8,6 +8,7 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
 import java.io.IOException;
@@ -61,17 +62,57 @@ class UpgradeIT {
           Stream.of(waiting.stream(), customers("rejected", 3), Stream.of("pending1@example.com"))
               .flatMap(it -> it)
               .toList();
-      Kabar.patiently("an email for each of " + mailed)
-          .until(() -> mailed.stream().allMatch(it -> kabar.provider().acceptedFor(it) > 0));
-      kabar.awaitConsumed();
+      assertOneEmailEach(mailed, kabar);
       assertThat(kabar.databases().refused()).as("parked events").isZero();
-      assertThat(kabar.provider().acceptedInAll()).as("emails").isEqualTo(mailed.size());
-      for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
-        assertThat(kabar.metrics(service).map(line -> line.replaceFirst("[{ ].*", "")))
-            .as("metrics of " + service)
-            .containsAll(
-                Files.readAllLines(RELEASED.resolve("2577262-" + service + "-metrics.txt")));
-      }
+      assertHasMetricsOf("2577262", kabar);
+    }
+  }
+
+  @Test
+  void dataOf48e5e04OpensWhole() throws IOException {
+    try (Kabar kabar = open("48e5e04")) {
+      ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
+      assertThat(status(kabar, "pending1@example.com")).isEqualTo("PENDING");
+      assertThat(status(kabar, "cancelled1@example.com")).isEqualTo("CANCELLED");
+      assertThat(notifications.get("/orders/" + order(kabar, "mailed1@example.com")).toString())
+          .containsIgnoringCase("delivered");
+      assertThat(kabar.provider().acceptedInAll()).isZero();
+
+      kabar.operate(Kabar.RELAY, "/outbox/resume", Map.of());
+      kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "upgraded"));
+
+      List<String> mailed =
+          Stream.of(
+                  customers("ininbox", 2),
+                  customers("inkafka", 2),
+                  customers("inoutbox", 2),
+                  customers("resent", 1))
+              .flatMap(it -> it)
+              .toList();
+      assertOneEmailEach(mailed, kabar);
+      assertThat(notifications.get("/dead-letters?state=OPEN").findValuesAsString("cause"))
+          .containsExactlyInAnyOrder("BOUNCED", "REJECTED", "REJECTED");
+      kabar.awaitEmail(
+          kabar.eventOf(kabar.shop().buy())); // some metrics appear with the first order
+      assertHasMetricsOf("48e5e04", kabar);
+    }
+  }
+
+  private static void assertOneEmailEach(List<String> customers, Kabar kabar) {
+    Kabar.patiently("an email for each of " + customers)
+        .until(() -> customers.stream().allMatch(it -> kabar.provider().acceptedFor(it) > 0));
+    kabar.awaitConsumed();
+    assertThat(kabar.provider().acceptedInAll()).as("emails").isEqualTo(customers.size());
+  }
+
+  private static void assertHasMetricsOf(String version, Kabar kabar) throws IOException {
+    for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
+      List<String> exported =
+          kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
+      assertThat(Files.readAllLines(RELEASED.resolve(version + "-" + service + "-metrics.txt")))
+          .filteredOn(metric -> !exported.contains(metric))
+          .as("missing metrics of " + service)
+          .isEmpty();
     }
   }
 
@@ -85,7 +126,9 @@ class UpgradeIT {
         LocalStack.onFreePorts(folder.resolve("rel"))
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVED", "order.moved")
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVEDAGAIN", "order.moved")
-            .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_SETTLEDLETTERRETENTION", "36500d");
+            .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_SETTLEDLETTERRETENTION", "36500d")
+            .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_RETENTION", "36500d")
+            .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_ADDRESSRETENTION", "36500d");
     stack.start(UpgradeIT::ageless);
     return new Kabar(stack);
   }
