@@ -1,4 +1,4 @@
-# Prometheus alert rules for the emails; docs/operations.md says what each means and what to do.
+# Prometheus alert rules for the emails; the runbooks are in docs/operations/alerts.md.
 groups:
   - name: notifications
     rules:
@@ -6,40 +6,40 @@ groups:
         expr: absent(notification_stuck_seconds >= 0)
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: "No notification-service answers, or none reaches its database and Kafka"}
+        annotations: {summary: "No notification-service is up and connected to its database and Kafka"}
       - alert: NotificationsStuck
         expr: max(notification_stuck_seconds) > 180
         labels: {severity: critical}
-        annotations: {summary: Work has been due for three minutes and none is finished}
+        annotations: {summary: "Due work has made no progress for three minutes"}
       - alert: ProviderNotCalled
         expr: max(notification_paused) == 1 or max(notification_giving_up) == 1
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: Emails wait because of the provider or an operator}
+        annotations: {summary: "Sending is suspended by an outage, a quota or an operator"}
       - alert: ProviderRefusesUs
         expr: max(notification_paused{reason="refused"}) == 1
         labels: {severity: critical}
-        annotations: {summary: "The provider refuses all emails: a setting has to be mended"}
+        annotations: {summary: "The provider rejects the account; check credentials and sender"}
       - alert: ProviderGivenUp
         expr: max(notification_giving_up) == 1
         for: 10m
         labels: {severity: critical}
-        annotations: {summary: The provider is away for longer than emails may wait}
+        annotations: {summary: "A provider outage is turning waiting emails into dead letters"}
       - alert: EmailsWithoutAddress
         expr: sum(increase(notification_unaddressed_total[5m])) > 0
         for: 10m
         labels: {severity: critical}
-        annotations: {summary: order-service does not tell whom emails go to}
+        annotations: {summary: "Address lookups at order-service are failing"}
       - alert: DeadLetterNotPublished
         expr: sum(increase(notification_dead_letter_unpublished_total[5m])) > 0
         labels: {severity: critical}
-        annotations: {summary: The topic of the dead letters takes no copies}
+        annotations: {summary: "Dead letters cannot be copied to Kafka"}
       - alert: DeadLettersOpen
         expr: max(notification_dead_letters_open) > 0
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: Customers without an email wait for somebody}
+        annotations: {summary: "Dead letters are waiting for an operator"}
       - alert: DeadLettersOld
         expr: max(notification_dead_letters_oldest_seconds) > 7 * 86400
         labels: {severity: critical}
-        annotations: {summary: A dead letter has waited for a week}
+        annotations: {summary: "A dead letter has been open for a week"}

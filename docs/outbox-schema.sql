@@ -1,5 +1,5 @@
 -- The outbox on its own: what order-service's migrations V1__outbox.sql and V10__outbox_operations.sql make, word for word,
--- for any PostgreSQL database and the role outbox_relay. A test compares them; see docs/use-the-relay-alone.md.
+-- for any PostgreSQL database and the role outbox_relay. A test compares them; see docs/guides/relay-alone.md.
 
 -- The outbox: what is committed and not yet published. Any service may own these tables; outbox-relay serves them
 -- through the role outbox_relay, which sees nothing else of this database.

@@ -1,4 +1,4 @@
-# What `docker compose --profile observe up` has Prometheus measure, and the alerts that it judges.
+# Scrape targets and alert rules for `docker compose --profile observe up`.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

@@ -13,7 +13,7 @@ tests:
         alertname: NotificationsStuck
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: Work has been due for three minutes and none is finished}
+            exp_annotations: {summary: "Due work has made no progress for three minutes"}
 
   - name: Emails wait for their next attempt or their turn
     interval: 1m
@@ -36,7 +36,7 @@ tests:
         alertname: NotificationsNotMeasured
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No notification-service answers, or none reaches its database and Kafka"}
+            exp_annotations: {summary: "No notification-service is up and connected to its database and Kafka"}
 
   - name: order-service refuses to tell addresses
     interval: 1m
@@ -48,7 +48,7 @@ tests:
         alertname: EmailsWithoutAddress
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: order-service does not tell whom emails go to}
+            exp_annotations: {summary: "Address lookups at order-service are failing"}
 
   - name: The provider is away for a minute and a half
     interval: 30s
@@ -70,10 +70,10 @@ tests:
         alertname: ProviderNotCalled
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: Emails wait because of the provider or an operator}
+            exp_annotations: {summary: "Sending is suspended by an outage, a quota or an operator"}
       - {eval_time: 10m, alertname: ProviderGivenUp, exp_alerts: []}
       - eval_time: 11m
         alertname: ProviderGivenUp
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: The provider is away for longer than emails may wait}
+            exp_annotations: {summary: "A provider outage is turning waiting emails into dead letters"}

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Every metric that the alert rules and the README name is there, and every rule is explained. */
+/** Every metric that the alert rules and the manual name is there, and every rule is explained. */
 class AlertRulesIT extends RunningService {
 
   private static final Path DOCS = Path.of("../docs");
@@ -24,19 +24,19 @@ class AlertRulesIT extends RunningService {
     Map<String, List<Map<String, List<Map<String, Object>>>>> file =
         new Yaml().load(Files.readString(DOCS.resolve("notification-alerts.yaml")));
     List<Map<String, Object>> rules = file.get("groups").getFirst().get("rules");
-    String page = Files.readString(DOCS.resolve("operations.md"));
+    String page = Files.readString(DOCS.resolve("operations/alerts.md"));
     assertThat(rules).hasSizeGreaterThan(5);
     for (Map<String, Object> rule : rules) {
       String name = rule.get("alert").toString();
       assertThat(metricsIn(rule.get("expr").toString())).as(name).isNotEmpty().isSubsetOf(told());
-      assertThat(page).contains("**" + name + "**");
+      assertThat(page).contains("### " + name);
     }
   }
 
   @Test
-  void everyMetricThatTheReadmeNamesIsThereOnceEmailsWereSent() throws IOException {
+  void everyMetricThatTheManualNamesIsThereOnceEmailsWereSent() throws IOException {
     awaitSent(records().paid());
-    List<String> named = metricsIn(Files.readString(Path.of("README.md")));
+    List<String> named = metricsIn(Files.readString(DOCS.resolve("reference/metrics.md")));
     assertThat(named).hasSizeGreaterThan(10);
     assertThat(told()).contains("resilience4j_circuitbreaker_state");
     eventually().untilAsserted(() -> assertThat(told()).containsAll(named));

@@ -24,7 +24,6 @@ class OperationsPageTest {
 
   private static final Path DOCS = Path.of("../docs");
 
-  private final String page = read("operations.md");
   private final List<JsonNode> rules =
       JsonMapper.shared()
           .valueToTree(new Yaml().load(read("outbox-alerts.yaml")))
@@ -54,10 +53,14 @@ class OperationsPageTest {
   @Test
   void everyRuleIsExplainedAndEveryMetricOfThePageExists() {
     assertThat(rules)
-        .allSatisfy(rule -> assertThat(page).contains("**" + rule.get("alert").asString() + "**"));
-    assertThat(all("`(outbox(\\.[a-z]+)+)", page.substring(page.indexOf("## What to watch"))))
+        .allSatisfy(
+            rule ->
+                assertThat(read("operations/alerts.md"))
+                    .contains("### " + rule.get("alert").asString()));
+    assertThat(
+            all("`(outbox_[a-z_]+)", read("reference/metrics.md").split("## outbox-relay", 2)[1]))
         .hasSizeGreaterThan(12)
-        .isSubsetOf(exported().getMeters().stream().map(meter -> meter.getId().getName()).toList());
+        .isSubsetOf(all("# TYPE (\\w+)", exported().scrape()));
   }
 
   private static List<String> all(String pattern, String text) {
@@ -107,7 +110,7 @@ class OperationsPageTest {
   void everySettingOfASessionIsNamed() {
     assertThat(all("set_config\\('(\\w+)'", OutboxSql.SESSION))
         .hasSizeGreaterThan(5)
-        .allSatisfy(name -> assertThat(page).contains(name + " = "));
+        .allSatisfy(name -> assertThat(read("operations/outbox.md")).contains(name + " = "));
   }
 
   private static String read(String file) {

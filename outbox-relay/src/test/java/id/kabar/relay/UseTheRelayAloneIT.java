@@ -23,14 +23,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Executes docs/use-the-relay-alone.md. */
+/** Executes docs/guides/relay-alone.md. */
 class UseTheRelayAloneIT {
 
   private static final Path DOCS = Path.of("../docs");
   private static final Path MIGRATIONS =
       Path.of("../order-service/src/main/resources/db/migration");
 
-  private final String page = read(DOCS.resolve("use-the-relay-alone.md"));
+  private final String page = read(DOCS.resolve("guides/relay-alone.md"));
 
   @Test
   void schemaFileIsWhatTheMigrationsMake() {
