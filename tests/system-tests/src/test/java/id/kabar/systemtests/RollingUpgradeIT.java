@@ -85,8 +85,9 @@ class RollingUpgradeIT {
         () -> {
           List.of(NOTIFICATION_SERVICE, OUTBOX_RELAY, ORDER_SERVICE)
               .forEach(service -> replace(stack, service, Checkout.find().sources()));
-          List.of(ORDER_SERVICE, OUTBOX_RELAY, NOTIFICATION_SERVICE)
+          List.of(ORDER_SERVICE, OUTBOX_RELAY)
               .forEach(service -> replace(stack, service, released));
+          bringNotificationsBack(stack);
         });
   }
 

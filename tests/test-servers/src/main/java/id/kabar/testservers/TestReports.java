@@ -23,7 +23,7 @@ import org.xml.sax.SAXException;
 public final class TestReports {
 
   /** Message of a suppressed exception: the history check found no violation after the failure. */
-  public static final String HISTORY_INTACT = "No email was lost, duplicated or reordered";
+  public static final String HISTORY_INTACT = "The history check found no violation";
 
   private static final Set<String> MODULES_WITHOUT_EMAILS =
       Set.of("embedded-servers", "test-servers", "service-support", "order-service");
