@@ -27,9 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "check",
     description = {
-      "Compares payments, topic, dead letters and inbox with each other, once all news has"
-          + " arrived.",
-      "The stub remembers some 250,000 emails: leave out the orders of older ones by --since."
+      "Verify that each email was sent once and in order.",
+      "Waits until all events are processed, then compares the databases, Kafka and the email stub. The stub keeps about 250,000 emails; exclude older orders with --since."
     })
 final class Check implements Callable<Integer> {
 
@@ -37,43 +36,43 @@ final class Check implements Callable<Integer> {
 
   @Option(
       names = "--since",
-      description = "Only orders created since then: " + PointInTime.EXAMPLES + ".")
+      description = "Check only orders created since this time: " + PointInTime.EXAMPLES + ".")
   private Instant since = Instant.EPOCH;
 
-  @Option(names = "--payments", description = "There must be at least so many.")
+  @Option(names = "--payments", description = "Require at least this many payments.")
   private int payments;
 
-  @Option(names = "--repeats", description = "There must be at least so many repeated records.")
+  @Option(
+      names = {"--duplicates", "--repeats"},
+      description = "Require at least this many duplicate records.")
   private int repeats;
 
   @Option(
       names = "--all-mailed",
-      description = "Every payment must be mailed; a dead letter is not enough.")
+      description = "Require every email to be sent, not dead-lettered or discarded.")
   private boolean allMailed;
 
-  @Option(
-      names = "--replay",
-      description = "Send open dead letters again until every payment is mailed.")
+  @Option(names = "--replay", description = "Replay open dead letters until their emails are sent.")
   private boolean replay;
 
   @Option(
-      names = "--midway",
-      description = "News may still be on its way, and the provider may be away.")
+      names = {"--allow-in-flight", "--midway"},
+      description = "Allow pending emails and an unavailable provider.")
   private boolean midway;
 
   @Option(
       names = "--account",
-      description = "Needless: the stub itself knows what it did before it was killed.")
+      description = "Deprecated and ignored: the email stub keeps a journal.")
   private @Nullable Path account;
 
   @Option(
-      names = "--patience",
-      description = "How long to wait for all news to arrive (${DEFAULT-VALUE}).")
-  private int patienceSeconds = 180;
+      names = {"--timeout", "--patience"},
+      description = "Seconds to wait for pending emails (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 180;
 
   @Option(
       names = "--history",
-      description = "Judge what `kabar chaos` has written down, and nothing that runs.")
+      description = "Check a history file saved by `kabar chaos` instead of a running stack.")
   private @Nullable Path history;
 
   @Override
@@ -84,7 +83,7 @@ final class Check implements Callable<Integer> {
       return verdict.isSettled() ? 0 : 1;
     }
     if (account != null) {
-      Terminal.caution("--account is needless: the email stub keeps a journal instead.");
+      Terminal.caution("--account is ignored: the email stub keeps a journal instead.");
     }
     try (Site site = on.site()) {
       return await(site.sources(), site.operator(Service.NOTIFICATION_SERVICE));
@@ -95,7 +94,7 @@ final class Check implements Callable<Integer> {
     long begun = System.nanoTime();
     Verdict before = null;
     while (true) {
-      boolean late = System.nanoTime() - begun > patienceSeconds * 1e9;
+      boolean late = System.nanoTime() - begun > timeoutSeconds * 1e9;
       try {
         Verdict verdict = judge(sources);
         List<String> missing = missing(verdict);
@@ -111,11 +110,12 @@ final class Check implements Callable<Integer> {
           operator.post("/dead-letters/replay", Map.of("since", since));
         }
         before = verdict;
-      } catch (KafkaException | ServerFailed away) {
+      } catch (KafkaException | ServerFailed unavailable) {
         if (late) {
           throw new ServerFailed(
-              "Not everybody answers after %s s: %s".formatted(patienceSeconds, away.getMessage()),
-              away);
+              "A service is still unavailable after %s s: %s"
+                  .formatted(timeoutSeconds, unavailable.getMessage()),
+              unavailable);
         }
       }
       Polling.pause(Duration.ofMillis(500));
@@ -126,34 +126,37 @@ final class Check implements Callable<Integer> {
     List<Delivery> inbox = List.of();
     try {
       inbox = sources.inbox();
-    } catch (ServerFailed away) {
+    } catch (ServerFailed unavailable) {
       if (!midway) {
-        throw away;
+        throw unavailable;
       }
     }
     return HistoryCheck.judge(sources.read(inbox).since(since));
   }
 
-  /** What there must be and is not, a sentence each. */
+  /** Describes each expectation that is not met. */
   private List<String> missing(Verdict verdict) {
     Figures figures = verdict.figures();
     List<String> missing = new ArrayList<>();
     if (!verdict.isClean()) {
-      missing.add("promises are broken");
+      missing.add("guarantees are violated");
     }
     if (!midway && !verdict.isAtRest()) {
       missing.add(
-          "%s payments are still on their way, %s emails unfinished"
+          "%s emails are still pending and %s in flight"
               .formatted(figures.pending(), figures.sending()));
     }
     if (figures.payments() < payments) {
-      missing.add("%s payments, not %s".formatted(figures.payments(), payments));
+      missing.add(
+          "found %s payments, expected at least %s".formatted(figures.payments(), payments));
     }
     if (figures.repeats() < repeats) {
-      missing.add("%s repeated records, not %s".formatted(figures.repeats(), repeats));
+      missing.add(
+          "found %s duplicate records, expected at least %s".formatted(figures.repeats(), repeats));
     }
-    if ((allMailed || replay) && figures.mailed() < figures.payments()) {
-      missing.add("%s of %s payments are mailed".formatted(figures.mailed(), figures.payments()));
+    int expected = figures.emails() - (allMailed ? 0 : figures.withheld());
+    if ((allMailed || replay) && figures.mailed() < expected) {
+      missing.add("%s of %s emails were sent".formatted(figures.mailed(), expected));
     }
     return missing;
   }

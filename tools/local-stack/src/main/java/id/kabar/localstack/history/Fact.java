@@ -17,9 +17,8 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
- * Something that is known of a run: a row, a record, a key that the provider remembers; after a
- * chaos run also what customers were told and what was broken. As JSON it is a line of {@code
- * history.jsonl}, under the name of its kind.
+ * An observation: a row, a record, an accepted email, and in a chaos run also a request or a fault.
+ * Each is one line of {@code history.jsonl}.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
 @JsonSubTypes({
@@ -33,7 +32,12 @@ import tools.jackson.databind.annotation.JsonSerialize;
   @JsonSubTypes.Type(value = Fact.Progress.class, name = "progress"),
   @JsonSubTypes.Type(value = Fact.ProcessedEvent.class, name = "processed"),
   @JsonSubTypes.Type(value = Fact.DeadLetter.class, name = "dead-letter"),
-  @JsonSubTypes.Type(value = Fact.Delivery.class, name = "delivery")
+  @JsonSubTypes.Type(value = Fact.Delivery.class, name = "delivery"),
+  @JsonSubTypes.Type(value = Fact.OrderChange.class, name = "change"),
+  @JsonSubTypes.Type(value = Fact.ExtraEmail.class, name = "extra-email"),
+  @JsonSubTypes.Type(value = Fact.DiscardedEvent.class, name = "discarded"),
+  @JsonSubTypes.Type(value = Fact.Erasure.class, name = "erasure"),
+  @JsonSubTypes.Type(value = Fact.LogStart.class, name = "log-start")
 })
 public sealed interface Fact {
 
@@ -49,7 +53,11 @@ public sealed interface Fact {
           case ProcessedEvent it -> Stream.of(it.eventId);
           case DeadLetter it -> Stream.ofNullable(it.eventId);
           case Delivery it -> Stream.of(it.key);
-          case Run _, Disturbance _, Sample _, Progress _ -> Stream.empty();
+          case OrderChange it -> Stream.of(it.eventId, it.orderId);
+          case ExtraEmail it -> Stream.of(it.eventId, it.orderId);
+          case DiscardedEvent it -> Stream.of(it.eventId, it.orderId);
+          case Erasure it -> Stream.of(it.orderId);
+          case LogStart _, Run _, Disturbance _, Sample _, Progress _ -> Stream.empty();
         };
     return ids.filter(Objects::nonNull).distinct().toList();
   }
@@ -69,6 +77,10 @@ public sealed interface Fact {
     PLACE,
     PAY,
     CANCEL,
+    /** Places and pays an order with one request. */
+    PLACE_AND_PAY,
+    REFUND,
+    SHIP,
     /** An event written to the outbox by hand. */
     APPEND
   }
@@ -155,9 +167,12 @@ public sealed interface Fact {
       Stage stage)
       implements Fact {
 
-    /** Whether it tells of a payment. */
-    boolean isOfOrder() {
-      return !type.equals(History.PROBE);
+    boolean isProbe() {
+      return type.equals(History.PROBE);
+    }
+
+    boolean causesEmail() {
+      return History.ROUTES.containsKey(type) && !isProbe();
     }
   }
 
@@ -208,13 +223,29 @@ public sealed interface Fact {
     }
   }
 
-  /** Where the consumers of a partition go on. */
+  /** A row of {@code refund} or {@code shipment}. */
+  record OrderChange(String eventId, String orderId, Action action, String reference)
+      implements Fact {}
+
+  /** An email without an event of its own: one that an operator resent, or the shop's copy. */
+  record ExtraEmail(String eventId, String orderId) implements Fact {}
+
+  /** An event that an operator discarded from the outbox. */
+  record DiscardedEvent(String eventId, String orderId, String type) implements Fact {}
+
+  /** The customer of this order was erased. */
+  record Erasure(String orderId) implements Fact {}
+
+  /** The first offset that Kafka still has in a partition. */
+  record LogStart(String topic, int partition, long offset) implements Fact {}
+
+  /** The committed consumer offset of a partition. */
   record Progress(String topic, int partition, long next) implements Fact {}
 
   /**
    * A row of {@code processed_event}, or of {@code inbox}.
    *
-   * @param state SENDING, UNSENT or SENT; WAITING in the inbox
+   * @param state SENDING, UNSENT, SENT or ERASED; WAITING in the inbox
    */
   record ProcessedEvent(String eventId, String state, @Nullable Instant sentAt) implements Fact {
 
@@ -240,14 +271,14 @@ public sealed interface Fact {
 
   /**
    * What the provider did under one idempotency key. A key has several where the provider was
-   * killed and has forgotten the first.
+   * restarted without its journal. A history lists them in the order of acceptance.
    *
    * @param accepted emails delivered to the customer
-   * @param repeated calls answered from memory
+   * @param repeated duplicate requests
    */
   record Delivery(String key, int accepted, int repeated) implements Fact {}
 
-  /** Payloads hold addresses: what is written down of them can be compared, and not be read. */
+  /** Payloads contain addresses, so only their hashes are saved. */
   final class Sha256 extends ValueSerializer<String> {
 
     @Override

@@ -17,25 +17,34 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * All that is known of a run, in the order in which news travels. It holds data only: {@link
- * Sources} collect it and {@link HistoryCheck} judges it.
- */
+/** The facts of a run. {@link Sources} collects them and {@link HistoryCheck} checks them. */
 public final class History {
 
   public static final String TOPIC = "order.paid";
   public static final String DEAD_LETTER_TOPIC = "order.paid.DLT";
+  public static final String EVENTS_TOPIC = "order.events";
 
-  /**
-   * The type of events that a chaos run writes several of for one aggregate: an order has but one,
-   * which can overtake none.
-   */
+  static final String PAID = "OrderPaid";
+  static final String CANCELLED = "OrderCancelled";
+
+  /** The type of the events that a chaos run appends in quick succession to test their order. */
   public static final String PROBE = "ChaosProbe";
 
   public static final String PROBE_TOPIC = "chaos.probe";
 
   /** Which topic an event belongs to, by its type in the outbox. */
-  static final Map<String, String> ROUTES = Map.of("OrderPaid", TOPIC, PROBE, PROBE_TOPIC);
+  static final Map<String, String> ROUTES =
+      Map.of(
+          PAID,
+          TOPIC,
+          "OrderRefunded",
+          EVENTS_TOPIC,
+          "OrderShipped",
+          EVENTS_TOPIC,
+          CANCELLED,
+          EVENTS_TOPIC,
+          PROBE,
+          PROBE_TOPIC);
 
   /** The header in which a dead letter says why it is one. */
   static final String CAUSE = "dead-letter-cause";
@@ -70,7 +79,11 @@ public final class History {
         .toList();
   }
 
-  /** All that is known about the order or event with this id, and about those it is tied to. */
+  boolean has(Class<? extends Fact> kind, String id) {
+    return !all(kind, id).isEmpty();
+  }
+
+  /** All facts about this order or event, and about related ones. */
   List<Fact> story(String id) {
     Set<String> ids = new LinkedHashSet<>(Set.of(id));
     for (int step = 1; step <= 2; step++) { // from an event to its order, from there to all events
@@ -100,6 +113,10 @@ public final class History {
         earlier.add(event.id());
       }
     }
+    Stream.concat(all(Fact.ExtraEmail.class).stream(), all(Fact.DiscardedEvent.class).stream())
+        .filter(fact -> !Collections.disjoint(fact.ids(), earlier))
+        .toList()
+        .forEach(fact -> earlier.addAll(fact.ids()));
     return new History(
         facts.stream()
             .filter(fact -> Collections.disjoint(fact.ids(), earlier))
@@ -142,7 +159,7 @@ public final class History {
       }
     } catch (IOException | JacksonException e) {
       throw new IllegalArgumentException(
-          "%s is no history: line %s: %s".formatted(file, number, e.getMessage()), e);
+          "%s is not a history file: line %s: %s".formatted(file, number, e.getMessage()), e);
     }
     return new History(facts);
   }

@@ -1,16 +1,16 @@
 package id.kabar.localstack.history;
 
 import static java.util.Objects.requireNonNullElse;
-import static java.util.stream.Collectors.toSet;
 
-import id.kabar.localstack.history.Fact.DeadLetter;
-import id.kabar.localstack.history.Fact.Delivery;
+import id.kabar.localstack.history.Fact.DiscardedEvent;
+import id.kabar.localstack.history.Fact.Erasure;
+import id.kabar.localstack.history.Fact.ExtraEmail;
+import id.kabar.localstack.history.Fact.LogStart;
 import id.kabar.localstack.history.Fact.Order;
+import id.kabar.localstack.history.Fact.OrderChange;
 import id.kabar.localstack.history.Fact.OutboxEvent;
-import id.kabar.localstack.history.Fact.ProcessedEvent;
 import id.kabar.localstack.history.Fact.Stage;
 import id.kabar.localstack.history.Fact.TopicRecord;
-import id.kabar.localstack.history.Figures.Fate;
 import id.kabar.localstack.history.Verdict.Kind;
 import id.kabar.localstack.history.Verdict.Violation;
 import java.util.ArrayList;
@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Judges a history by Kabar's promises: each party's account is compared with the others'. Collect
- * the history while nothing is being published, else a record may be younger than the rows it is
- * compared with; what is merely on its way is counted as pending and is no violation.
+ * Checks Kabar's guarantees by comparing the databases, the topics and the provider. Collect the
+ * history while nothing is being published; otherwise a record may be newer than the rows. Work in
+ * flight is pending, not a violation.
  */
 public final class HistoryCheck {
 
@@ -38,16 +38,12 @@ public final class HistoryCheck {
 
   public static Verdict judge(History history) {
     HistoryCheck check = new HistoryCheck(history);
-    check.everyPaymentHasOneEvent();
-    check.everyEventHasItsPayment();
-    check.everySettledEventIsInItsTopic();
-    check.everyRecordIsTrueToItsEvent();
+    check.everyChangeHasOneEvent();
+    check.everyEventHasItsChange();
+    check.everyPublishedEventIsInItsTopic();
+    check.everyRecordMatchesItsEvent();
     check.everyOrdersEventsAreInOrder();
-    check.everyPaymentIsMailedOrAccountedFor();
-    check.everyEmailIsTheOnlyOneOfItsPayment();
-    check.everyClaimWillBeFinished();
-    check.everyDeadLetterHasACause();
-    check.everyReplayHasAnEnd();
+    new EmailCheck(history, check).run();
     RunCheck run = new RunCheck(history, check);
     run.judge();
     return new Verdict(run.inNumbers(), Figures.of(history), List.copyOf(check.violations));
@@ -57,72 +53,91 @@ public final class HistoryCheck {
     violations.add(new Violation(kind, subject, sentence, history.story(subject)));
   }
 
-  private void everyPaymentHasOneEvent() {
+  private void everyChangeHasOneEvent() {
     for (Order order : payments()) {
-      long ids =
-          history.all(OutboxEvent.class, order.id()).stream()
-              .map(OutboxEvent::id)
-              .distinct()
-              .count();
-      if (ids == 0) {
-        violated(Kind.LOST, order.id(), "paid, and its event was never written");
-      } else if (ids > 1) {
-        violated(Kind.SEVERAL_EVENTS, order.id(), "one payment, %s events".formatted(ids));
+      Set<String> ids = new HashSet<>();
+      history.all(OutboxEvent.class, order.id()).stream()
+          .filter(it -> it.type().equals(History.PAID))
+          .forEach(it -> ids.add(it.id()));
+      history.all(DiscardedEvent.class, order.id()).stream()
+          .filter(it -> it.type().equals(History.PAID))
+          .forEach(it -> ids.add(it.eventId()));
+      if (ids.isEmpty()) {
+        violated(Kind.LOST, order.id(), "the order is paid but has no event");
+      } else if (ids.size() > 1) {
+        violated(
+            Kind.SEVERAL_EVENTS, order.id(), "one payment has %s events".formatted(ids.size()));
+      }
+    }
+    for (OrderChange change : history.all(OrderChange.class)) {
+      if (!history.has(OutboxEvent.class, change.eventId())
+          && !history.has(DiscardedEvent.class, change.eventId())) {
+        violated(Kind.LOST, change.eventId(), "a refund or shipment has no event");
       }
     }
   }
 
-  private void everyEventHasItsPayment() {
+  private void everyEventHasItsChange() {
     for (OutboxEvent event : history.all(OutboxEvent.class)) {
-      if (event.isOfOrder()
-          && history.all(Order.class, event.aggregateId()).stream().noneMatch(Order::isPaid)) {
-        violated(Kind.GHOST, event.id(), "an event of an order that is not paid");
+      List<Order> orders = history.all(Order.class, event.aggregateId());
+      boolean committed =
+          switch (event.type()) {
+            case History.PAID -> orders.stream().anyMatch(Order::isPaid);
+            case History.CANCELLED -> orders.stream().anyMatch(Order::isCancelled);
+            default -> history.has(OrderChange.class, event.id());
+          };
+      if (event.causesEmail() && !committed) {
+        violated(Kind.GHOST, event.id(), event.type() + " does not match the state of its order");
       }
     }
   }
 
-  private void everySettledEventIsInItsTopic() {
+  private void everyPublishedEventIsInItsTopic() {
     for (OutboxEvent event : history.all(OutboxEvent.class)) {
       Stage stage = event.stage();
-      if (!stage.is("archived")) {
+      if (!stage.is("archived") || wasDeletedByKafka(event)) {
         continue;
       }
       List<TopicRecord> records =
           history.all(TopicRecord.class, event.id()).stream()
-              .filter(it -> it.topic().equals(History.ROUTES.get(event.type())))
+              .filter(it -> isInTopicOf(event, it))
               .toList();
       if (records.isEmpty()) {
-        violated(Kind.LOST, event.id(), "settled as published, and not in its topic");
+        violated(Kind.LOST, event.id(), "marked published but not in its topic");
       } else if (records.stream()
           .noneMatch(
               it ->
                   Objects.equals(it.partition(), stage.partition())
                       && Objects.equals(it.offset(), stage.offset()))) {
-        violated(Kind.ALTERED, event.id(), "the archive names an address where it is not");
+        violated(Kind.ALTERED, event.id(), "not at the partition and offset in the archive");
       }
     }
   }
 
-  private void everyRecordIsTrueToItsEvent() {
+  private void everyRecordMatchesItsEvent() {
     for (TopicRecord record : history.all(TopicRecord.class)) {
+      if (needsNoOutboxEvent(record)) {
+        continue;
+      }
       String id = record.eventId();
       List<OutboxEvent> known = id == null ? List.of() : history.all(OutboxEvent.class, id);
       if (id == null || known.isEmpty()) {
         violated(
-            Kind.GHOST, subject(record), record.address() + ": no event of a committed payment");
+            Kind.GHOST, subject(record), record.address() + ": no matching event in the outbox");
         continue;
       }
       OutboxEvent event = known.getFirst();
       if (!event.aggregateId().equals(record.key())) {
-        violated(Kind.MISROUTED, id, record.address() + ": its key is not its order");
+        violated(Kind.MISROUTED, id, record.address() + ": the key is not the order id");
       }
-      if (!record.isDeadLetter() && !record.topic().equals(History.ROUTES.get(event.type()))) {
+      if (!record.isDeadLetter() && !isInTopicOf(event, record)) {
         violated(Kind.MISROUTED, id, record.address() + ": not the topic of " + event.type());
       }
-      if (known.stream()
-          .map(OutboxEvent::payload)
-          .anyMatch(payload -> payload != null && !payload.equals(record.value()))) {
-        violated(Kind.ALTERED, id, record.address() + ": its value is not the payload");
+      if (!history.has(Erasure.class, event.aggregateId())
+          && known.stream()
+              .map(OutboxEvent::payload)
+              .anyMatch(payload -> payload != null && !payload.equals(record.value()))) {
+        violated(Kind.ALTERED, id, record.address() + ": the value differs from the payload");
       }
     }
   }
@@ -136,85 +151,46 @@ public final class HistoryCheck {
       if (!History.ROUTES.containsValue(record.topic())
           || id == null
           || key == null
+          || history.all(OutboxEvent.class, id).stream().anyMatch(this::wasDeletedByKafka)
           || !seen.add(id)) {
         continue;
       }
-      TopicRecord before = latest.put(key, record);
+      TopicRecord before = latest.put(record.topic() + " " + key, record);
       if (before == null) {
         continue;
       }
       if (before.partition() != record.partition()) {
         violated(Kind.OUT_OF_ORDER, key, "its events are in several partitions");
       } else if (position(before) > position(record)) {
-        violated(Kind.OUT_OF_ORDER, key, before.address() + " overtook an earlier event");
+        violated(Kind.OUT_OF_ORDER, key, before.address() + " precedes an earlier event");
       }
     }
   }
 
-  private void everyPaymentIsMailedOrAccountedFor() {
-    for (Order order : payments()) {
-      for (OutboxEvent event : history.all(OutboxEvent.class, order.id())) {
-        if (Fate.of(event, history) == Fate.VANISHED) {
-          violated(
-              Kind.VANISHED,
-              event.id(),
-              Fate.isProcessed(event.id(), "SENT", history)
-                  ? "SENT by its own account, and the provider accepted nothing"
-                  : "neither mailed nor to be mailed, and no dead letter tells of it");
-        }
-      }
-    }
+  /** Such an event is checked by its email alone. */
+  private boolean wasDeletedByKafka(OutboxEvent event) {
+    Long offset = event.stage().offset();
+    return offset != null
+        && history.all(LogStart.class).stream()
+            .filter(it -> it.topic().equals(History.ROUTES.get(event.type())))
+            .anyMatch(
+                it ->
+                    Objects.equals(it.partition(), event.stage().partition())
+                        && offset < it.offset());
   }
 
-  private void everyEmailIsTheOnlyOneOfItsPayment() {
-    for (String key : history.all(Delivery.class).stream().map(Delivery::key).collect(toSet())) {
-      int accepted = Fate.accepted(key, history);
-      if (accepted > 1) {
-        violated(Kind.MAILED_TWICE, key, "the provider accepted %s emails".formatted(accepted));
-      }
-      if (accepted > 0 && history.all(OutboxEvent.class, key).isEmpty()) {
-        violated(Kind.GHOST, key, "an email for no event of a committed payment");
-      }
-    }
+  private boolean needsNoOutboxEvent(TopicRecord record) {
+    return Stream.of(record.eventId(), record.headers().get("dead-letter-event-id"))
+        .filter(Objects::nonNull)
+        .anyMatch(
+            id ->
+                history.has(DiscardedEvent.class, id)
+                    || (record.isDeadLetter() && history.has(ExtraEmail.class, id)));
   }
 
-  private void everyClaimWillBeFinished() {
-    for (ProcessedEvent event : history.all(ProcessedEvent.class)) {
-      if (event.is("SENDING") && !Fate.isToBeDone(event.eventId(), history)) {
-        violated(
-            Kind.UNFINISHED, event.eventId(), "SENDING, and it neither waits nor is to be read");
-      }
-    }
-  }
-
-  private void everyDeadLetterHasACause() {
-    for (DeadLetter letter : history.all(DeadLetter.class)) {
-      if (isBlank(letter.cause())) {
-        violated(
-            Kind.NO_CAUSE,
-            requireNonNullElse(letter.eventId(), "no event id"),
-            "a row of dead_letter without a cause");
-      }
-    }
-    for (TopicRecord record : history.all(TopicRecord.class)) {
-      if (record.isDeadLetter() && isBlank(record.headers().get(History.CAUSE))) {
-        violated(Kind.NO_CAUSE, subject(record), record.address() + ": no header with its cause");
-      }
-    }
-  }
-
-  /** Of those at rest: what is to be read still may come to its end. */
-  private void everyReplayHasAnEnd() {
-    for (DeadLetter letter : history.all(DeadLetter.class)) {
-      String id = letter.eventId();
-      if (letter.is("REPLAYED")
-          && id != null
-          && !Fate.isProcessed(id, "SENT", history)
-          && Fate.accepted(id, history) > 0
-          && !Fate.isToBeDone(id, history)) {
-        violated(Kind.REPLAY_WITHOUT_END, id, "REPLAYED, and it neither waits nor is to be read");
-      }
-    }
+  /** A custom event type may be routed to any topic. */
+  private static boolean isInTopicOf(OutboxEvent event, TopicRecord record) {
+    return History.ROUTES.getOrDefault(event.type(), record.topic()).equals(record.topic());
   }
 
   private long position(TopicRecord record) {
@@ -230,9 +206,5 @@ public final class HistoryCheck {
 
   private static String subject(TopicRecord record) {
     return requireNonNullElse(record.eventId(), record.address());
-  }
-
-  private static boolean isBlank(@Nullable String text) {
-    return text == null || text.isBlank();
   }
 }

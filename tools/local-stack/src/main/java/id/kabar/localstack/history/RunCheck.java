@@ -8,6 +8,7 @@ import id.kabar.localstack.history.Fact.Action;
 import id.kabar.localstack.history.Fact.Disturbance;
 import id.kabar.localstack.history.Fact.Operation;
 import id.kabar.localstack.history.Fact.Order;
+import id.kabar.localstack.history.Fact.OrderChange;
 import id.kabar.localstack.history.Fact.OutboxEvent;
 import id.kabar.localstack.history.Fact.Outcome;
 import id.kabar.localstack.history.Fact.Run;
@@ -24,73 +25,79 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Judges what was noted during a run. What customers were told is compared with the database: what
- * was confirmed must be there, what was refused must have left nothing, and where nobody knows,
- * either is right. No record may hold its partition for long, all news must arrive after all was
- * healed, and no event is published twice while nobody is disturbed.
+ * Checks a chaos run. A confirmed request must have taken effect, a rejected one must not, and one
+ * with an unknown outcome may have. No record blocks its partition for long, all events are
+ * processed after the faults end, and duplicates are published only during faults.
  */
 record RunCheck(History history, HistoryCheck check) {
 
   /** K-4, and what sampling about once a second may add. Emails wait in a table, not in Kafka. */
-  private static final Duration LONGEST_HOLD = Duration.ofSeconds(63);
+  private static final Duration MAX_BLOCKED_TIME = Duration.ofSeconds(63);
 
   /** A cluster whose parts were just killed may take so long to be itself again. */
   private static final Duration AFTERMATH = Duration.ofSeconds(45);
 
-  private static final Duration LONGEST_REST = Duration.ofMinutes(5);
+  private static final Duration MAX_DRAIN_TIME = Duration.ofMinutes(5);
   private static final Duration SAMPLING_GAP = Duration.ofSeconds(5);
 
-  private static final Set<String> WHO_PUBLISHES = Set.of("outbox-relay", "postgres", "kafka");
-  private static final Set<String> WHO_CONSUMES =
-      Set.of("notification-service", "postgres", "kafka");
+  private static final Set<String> PUBLISHERS = Set.of("outbox-relay", "postgres", "kafka");
+  private static final Set<String> CONSUMERS = Set.of("notification-service", "postgres", "kafka");
 
   /** Version 0.1 sends dead letters again by way of the events' topic, with this header. */
   private static final String SENT_AGAIN = "dead-letter-reference";
 
   /**
-   * What a customer asks for.
+   * A request, including its retries.
    *
-   * @param subject an id; of an order to be placed the amount, by which it is known until then
+   * @param subject an id, a reference, or the unique amount of an order that has no id yet
    */
-  private record Wish(Action action, Object subject) {
+  private record Request(Action action, Object subject) {
 
-    static Wish of(Operation call) {
-      boolean known = call.action() != Action.PLACE;
-      return new Wish(call.action(), known ? call.about() : call.amount());
+    static Request of(Operation call) {
+      return new Request(
+          call.action(),
+          switch (call.action()) {
+            case PLACE, PLACE_AND_PAY -> call.amount();
+            case REFUND, SHIP -> call.key();
+            case PAY, CANCEL, APPEND -> call.about();
+          });
     }
   }
 
   void judge() {
     List<Operation> calls = history.all(Operation.class);
-    if (!calls.isEmpty()) { // else nobody wrote down who asked for what
+    if (!calls.isEmpty()) { // requests are recorded only in experiments
       everythingConfirmedIsThere(calls);
-      everythingThereWasAskedFor(
-          calls.stream().filter(it -> it.outcome() != Outcome.FAIL).map(Wish::of).collect(toSet()));
+      everyChangeWasRequested(
+          calls.stream()
+              .filter(it -> it.outcome() != Outcome.FAIL)
+              .map(Request::of)
+              .collect(toSet()));
     }
     Duration hold = longestHold();
-    if (hold.compareTo(LONGEST_HOLD) > 0) {
+    if (hold.compareTo(MAX_BLOCKED_TIME) > 0) {
       check.violated(
           Kind.HELD,
           History.TOPIC,
-          "a record held its partition for %s s".formatted(hold.toSeconds()));
+          "a record blocked its partition for %s s".formatted(hold.toSeconds()));
     }
     for (Run run : history.all(Run.class)) {
-      if (run.settledAfter() == null || run.settledAfter().compareTo(LONGEST_REST) > 0) {
+      if (run.settledAfter() == null || run.settledAfter().compareTo(MAX_DRAIN_TIME) > 0) {
         check.violated(
             Kind.UNSETTLED,
             History.TOPIC,
-            "news was on its way %s s after all was healed".formatted(LONGEST_REST.toSeconds()));
+            "events were still pending %s s after the last fault"
+                .formatted(MAX_DRAIN_TIME.toSeconds()));
       }
-      nothingIsRepeatedInPeace();
+      noDuplicatesOutsideFaults();
     }
   }
 
   private void everythingConfirmedIsThere(List<Operation> calls) {
-    Set<Wish> seen = new HashSet<>();
+    Set<Request> seen = new HashSet<>();
     for (Operation call : calls) {
-      if (call.outcome() == Outcome.OK && seen.add(Wish.of(call)) && !isThere(call)) {
-        check.violated(
-            Kind.LOST, call.about(), "its customer was told of success, and there is none");
+      if (call.outcome() == Outcome.OK && seen.add(Request.of(call)) && !isThere(call)) {
+        check.violated(Kind.LOST, call.about(), "the request succeeded but had no effect");
       }
     }
   }
@@ -99,7 +106,10 @@ record RunCheck(History history, HistoryCheck check) {
     List<Order> orders = history.all(Order.class, call.about());
     return switch (call.action()) {
       case PLACE -> !orders.isEmpty();
-      case PAY -> orders.stream().anyMatch(Order::isPaid);
+      case REFUND, SHIP ->
+          history.all(OrderChange.class, call.about()).stream()
+              .anyMatch(it -> it.reference().equals(call.key()));
+      case PAY, PLACE_AND_PAY -> orders.stream().anyMatch(Order::isPaid);
       case CANCEL -> orders.stream().anyMatch(Order::isCancelled);
       case APPEND -> !history.all(OutboxEvent.class, call.about()).isEmpty();
     };
@@ -108,31 +118,41 @@ record RunCheck(History history, HistoryCheck check) {
   /**
    * @param granted what was not refused each time
    */
-  private void everythingThereWasAskedFor(Set<Wish> granted) {
+  private void everyChangeWasRequested(Set<Request> granted) {
     Set<Long> amounts = new HashSet<>();
     for (Order order : history.all(Order.class)) {
       if (!amounts.add(order.amount())) {
-        check.violated(Kind.SEVERAL_EVENTS, order.id(), "one wish, and another order of it");
+        check.violated(Kind.SEVERAL_EVENTS, order.id(), "one request created two orders");
       }
-      require(granted, new Wish(Action.PLACE, order.amount()), order.id());
+      if (order.isPaid() && granted.contains(new Request(Action.PLACE_AND_PAY, order.amount()))) {
+        continue;
+      }
+      require(granted, new Request(Action.PLACE, order.amount()), order.id());
       if (order.isPaid()) {
-        require(granted, new Wish(Action.PAY, order.id()), order.id());
+        require(granted, new Request(Action.PAY, order.id()), order.id());
       }
       if (order.isCancelled()) {
-        require(granted, new Wish(Action.CANCEL, order.id()), order.id());
+        require(granted, new Request(Action.CANCEL, order.id()), order.id());
+      }
+    }
+    Set<String> references = new HashSet<>();
+    for (OrderChange change : history.all(OrderChange.class)) {
+      require(granted, new Request(change.action(), change.reference()), change.eventId());
+      if (!references.add(change.reference())) {
+        check.violated(Kind.SEVERAL_EVENTS, change.eventId(), "one reference was recorded twice");
       }
     }
     for (OutboxEvent event : history.all(OutboxEvent.class)) {
-      if (!event.isOfOrder()) {
-        require(granted, new Wish(Action.APPEND, event.id()), event.id());
+      if (event.isProbe()) {
+        require(granted, new Request(Action.APPEND, event.id()), event.id());
       }
     }
   }
 
-  private void require(Set<Wish> granted, Wish wish, String id) {
-    if (!granted.contains(wish)) {
+  private void require(Set<Request> granted, Request request, String id) {
+    if (!granted.contains(request)) {
       check.violated(
-          Kind.GHOST, id, "%s was refused, or nobody asked for it".formatted(wish.action()));
+          Kind.GHOST, id, "%s was rejected or never requested".formatted(request.action()));
     }
   }
 
@@ -147,9 +167,9 @@ record RunCheck(History history, HistoryCheck check) {
     return String.format(
         Locale.ROOT,
         """
-        seed %d: %,d faults; %,d calls, %,d of them refused, %,d of unknown outcome
-        a record held its partition for %.1f s at most (%,d samples)
-        at rest %s after healing
+        seed %d: %,d faults; %,d requests (%,d rejected, %,d with an unknown outcome)
+        maximum time that a record blocked its partition: %.1f s (%,d samples)
+        time to drain after the last fault: %s
         """,
         run.seed(),
         history.all(Disturbance.class).size(),
@@ -158,12 +178,12 @@ record RunCheck(History history, HistoryCheck check) {
         calls.stream().filter(it -> it.outcome() == Outcome.UNKNOWN).count(),
         longestHold().toMillis() / 1e3,
         history.all(Sample.class).size(),
-        settled == null ? "never" : settled.toSeconds() + " s");
+        settled == null ? "timed out" : settled.toSeconds() + " s");
   }
 
   /** How long a record held its partition at most while consumers and their servers were well. */
   private Duration longestHold() {
-    Predicate<Instant> excused = disturbed(WHO_CONSUMES);
+    Predicate<Instant> excused = disturbed(CONSUMERS);
     Duration longest = Duration.ZERO;
     for (List<Sample> samples :
         history.all(Sample.class).stream().collect(groupingBy(Sample::partition)).values()) {
@@ -186,8 +206,8 @@ record RunCheck(History history, HistoryCheck check) {
     return longest;
   }
 
-  private void nothingIsRepeatedInPeace() {
-    Predicate<Instant> excused = disturbed(WHO_PUBLISHES);
+  private void noDuplicatesOutsideFaults() {
+    Predicate<Instant> excused = disturbed(PUBLISHERS);
     Set<String> seen = new HashSet<>();
     for (TopicRecord record : history.all(TopicRecord.class)) {
       String id = record.eventId();
@@ -196,8 +216,7 @@ record RunCheck(History history, HistoryCheck check) {
           && !record.headers().containsKey(SENT_AGAIN)
           && !seen.add(record.topic() + id)
           && !excused.test(record.timestamp())) {
-        check.violated(
-            Kind.REPEATED, id, record.address() + ": once more, and no relay was disturbed");
+        check.violated(Kind.REPEATED, id, record.address() + ": a duplicate outside any fault");
       }
     }
   }

@@ -17,7 +17,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
@@ -79,7 +78,40 @@ public record Sources(
       select event_id as "eventId", state, cause, last_failed_at as "failedAt" from dead_letter
       """;
 
-  private static final String RESENT = "select event_id from resend";
+  private static final String RESENDS =
+      """
+      select event_id as "eventId", order_id as "orderId" from resend
+      """;
+
+  private static final String SHOP_COPIES =
+      """
+      select event_id as "eventId", order_id as "orderId" from processed_event where copy_of is not null
+      union
+      select event_id, order_id from inbox where copy_of is not null
+      """;
+
+  private static final String CHANGES =
+      """
+      select event_id as "eventId", order_id as "orderId", 'REFUND' as action, reference from refund
+      union all
+      select event_id, order_id, 'SHIP', reference from shipment
+      """;
+
+  private static final String DISCARDED =
+      """
+      select id as "eventId", order_id as "orderId", event_type as type from event_feed where discarded
+      """;
+
+  private static final String ERASURES =
+      """
+      select id as "orderId" from orders where customer_email = 'erased@kabar.invalid'
+      """;
+
+  /** SQL states for an undefined table or column. */
+  private static final Set<String> NOT_MIGRATED = Set.of("42P01", "42703");
+
+  /** Dead letters with these causes concern an accepted email and contain no event. */
+  private static final Set<String> REPORTED_CAUSES = Set.of("BOUNCED", "NOT_SENT_BY_PROVIDER");
 
   /** Those of a local stack. */
   public static Sources of(LocalStack stack) {
@@ -116,7 +148,7 @@ public record Sources(
   }
 
   /**
-   * Reads everything but the provider, who may be away.
+   * Reads everything but the provider, which may be unavailable.
    *
    * @param inbox what it did, as far as that is known
    */
@@ -133,22 +165,43 @@ public record Sources(
       facts.addAll(0, rows(notifications, "processed", PROCESSED));
       facts.addAll(0, rows(notifications, "dead-letter", DEAD_LETTERS));
       facts.addAll(0, topics.records());
+      topics
+          .beginnings()
+          .forEach(
+              (where, offset) ->
+                  facts.add(new Fact.LogStart(where.topic(), where.partition(), offset)));
     }
-    // Emails that an operator has sent once more are nobody's promise, and no event's.
-    Set<String> resent = Set.copyOf(texts(notifications, RESENT));
-    facts.removeIf(fact -> !Collections.disjoint(fact.ids(), resent) || isOfABounce(fact));
+    facts.addAll(rowsIfMigrated(notifications, "extra-email", RESENDS));
+    facts.addAll(rowsIfMigrated(notifications, "extra-email", SHOP_COPIES));
+    facts.removeIf(Sources::isDeliveryReport);
     facts.addAll(0, rows(orders, "order", ORDERS));
+    facts.addAll(0, rowsIfMigrated(orders, "change", CHANGES));
     facts.addAll(0, rows(orders, "event", EVENTS));
+    facts.addAll(rows(orders, "erasure", ERASURES));
+    facts.addAll(rowsIfMigrated(orders, "discarded", DISCARDED));
     return new History(facts);
   }
 
-  /** A letter about a bounce is about an email that was sent, and has no event in it. */
-  private static boolean isOfABounce(Fact fact) {
+  private static boolean isDeliveryReport(Fact fact) {
     return switch (fact) {
-      case DeadLetter letter -> "BOUNCED".equals(letter.cause());
-      case TopicRecord record -> "BOUNCED".equals(record.headers().get(History.CAUSE));
+      case DeadLetter letter -> REPORTED_CAUSES.contains(String.valueOf(letter.cause()));
+      case TopicRecord record ->
+          REPORTED_CAUSES.contains(record.headers().getOrDefault(History.CAUSE, ""));
       default -> false;
     };
+  }
+
+  /** Returns no rows for a database of 0.1.0, which lacks the newer tables. */
+  private List<Fact> rowsIfMigrated(String database, String kind, String sql) {
+    try {
+      return rows(database, kind, sql);
+    } catch (ServerFailed e) {
+      if (e.getCause() instanceof SQLException cause
+          && NOT_MIGRATED.contains(String.valueOf(cause.getSQLState()))) {
+        return List.of();
+      }
+      throw e;
+    }
   }
 
   private List<Fact> rows(String database, String kind, String sql) {
@@ -166,7 +219,7 @@ public record Sources(
       }
       return texts;
     } catch (SQLException e) {
-      throw new ServerFailed("%s cannot be read: %s".formatted(database, e.getMessage()), e);
+      throw new ServerFailed("Failed to read %s: %s".formatted(database, e.getMessage()), e);
     }
   }
 }

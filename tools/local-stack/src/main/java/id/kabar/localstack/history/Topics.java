@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  */
 public final class Topics implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Admin admin;
   private final KafkaConsumer<String, String> consumer;
@@ -60,6 +60,9 @@ public final class Topics implements AutoCloseable {
     Map<TopicPartition, Long> progress = new HashMap<>();
     for (GroupListing group :
         await(admin.listGroups(ListGroupsOptions.forConsumerGroups()).all())) {
+      if (group.groupId().endsWith("-ledger")) {
+        continue; // holds reconciliation's checkpoint, not a consumer offset
+      }
       await(admin.listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata())
           .forEach(
               (partition, offset) -> {
@@ -71,11 +74,14 @@ public final class Topics implements AutoCloseable {
     return progress;
   }
 
+  /** The first offset of each partition that Kafka has not deleted. */
+  Map<TopicPartition, Long> beginnings() {
+    return new HashMap<>(consumer.beginningOffsets(ends().keySet()));
+  }
+
   /** All records of all topics. */
   public List<TopicRecord> records() {
-    Map<TopicPartition, Long> beginnings = ends();
-    beginnings.replaceAll((_, _) -> 0L);
-    return records(beginnings);
+    return records(beginnings());
   }
 
   /**
@@ -91,8 +97,8 @@ public final class Topics implements AutoCloseable {
     long begun = System.nanoTime();
     while (ends.entrySet().stream()
         .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-        throw new ServerFailed("The topics cannot be read to their ends: " + ends);
+      if (System.nanoTime() - begun > TIMEOUT.toNanos()) {
+        throw new ServerFailed("Timed out reading the topics up to these offsets: " + ends);
       }
       consumer.poll(Duration.ofMillis(200)).forEach(record -> records.add(read(record)));
     }
@@ -125,11 +131,11 @@ public final class Topics implements AutoCloseable {
         record.value());
   }
 
-  private static <T> T await(KafkaFuture<T> answer) {
+  private static <T> T await(KafkaFuture<T> response) {
     try {
-      return answer.toCompletionStage().toCompletableFuture().join();
+      return response.toCompletionStage().toCompletableFuture().join();
     } catch (CompletionException e) {
-      throw new ServerFailed("Kafka does not answer: " + e.getCause(), e);
+      throw new ServerFailed("Request to Kafka failed: " + e.getCause(), e);
     }
   }
 }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What the check found; as text, the figures and of each kind of violation the shortest story.
+ * The result of a check. Its text has the counts and the shortest example of each violation.
  *
- * @param run what was done meanwhile, in numbers; empty where nobody wrote it down
+ * @param run the statistics of a chaos run; otherwise empty
  */
 public record Verdict(String run, Figures figures, List<Violation> violations) {
 
   /**
-   * One broken promise.
+   * A violated guarantee.
    *
    * @param subject the id of the order or event it happened to
    * @param sentence what is wrong with it
-   * @param story everything known about that order, in the order in which news travels
+   * @param story everything known about that order
    */
   public record Violation(Kind kind, String subject, String sentence, List<Fact> story) {}
 
@@ -28,12 +28,12 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
     return violations.isEmpty();
   }
 
-  /** Whether it is clean and nothing is on its way any more. */
+  /** Whether it is clean and nothing is in flight any more. */
   public boolean isSettled() {
     return isClean() && isAtRest();
   }
 
-  /** Whether nothing is on its way any more, in whatever state it came to its end. */
+  /** Whether nothing is in flight any more, in whatever state it came to its end. */
   public boolean isAtRest() {
     return figures.pending() == 0 && figures.sending() == 0 && figures.unpublished() == 0;
   }
@@ -55,36 +55,36 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
         new StringBuilder(
             """
               %s (%s) × %s: %s
-                for instance %s: %s
+                for example %s: %s
             """
                 .formatted(
-                    kind, kind.promise, all.size(), kind.meaning, one.subject(), one.sentence()));
+                    kind, kind.guarantee, all.size(), kind.meaning, one.subject(), one.sentence()));
     one.story().forEach(fact -> text.append("      ").append(History.line(fact)).append('\n'));
     return text.toString();
   }
 
-  /** The ways a history can be wrong, each with the promise it breaks. */
+  /** The ways a history can be wrong, each with the guarantee it breaks. */
   public enum Kind {
-    LOST("K-1", "a committed payment's event is not where it must be"),
-    GHOST("K-2", "something speaks of a payment that was never committed"),
-    SEVERAL_EVENTS("K-2", "one payment has more than one event"),
+    LOST("K-1", "a committed change or its event is missing"),
+    GHOST("K-2", "an event or email has no committed change"),
+    SEVERAL_EVENTS("K-2", "one change has more than one event"),
     ALTERED("K-1", "a record differs from the event in the database"),
-    MISROUTED("K-1", "a record is in a foreign topic or under a foreign key"),
-    OUT_OF_ORDER("K-6", "events of one order are out of the order of their commits"),
-    MAILED_TWICE("K-3", "the provider accepted more than one email for a payment"),
-    VANISHED("K-5", "neither mailed, nor dead-lettered, nor still on its way"),
-    REPLAY_WITHOUT_END("K-5", "a dead letter was sent again, and nothing came of it"),
-    HELD("K-4", "a record held its partition beyond its bound"),
-    UNSETTLED("K-1", "after everything was healed, news did not arrive"),
-    REPEATED("K-3", "an event was published twice though nobody was disturbed"),
-    UNFINISHED("K-3", "a consumer has claimed an event, and nobody will finish it"),
-    NO_CAUSE("K-5", "a dead letter does not say why");
+    MISROUTED("K-1", "a record has the wrong topic or key"),
+    OUT_OF_ORDER("K-6", "an order's events or emails are not in commit order"),
+    MAILED_TWICE("K-3", "the provider accepted an email more than once"),
+    VANISHED("K-5", "an email is not sent, pending, dead-lettered, discarded or erased"),
+    REPLAY_WITHOUT_END("K-5", "a replay of a dead letter never finished"),
+    HELD("K-4", "a record blocked its partition for too long"),
+    UNSETTLED("K-1", "events were not processed after the faults ended"),
+    REPEATED("K-3", "an event was published twice without a fault"),
+    UNFINISHED("K-3", "a claimed email is no longer queued"),
+    NO_CAUSE("K-5", "a dead letter has no cause");
 
-    private final String promise;
+    private final String guarantee;
     private final String meaning;
 
-    Kind(String promise, String meaning) {
-      this.promise = promise;
+    Kind(String guarantee, String meaning) {
+      this.guarantee = guarantee;
       this.meaning = meaning;
     }
   }

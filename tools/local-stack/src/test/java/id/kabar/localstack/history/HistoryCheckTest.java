@@ -177,7 +177,8 @@ class HistoryCheckTest {
 
     assertThat(verdict.violations()).isEmpty();
     assertThat(verdict.isSettled()).isFalse();
-    assertThat(verdict.figures()).isEqualTo(new Figures(4, 4, 1, 0, 3, 0, 1, 2, 0, 0, 0, 0, 1));
+    assertThat(verdict.figures())
+        .isEqualTo(new Figures(4, 4, 4, 1, 0, 0, 3, 0, 1, 2, 0, 0, 0, 0, 1));
   }
 
   @Test
@@ -187,7 +188,7 @@ class HistoryCheckTest {
 
     assertThat(past.judge().toString())
         .contains(
-            "MAILED_TWICE (K-3) × 2: the provider accepted more than one email for a payment",
+            "MAILED_TWICE (K-3) × 2: the provider accepted an email more than once",
             ": the provider accepted 2 emails",
             "{\"order\":{\"id\":",
             "\"accepted\":2")

@@ -212,6 +212,6 @@ class RunCheckTest {
 
     assertThatThrownBy(() -> History.read(file))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("is no history: line %s: ".formatted(lines + 1));
+        .hasMessageContaining("is not a history file: line %s: ".formatted(lines + 1));
   }
 }

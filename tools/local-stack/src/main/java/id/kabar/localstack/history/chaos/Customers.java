@@ -14,6 +14,7 @@ import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
@@ -24,17 +25,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several customers who buy at once, each in a way of its own: most insist until they are answered,
- * some give up, some pay twice at once, some pay and cancel at once, some never pay. Every call is
- * written down with what it was answered.
+ * Concurrent clients that place, pay, ship and refund orders. Most retry until they get a final
+ * response; some give up, send a request twice at once, pay and cancel at once, or never pay. Every
+ * request is recorded with its response.
  */
 final class Customers {
 
   /** Of all their addresses; it belongs into emails and payloads, and nowhere else. */
   static final String DOMAIN = "@customers.example";
 
-  private static final int INSISTENCE = 40;
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  private static final int MAX_RETRIES = 40;
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   private final URI orders;
   private final Options options;
@@ -69,25 +70,44 @@ final class Customers {
 
   private void buy(String name, Random random) {
     long amount = amounts.incrementAndGet();
-    String wish = "%s-%s".formatted(options.seed(), amount);
     boolean givesUp = random.nextInt(10) == 0;
-    String order = insist(givesUp, new Call(name, Action.PLACE, "place-" + wish, null, amount));
-    int whim = random.nextInt(20);
-    if (order == null || whim == 0) {
-      return;
-    }
-    Call pay = new Call(name, Action.PAY, "pay-" + wish, order, amount);
-    switch (whim) {
-      case 1 -> atOnce(pay, new Call(name, Action.PAY, "pay-too-" + wish, order, amount));
-      case 2 -> atOnce(pay, new Call(name, Action.CANCEL, "cancel-" + wish, order, amount));
-      default -> insist(givesUp, pay);
+    Call place =
+        new Call(name, Action.PLACE, "%s-%s".formatted(options.seed(), amount), null, amount);
+    String order =
+        random.nextInt(3) == 0
+            ? retry(givesUp, place.next(Action.PLACE_AND_PAY, "payment", null))
+            : placeThenPay(place, givesUp, random.nextInt(20));
+    // Sent immediately, so that these events race with the payment in the other topic.
+    int changes = random.nextInt(3) == 0 ? 1 + random.nextInt(3) : 0;
+    for (int i = 0; order != null && i < changes; i++) {
+      Call change =
+          place.next(random.nextBoolean() ? Action.SHIP : Action.REFUND, "change-" + i, order);
+      if (random.nextInt(10) == 0) {
+        atOnce(change, change);
+      } else {
+        retry(givesUp, change);
+      }
     }
   }
 
-  /** Asks until the answer would not change any more; returns the order, if it is known then. */
-  private @Nullable String insist(boolean givesUp, Call call) {
+  private @Nullable String placeThenPay(Call place, boolean givesUp, int variant) {
+    String order = retry(givesUp, place);
+    if (order == null || variant == 0) {
+      return order;
+    }
+    Call pay = place.next(Action.PAY, "pay", order);
+    switch (variant) {
+      case 1 -> atOnce(pay, place.next(Action.PAY, "pay-too", order));
+      case 2 -> atOnce(pay, place.next(Action.CANCEL, "cancel", order));
+      default -> retry(givesUp, pay);
+    }
+    return order;
+  }
+
+  /** Retries until the response is final; returns the order id if it is known. */
+  private @Nullable String retry(boolean givesUp, Call call) {
     Operation answered = make(call);
-    for (int again = 0; !givesUp && again < INSISTENCE && !isFinal(answered); again++) {
+    for (int again = 0; !givesUp && again < MAX_RETRIES && !isFinal(answered); again++) {
       Polling.pause(Duration.ofMillis(300));
       answered = make(call);
     }
@@ -107,37 +127,68 @@ final class Customers {
   }
 
   /**
-   * What a customer asks for.
+   * A request and its idempotency key.
    *
    * @param order null for a new one
    * @param amount which no other order has: what the order is known by until it has an id
    */
   private record Call(
-      String customer, Action action, String key, @Nullable String order, long amount) {}
+      String customer, Action action, String key, @Nullable String order, long amount) {
+
+    Call next(Action nextAction, String step, @Nullable String orderId) {
+      return new Call(customer, nextAction, step + "-" + key, orderId, amount);
+    }
+
+    String path() {
+      return switch (action) {
+        case PLACE -> "/orders";
+        case PLACE_AND_PAY -> "/payments";
+        case REFUND -> "/orders/" + order + "/refunds";
+        case SHIP -> "/orders/" + order + "/shipments";
+        default -> "/orders/" + order + "/" + action.name().toLowerCase(Locale.ROOT);
+      };
+    }
+
+    Map<String, String> headers() {
+      return switch (action) {
+        case PLACE_AND_PAY, REFUND, SHIP -> Map.of(); // idempotent by order number or reference
+        default -> Map.of("Idempotency-Key", key);
+      };
+    }
+
+    @Nullable Map<String, Object> body() {
+      String address = "%s-%s%s".formatted(customer, amount, DOMAIN);
+      return switch (action) {
+        case PLACE -> Map.of("customerEmail", address, "totalAmount", amount);
+        case PLACE_AND_PAY ->
+            Map.of(
+                "orderNumber",
+                key,
+                "customerEmail",
+                address,
+                "totalAmount",
+                amount,
+                "items",
+                List.of(Map.of("name", "Coffee", "quantity", 1, "unitAmount", amount)));
+        case REFUND -> Map.of("reference", key, "amount", amount / 4);
+        case SHIP -> Map.of("reference", key);
+        default -> null;
+      };
+    }
+  }
 
   private Operation make(Call call) {
     String id = call.order();
-    String path =
-        id == null
-            ? "/orders"
-            : "/orders/%s/%s".formatted(id, call.action().name().toLowerCase(Locale.ROOT));
-    String address = "%s-%s%s".formatted(call.customer(), call.amount(), DOMAIN);
     Instant asked = Instant.now();
     Outcome outcome = Outcome.UNKNOWN; // as a 5xx is: it may have taken effect
     String answer;
     try {
       Answer response =
-          new ServiceClient(orders, Map.of("Idempotency-Key", call.key()), PATIENCE)
-              .call(
-                  "POST",
-                  path,
-                  id == null
-                      ? Map.of("customerEmail", address, "totalAmount", call.amount())
-                      : null);
+          new ServiceClient(orders, call.headers(), TIMEOUT).call("POST", call.path(), call.body());
       answer = Integer.toString(response.status());
       if (response.status() / 100 == 2) {
         outcome = Outcome.OK;
-        id = response.json().required("id").asString();
+        id = id != null ? id : response.json().required("id").asString();
       } else if (response.status() / 100 == 4) {
         outcome = Outcome.FAIL;
         answer += " " + response.json().path("type").asString("");
