@@ -8,8 +8,10 @@ import id.kabar.localstack.history.Fact;
 import id.kabar.localstack.history.History;
 import id.kabar.localstack.history.Verdict;
 import id.kabar.localstack.servers.Programs;
+import id.kabar.localstack.servers.ServiceClient;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The stack of compose.yaml keeps Kabar's promises, and is closed where it should be. */
 @Order(2)
@@ -94,6 +97,33 @@ class ComposeIT {
     Verdict verdict = awaitEverythingMailed(paidBefore + 200);
     System.out.println("container-tests: " + verdict);
     stack.up();
+  }
+
+  /** The image's trimmed Java runtime must contain the locale and time zone data. */
+  @Test
+  void imageFormatsTheEmailForTheCustomersLocale() {
+    ServiceClient orders = stack.shop().orders();
+    Object order =
+        Map.of(
+            "customerEmail",
+            "locale@example.com",
+            "customerLocale",
+            "id",
+            "totalAmount",
+            15_000_000);
+    orders.post(
+        "/orders/" + orders.post("/orders", order).required("id").asString() + "/pay", null);
+
+    ServiceClient stub = ServiceClient.of(URI.create(stack.emailStub()));
+    JsonNode email =
+        await()
+            .atMost(Duration.ofMinutes(3))
+            .until(
+                () -> stub.get("/__admin/inbox?address=locale@example.com").at("/messages/0"),
+                JsonNode::isObject);
+
+    assertThat(email.required("text").asString()).contains("Terima kasih", "Rp 150.000");
+    assertThat(email.required("html").asString()).contains("Rp 150.000");
   }
 
   @Test

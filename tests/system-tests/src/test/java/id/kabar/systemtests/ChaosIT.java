@@ -18,7 +18,7 @@ class ChaosIT {
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .contains("is killed", "8 orders, 8 paid: 8 mailed", "PASS kill-relay on local");
+        .contains("is killed", "8 orders, 8 paid", "8 emails: 8 sent", "PASS kill-relay on local");
     assertThat(kabar.stack().instance(RELAY).isAlive()).isTrue();
   }
 
@@ -27,7 +27,7 @@ class ChaosIT {
     Run run = chaos(kabar, "poison-event", "5");
 
     assertThat(run.code()).as(run.output()).isZero();
-    assertThat(run.output()).contains("4 POISON", "5 paid: 5 mailed", "PASS poison-event");
+    assertThat(run.output()).contains("4 POISON", "5 emails: 5 sent", "PASS poison-event");
   }
 
   @Test
@@ -42,7 +42,7 @@ class ChaosIT {
 
     assertThat(run.code()).as(run.output()).isEqualTo(1);
     assertThat(run.output())
-        .contains("MAILED_TWICE (K-3)", "promises are broken", "FAIL email-resets on local");
+        .contains("MAILED_TWICE (K-3)", "guarantees are violated", "FAIL email-resets on local");
   }
 
   private static Run chaos(Kabar kabar, String script, String orders)
