@@ -18,7 +18,7 @@ import org.springframework.test.context.ContextConfiguration;
 class ReleasedSettingsIT {
 
   @Test
-  void settingsOf2577262AreAccepted(@Autowired ReleasedSettings released) {
+  void settingsOfReleasedVersionsAreAccepted(@Autowired ReleasedSettings released) {
     assertThat(released.unread()).containsExactly(ReleasedSettings.NEVER_READ);
   }
 }

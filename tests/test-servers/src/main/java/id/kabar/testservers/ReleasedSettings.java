@@ -10,20 +10,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
- * Gives a service all settings of its last released version, at their defaults of then, and notices
- * which of them it reads. One that has lost its purpose is read as well, to name what replaced it.
+ * Gives a service the settings of all released versions, and records which of them it reads. An
+ * obsolete setting is read too, to log its replacement.
  */
 public final class ReleasedSettings
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
-  /** Which nobody reads: were it read, so would be all, and nothing be shown. */
+  /** A control: if this one were read, the record would prove nothing. */
   public static final String NEVER_READ = "a.setting.that.never.was";
 
-  private static final String FILE = "released/2577262-settings.properties";
+  private static final String FILES = "classpath*:released/*-settings.properties";
 
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
 
@@ -31,10 +30,15 @@ public final class ReleasedSettings
   public void initialize(ConfigurableApplicationContext context) {
     Map<String, Object> settings = new HashMap<>(Map.of(NEVER_READ, "1"));
     try {
-      PropertiesLoaderUtils.loadProperties(new ClassPathResource(FILE))
-          .forEach((name, value) -> settings.put(name.toString(), value));
+      for (var file : context.getResources(FILES)) {
+        PropertiesLoaderUtils.loadProperties(file)
+            .forEach((name, value) -> settings.put(name.toString(), value));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+    if (settings.size() == 1) {
+      throw new IllegalStateException("No settings found in " + FILES);
     }
     unread.addAll(settings.keySet());
     context.getEnvironment().getPropertySources().addFirst(noticing(settings));
