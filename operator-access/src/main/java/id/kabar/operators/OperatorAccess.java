@@ -17,9 +17,6 @@ import org.springframework.security.core.userdetails.UsernameNotFoundException;
 @Import(OperatorAccountsDiagnostic.class)
 public class OperatorAccess {
 
-  static final String OPERATOR = "OPERATOR";
-  static final String READER = "READER";
-
   private static final Logger log = LoggerFactory.getLogger(OperatorAccess.class);
 
   @Bean
@@ -38,10 +35,7 @@ public class OperatorAccess {
       if (user == null) {
         throw new UsernameNotFoundException(name);
       }
-      return User.withUsername(name)
-          .password(user.stored())
-          .roles(user.readOnly() ? READER : OPERATOR)
-          .build();
+      return User.withUsername(name).password(user.stored()).roles(user.role().name()).build();
     };
   }
 }

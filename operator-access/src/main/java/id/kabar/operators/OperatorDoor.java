@@ -1,7 +1,8 @@
 package id.kabar.operators;
 
-import static id.kabar.operators.OperatorAccess.OPERATOR;
-import static id.kabar.operators.OperatorAccess.READER;
+import static id.kabar.operators.Role.OPERATOR;
+import static id.kabar.operators.Role.READER;
+import static id.kabar.operators.Role.SUPPORT;
 
 import java.time.Duration;
 import org.springframework.http.HttpHeaders;
@@ -16,15 +17,26 @@ import org.springframework.security.web.authentication.www.BasicAuthenticationFi
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /**
- * Lets operators in by HTTP Basic, those with a read-only account to look. Refuses what a page of
- * another site makes their browser ask for, and slows down who guesses passwords.
+ * Authenticates operators with HTTP Basic and enforces their roles. Rejects cross-site requests and
+ * slows down password guessing.
  */
 public final class OperatorDoor {
 
   private final Duration pauseAfterFailure;
+  private final RequestMatcher supportRoutes;
 
   OperatorDoor(Duration pauseAfterFailure) {
+    this(pauseAfterFailure, _ -> false);
+  }
+
+  private OperatorDoor(Duration pauseAfterFailure, RequestMatcher supportRoutes) {
     this.pauseAfterFailure = pauseAfterFailure;
+    this.supportRoutes = supportRoutes;
+  }
+
+  /** Returns a copy that admits support accounts to these routes. By default they reach none. */
+  public OperatorDoor withSupportRoutes(RequestMatcher routes) {
+    return new OperatorDoor(pauseAfterFailure, routes);
   }
 
   /**
@@ -43,22 +55,37 @@ public final class OperatorDoor {
                   "Operator credentials are required: use HTTP Basic with the user operator and operator.password (OPERATOR_PASSWORD), or with an account from operator.users.")
               .answer(response);
         };
-    var onlyLooks = new Refusal(HttpStatus.FORBIDDEN, "read-only", "This account is read-only.");
+    var supportOnly =
+        new Refusal(
+            HttpStatus.FORBIDDEN,
+            "support-only",
+            "This account may only search for orders and resend emails.");
+    var readOnly = new Refusal(HttpStatus.FORBIDDEN, "read-only", "This account is read-only.");
     return http.authorizeHttpRequests(
             requests -> {
               if (open.length > 0) {
                 requests.requestMatchers(open).permitAll();
               }
-              requests.requestMatchers(HttpMethod.GET).hasAnyRole(OPERATOR, READER);
-              requests.requestMatchers(HttpMethod.HEAD).hasAnyRole(OPERATOR, READER);
-              requests.anyRequest().hasRole(OPERATOR);
+              requests
+                  .requestMatchers(
+                      (RequestMatcher)
+                          request ->
+                              request.isUserInRole(SUPPORT.name())
+                                  && supportRoutes.matches(request))
+                  .permitAll();
+              requests.requestMatchers(HttpMethod.GET).hasAnyRole(OPERATOR.name(), READER.name());
+              requests.requestMatchers(HttpMethod.HEAD).hasAnyRole(OPERATOR.name(), READER.name());
+              requests.anyRequest().hasRole(OPERATOR.name());
             })
         .httpBasic(basic -> basic.authenticationEntryPoint(askForCredentials))
         .exceptionHandling(
             refusals ->
                 refusals
                     .authenticationEntryPoint(askForCredentials)
-                    .accessDeniedHandler((request, response, denied) -> onlyLooks.answer(response)))
+                    .accessDeniedHandler(
+                        (request, response, denied) ->
+                            (request.isUserInRole(SUPPORT.name()) ? supportOnly : readOnly)
+                                .answer(response)))
         .sessionManagement(
             sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
         // no session that a token could belong to; but a browser sends Basic credentials by itself

@@ -29,9 +29,18 @@ record OperatorSettings(
    * One operator.
    *
    * @param password Password of the account, as plain text or a prefixed hash.
-   * @param readOnly Whether the account is limited to reading.
+   * @param readOnly Whether the account is limited to reading, whatever its role.
+   * @param role {@code operator} for all rights, {@code reader} to read only, or {@code support} to
+   *     search for orders and resend their emails.
    */
-  record User(@DefaultValue("") String password, @DefaultValue("false") boolean readOnly) {
+  record User(
+      @DefaultValue("") String password,
+      @DefaultValue("false") boolean readOnly,
+      @DefaultValue("operator") Role role) {
+
+    User {
+      role = readOnly ? Role.READER : role;
+    }
 
     /** As Spring Security stores it. */
     String stored() {
@@ -40,14 +49,14 @@ record OperatorSettings(
 
     @Override
     public String toString() {
-      return "User[readOnly=" + readOnly + "]";
+      return "User[role=" + role + "]";
     }
   }
 
   Map<String, User> all() {
     Map<String, User> all = new HashMap<>(users);
     if (!password.isBlank()) {
-      all.put("operator", new User(password, false));
+      all.put("operator", new User(password, false, Role.OPERATOR));
     }
     all.forEach(
         (name, user) -> {

@@ -27,6 +27,8 @@ import org.springframework.web.context.WebApplicationContext;
       "operator.password=secret",
       "operator.users.guest.password=secret",
       "operator.users.guest.read-only=true",
+      "operator.users.agent.password=secret",
+      "operator.users.agent.role=support",
       "operator.pause-after-failure=0s"
     })
 class OperatorDoorTest {
@@ -51,9 +53,18 @@ class OperatorDoorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "GET, operator, 404", "HEAD, operator, 404", "POST, operator, 404", "DELETE, operator, 404",
-    "GET, guest, 404", "HEAD, guest, 404", "POST, guest, 403", "DELETE, guest, 403",
-    "GET, nobody, 401", "HEAD, nobody, 401"
+    "GET, operator, 404",
+    "HEAD, operator, 404",
+    "POST, operator, 404",
+    "DELETE, operator, 404",
+    "GET, guest, 404",
+    "HEAD, guest, 404",
+    "POST, guest, 403",
+    "DELETE, guest, 403",
+    "GET, agent, 403",
+    "POST, agent, 403",
+    "GET, nobody, 401",
+    "HEAD, nobody, 401"
   })
   void whoMayOnlyLookChangesNothing(String method, String operator, int status) {
     assertThat(

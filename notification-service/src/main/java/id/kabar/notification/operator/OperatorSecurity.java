@@ -6,23 +6,56 @@ import org.springframework.boot.security.autoconfigure.actuate.web.servlet.Endpo
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpMethod;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
+import org.springframework.security.web.util.matcher.OrRequestMatcher;
+import org.springframework.security.web.util.matcher.RequestMatcher;
 
-/** Health and metrics are open; everything else on this port asks for an operator. */
+/** Health and metrics are public; everything else on this port requires an account. */
 @Configuration(proxyBeanMethods = false)
 @Import(OperatorAccess.class)
 class OperatorSecurity {
 
-  /** Nothing but our own files, nothing inline, no frame around it. */
+  /** The pages load only their own files, and cannot be framed. */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self';"
-          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+          + " frame-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+  /** An email needs inline styles and the shop's logo, but no scripts. */
+  private static final String PREVIEW_POLICY =
+      "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; base-uri 'none';"
+          + " form-action 'none'; frame-ancestors 'self'";
+
+  private static final RequestMatcher PREVIEW_FRAME = get("/preview.html");
+
+  private static final RequestMatcher SUPPORT_ROUTES =
+      new OrRequestMatcher(
+          get("/"),
+          get("/*.html"),
+          get("/*.js"),
+          get("/*.css"),
+          get("/me"),
+          get("/orders"),
+          get("/orders/*"),
+          get("/orders/*/emails/*/preview"),
+          PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails"));
 
   @Bean
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
     http.headers(
-        headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(POLICY)));
-    return door.guard(http, "unauthorized", EndpointRequest.to("health", "info", "prometheus"));
+        headers ->
+            headers.addHeaderWriter(
+                (request, response) ->
+                    response.setHeader(
+                        "Content-Security-Policy",
+                        PREVIEW_FRAME.matches(request) ? PREVIEW_POLICY : POLICY)));
+    return door.withSupportRoutes(SUPPORT_ROUTES)
+        .guard(http, "unauthorized", EndpointRequest.to("health", "info", "prometheus"));
+  }
+
+  private static RequestMatcher get(String path) {
+    return PathPatternRequestMatcher.pathPattern(HttpMethod.GET, path);
   }
 }
