@@ -64,6 +64,11 @@
 			<artifactId>assertj-core</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>test-servers</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
@@ -76,7 +81,7 @@
 						<ARCHIVE>${project.build.directory}/${name}.tar.gz</ARCHIVE>
 						<VERSION>${project.version}</VERSION>
 						<!-- About those of a runtime that one can download: none of the developers' programs -->
-						<RUNTIME_MODULES>java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs</RUNTIME_MODULES>
+						<RUNTIME_MODULES>java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs</RUNTIME_MODULES>
 					</systemPropertyVariables>
 				</configuration>
 			</plugin>
@@ -138,6 +143,15 @@
 								<sync todir="${project.build.directory}/files">
 									<fileset dir="${project.basedir}/.." includes="compose.yaml,compose.webhooks.yaml,k8s/**"/>
 								</sync>
+								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar -->
+								<fileset id="manual" dir="${project.build.directory}/files" includes="**/*.md"/>
+								<replaceregexp match="\[([^\]]+)\]\((\.\./)*([a-z-]+/src|src|tools|tests|release|[a-z]+-service|outbox-relay|operator-access|service-support|CONTRIBUTING.md|Dockerfile)([/#][^)]*)?\)"
+									replace="\1" flags="g" encoding="UTF-8">
+									<fileset refid="manual"/>
+								</replaceregexp>
+								<replace token="./kabar " value="bin/kabar " encoding="UTF-8">
+									<fileset refid="manual"/>
+								</replace>
 								<replaceregexp match="(kabar/[a-z-]+):[0-9][\w.-]*" replace="\1:${project.version}" flags="g">
 									<fileset dir="${project.build.directory}/files" includes="**/*.yaml"/>
 								</replaceregexp>

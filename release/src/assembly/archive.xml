@@ -29,11 +29,8 @@
 			<includes>
 				<include>LICENSE</include>
 				<include>.env.example</include>
-				<include>chaos/README.md</include>
 				<include>chaos/lib.sh</include>
 				<include>databases/*</include>
-				<include>docs/outbox-schema.sql</include>
-				<include>docs/*-alerts.yaml</include>
 				<include>observe/**</include>
 			</includes>
 			<fileMode>0644</fileMode>

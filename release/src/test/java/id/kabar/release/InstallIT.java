@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import id.kabar.testservers.MarkdownLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,6 +107,14 @@ class InstallIT {
         .contains("bin/kabar' up` starts one", "This needs Kabar's sources and a JDK 25")
         .contains("the flow works");
     assertThat(installed.code()).as(installed.output()).isZero();
+  }
+
+  @Test
+  void archiveContainsEveryPageThatItsManualLinksTo() throws Exception {
+    assertThat(run("tar xzf \"$ARCHIVE\" --strip-components=1 --exclude='*.jar'").code()).isZero();
+
+    assertThat(folder.resolve("docs/guides/mail-server.md")).exists();
+    assertThat(MarkdownLinks.brokenIn(folder)).isEmpty();
   }
 
   @Test
