@@ -125,11 +125,17 @@ record Fault(
     Answer answer =
         code < 400
             ? Answer.nothing(code)
-            : Answer.problem(code, "provider-fault", "Fault", "Injected fault.");
+            : Answer.problem(code, "provider-fault", "Fault", description());
     return retryAfter == null ? answer : answer.with("Retry-After", retryAfter);
   }
 
   private int millis() {
     return delayMillis == null ? 0 : delayMillis;
+  }
+
+  /** Like a real provider, the stub names the recipient when it rejects only certain addresses. */
+  String description() {
+    boolean recipient = address != null && status != null && (status == 400 || status == 422);
+    return recipient ? "Invalid recipient (injected fault)" : "Injected fault";
   }
 }

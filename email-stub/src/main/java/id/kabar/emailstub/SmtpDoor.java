@@ -95,7 +95,7 @@ final class SmtpDoor implements AutoCloseable {
       throw new DropConnectionException(421, "Injected fault");
     }
     boolean forGood = status >= 400 && status < 500 && !FOR_NOW.contains(status);
-    throw new RejectException(forGood ? 554 : 451, "Injected fault");
+    throw new RejectException(forGood ? 554 : 451, fault.description());
   }
 
   private static @Nullable String key(MimeMessage message) throws MessagingException {
