@@ -1,27 +1,27 @@
 package id.kabar.notification.provider;
 
-import static org.springframework.http.HttpHeaders.RETRY_AFTER;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.delivery.GateTable;
-import id.kabar.notification.provider.EmailNotSent.Failure;
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
+import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.apache.hc.client5.http.ConnectTimeoutException;
+import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.util.TimeValue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.HttpClientSettings;
@@ -32,24 +32,28 @@ import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.stereotype.Component;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One call to a provider's HTTP API, and what its answer means. */
+/** Calls a provider's HTTP API. Every call is exactly one request: no retries, no redirects. */
 @Component
 public final class HttpApi {
 
-  private static final int LONGEST_ANSWER = 16_384;
-  private static final int LONGEST_MESSAGE_ID = 200;
-  private static final Pattern SECONDS = Pattern.compile("\\d+(\\.\\d+)?");
+  private static final int MAX_RESPONSE_BYTES = 65_536;
+
+  /**
+   * Shorter than the idle timeouts of load balancers and NAT gateways: a request on a connection
+   * that they have dropped has an unknown outcome.
+   */
+  private static final TimeValue MAX_IDLE_TIME = TimeValue.ofSeconds(20);
 
   private final RestClient http;
   private final JsonMapper json;
   private final Clock clock;
 
-  public HttpApi(
+  HttpApi(
       RestClient.Builder http,
       EmailSettings settings,
       NotificationSettings notification,
@@ -63,50 +67,85 @@ public final class HttpApi {
     this.clock = clock;
   }
 
-  /**
-   * Makes calls that follow no redirect and are not repeated by themselves.
-   *
-   * @param silence how long the other side may say nothing
-   * @param most calls at the same time
-   */
+  /** Creates requests that are never retried or redirected. */
   public static ClientHttpRequestFactory requests(
-      Duration connectTimeout, Duration silence, int most) {
+      Duration connectTimeout, Duration readTimeout, int maxConnections) {
     return ClientHttpRequestFactoryBuilder.httpComponents()
         .withConnectionManagerCustomizer(
-            connections -> connections.setMaxConnTotal(most).setMaxConnPerRoute(most))
+            pool -> pool.setMaxConnTotal(maxConnections).setMaxConnPerRoute(maxConnections))
+        .withDefaultRequestConfigCustomizer(config -> config.setConnectionKeepAlive(MAX_IDLE_TIME))
         .withHttpClientCustomizer(
             client -> client.disableAutomaticRetries().disableContentCompression())
         .build(
             HttpClientSettings.defaults()
-                .withTimeouts(connectTimeout, silence)
+                .withTimeouts(connectTimeout, readTimeout)
                 .withCookieHandling(HttpCookieHandling.DISABLE)
                 .withRedirects(HttpRedirects.DONT_FOLLOW));
   }
 
-  /** What a provider means by an error whose name tells more than its status. */
-  public interface Errors {
-
-    /**
-     * Decides on an error.
-     *
-     * @param byStatus what the status says
-     * @param name the answer's field {@code name}; empty if it has none
-     */
-    Kind kind(Kind byStatus, String name);
-  }
-
+  /** Appends a path to a base URL, with exactly one slash between them. */
   public static URI below(URI url, String path) {
     return URI.create(url.toString().replaceFirst("/+$", "") + "/" + path.replaceFirst("^/+", ""));
   }
 
   /**
-   * Asks a provider to accept an email.
+   * Posts an email and returns the response, whatever its status.
    *
-   * @param body the email in the provider's words, written as JSON
-   * @param errors null if the status says it all
-   * @param settings to check where no email at all is accepted
-   * @return the answer's field {@code id}
-   * @throws EmailNotSent unless the provider said that it accepted the email
+   * @param body a {@link MultiValueMap} is sent as {@code multipart/form-data}, a byte array
+   *     unchanged, and anything else as JSON
+   * @param handover begins once the connection is established, before the body is written
+   * @throws EmailNotSent if there is no response, or a 2xx response is incomplete
+   */
+  public ApiResponse submit(
+      URI url, Consumer<HttpHeaders> headers, Object body, Handover handover) {
+    Content content = encode(body);
+    AtomicBoolean written = new AtomicBoolean();
+    return exchange(
+        url,
+        http.post()
+            .uri(url.toString())
+            .contentType(content.type)
+            .accept(MediaType.APPLICATION_JSON)
+            .headers(headers)
+            .contentLength(content.bytes.length)
+            .body(
+                out -> {
+                  handover.begin();
+                  written.set(true);
+                  out.write(content.bytes);
+                }),
+        written::get);
+  }
+
+  /**
+   * Makes a GET request, for example to check credentials, and returns the response, whatever its
+   * status.
+   *
+   * @throws EmailNotSent if there is no response
+   */
+  public ApiResponse get(URI url, Consumer<HttpHeaders> headers) {
+    return exchange(url, http.get().uri(url).headers(headers), () -> false);
+  }
+
+  /** Classifies errors whose name is more specific than their status. */
+  public interface Errors {
+
+    /**
+     * Classifies one error.
+     *
+     * @param byStatus the classification by HTTP status alone
+     * @param name the response's field {@code name}; empty if it has none
+     */
+    Kind kind(Kind byStatus, String name);
+  }
+
+  /**
+   * A shorthand for {@link #submit} where the API returns the message id in the field {@code id}.
+   *
+   * @param errors null to classify errors by their status
+   * @param settings the settings to check if the provider rejects the account
+   * @return the message id; empty if a 2xx response has none
+   * @throws EmailNotSent unless the response is a complete 2xx
    */
   public String post(
       URI url,
@@ -114,125 +153,99 @@ public final class HttpApi {
       Object body,
       @Nullable Errors errors,
       String settings) {
+    ApiResponse response = submit(url, headers, body, Handover.NONE);
+    if (response.isSuccessful()) {
+      return response.messageId("/id");
+    }
+    FailureReport failure = response.failure().withSettings(settings);
+    if (errors != null) {
+      Kind byStatus = byStatus(response);
+      Kind exact = errors.kind(byStatus, response.field("/name"));
+      failure = exact == byStatus ? failure : failure.withHint(exact.toFailureKind());
+    }
+    throw new EmailNotSent(failure);
+  }
+
+  /** Only the argument of {@link Errors}; where that keeps it, the failure policy decides. */
+  private static Kind byStatus(ApiResponse response) {
+    int status = response.status();
+    return switch (status) {
+      case 401, 402, 403, 407 -> Kind.CREDENTIALS_REFUSED;
+      case 404, 405 -> Kind.NOT_AN_API;
+      case 408, 425, 429 -> Kind.THROTTLED;
+      case 409 -> Kind.KEY_IN_FLIGHT;
+      case 503 -> response.retryAfter() == null ? Kind.UNAVAILABLE : Kind.THROTTLED;
+      default ->
+          switch (status / 100) {
+            case 3 -> Kind.NOT_AN_API;
+            case 4 -> Kind.REJECTED;
+            default -> Kind.UNAVAILABLE;
+          };
+    };
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared or shared
+  private record Content(MediaType type, byte[] bytes) {}
+
+  private Content encode(Object body) {
+    return switch (body) {
+      case byte[] bytes -> new Content(MediaType.APPLICATION_JSON, bytes);
+      case MultiValueMap<?, ?> fields -> multipart(fields);
+      default -> new Content(MediaType.APPLICATION_JSON, json.writeValueAsBytes(body));
+    };
+  }
+
+  private static Content multipart(MultiValueMap<?, ?> fields) {
+    // A random boundary: customers' text must not be able to contain it.
+    var form = MultipartEntityBuilder.create().setBoundary(UUID.randomUUID().toString());
+    ContentType text = ContentType.TEXT_PLAIN.withCharset(UTF_8);
+    fields.forEach(
+        (name, values) ->
+            values.forEach(value -> form.addTextBody(name.toString(), value.toString(), text)));
+    try (HttpEntity entity = form.build()) {
+      var bytes = new ByteArrayOutputStream();
+      entity.writeTo(bytes);
+      return new Content(MediaType.parseMediaType(entity.getContentType()), bytes.toByteArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private ApiResponse exchange(
+      URI url, RestClient.RequestHeadersSpec<?> request, BooleanSupplier written) {
     try {
-      return http.post()
-          .uri(url.toString())
-          .headers(headers)
-          .contentType(MediaType.APPLICATION_JSON)
-          .accept(MediaType.APPLICATION_JSON)
-          .body(json.writeValueAsBytes(body)) // its length is known then
-          .exchangeForRequiredValue((request, answer) -> accepted(answer, errors));
-    } catch (EmailNotSent e) {
-      throw e.failure().isOurs() ? new EmailNotSent(e.failure().toMendBy(settings)) : e;
-    } catch (RuntimeException e) {
-      throw translate(e);
-    }
-  }
-
-  private String accepted(ClientHttpResponse answer, @Nullable Errors errors) throws IOException {
-    if (answer.getStatusCode().is2xxSuccessful()) {
-      return messageId(answer);
-    }
-    throw new EmailNotSent(failure(answer, errors));
-  }
-
-  private Failure failure(ClientHttpResponse answer, @Nullable Errors errors) throws IOException {
-    int status = answer.getStatusCode().value();
-    Duration pause = retryAfter(answer.getHeaders().getFirst(RETRY_AFTER), clock);
-    Kind kind =
-        switch (status) {
-          case 401, 402, 403, 407 -> Kind.CREDENTIALS_REFUSED;
-          case 404, 405 -> Kind.NOT_AN_API;
-          case 408, 425, 429 -> Kind.THROTTLED;
-          case 409 -> Kind.KEY_IN_FLIGHT;
-          case 503 -> pause == null ? Kind.UNAVAILABLE : Kind.THROTTLED;
-          default -> {
-            if (answer.getStatusCode().is3xxRedirection()) {
-              yield Kind.NOT_AN_API;
-            }
-            yield answer.getStatusCode().is4xxClientError() ? Kind.REJECTED : Kind.UNAVAILABLE;
-          }
-        };
-    Kind exact = errors == null ? kind : errors.kind(kind, nameOf(answer));
-    return Failure.answered(exact, status, pause);
-  }
-
-  /**
-   * Reads the header {@code Retry-After}: seconds or a date, and often neither.
-   *
-   * @return the wait that is asked for, between nothing and five minutes; null if none is
-   */
-  static @Nullable Duration retryAfter(@Nullable String header, Clock clock) {
-    if (header == null) {
-      return null;
-    }
-    String text = header.strip();
-    double millis;
-    if (SECONDS.matcher(text).matches()) {
-      millis = Double.parseDouble(text) * 1_000;
-    } else {
-      try {
-        var date = ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME);
-        millis = Duration.between(clock.instant(), date).toMillis();
-      } catch (DateTimeException e) {
-        return null;
+      return request.exchangeForRequiredValue((_, response) -> read(response));
+    } catch (ResourceAccessException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      String text =
+          url.getHost() + ": " + cause.getClass().getSimpleName() + ": " + cause.getMessage();
+      if (written.getAsBoolean()) {
+        throw new EmailNotSent(
+            FailureReport.noResponse(Stage.HTTP_REQUEST, "No complete response from " + text));
       }
-    }
-    double longest = (double) GateTable.LONGEST_PAUSE.toMillis();
-    return Duration.ofMillis((long) Math.ceil(Math.clamp(millis, 0.0, longest)));
-  }
-
-  /** Read as far as there is time: the status has decided already, however odd the rest is. */
-  private String nameOf(ClientHttpResponse answer) {
-    if (answer.getHeaders().getContentLength() > LONGEST_ANSWER) {
-      return "";
-    }
-    try {
-      JsonNode name = json.readTree(answer.getBody().readNBytes(LONGEST_ANSWER)).get("name");
-      return name != null && name.isString() ? name.stringValue() : "";
-    } catch (IOException | JacksonException e) {
-      return "";
+      boolean untrusted =
+          e.contains(CertificateException.class) || cause instanceof SSLPeerUnverifiedException;
+      throw new EmailNotSent(
+          FailureReport.noResponse(untrusted ? Stage.TLS : Stage.CONNECT, "Cannot reach " + text)
+              .withSettings("the provider's URL and the JVM's trust store"));
     }
   }
 
-  private String messageId(ClientHttpResponse answer) throws IOException {
-    byte[] body = answer.getBody().readNBytes(LONGEST_ANSWER + 1);
-    JsonNode id = null;
+  private ApiResponse read(ClientHttpResponse response) throws IOException {
+    String body;
     try {
-      if (body.length > 0 && body.length <= LONGEST_ANSWER) {
-        id = json.readTree(body).get("id");
+      body = new String(response.getBody().readNBytes(MAX_RESPONSE_BYTES), UTF_8);
+    } catch (IOException e) {
+      if (response.getStatusCode().is2xxSuccessful()) {
+        throw e;
       }
-    } catch (JacksonException e) {
-      throw notSent("answered with something else than JSON", true);
+      body = "(incomplete response body)"; // the error status holds without it
     }
-    if (id == null || !id.isString() || !plausible(id.stringValue())) {
-      throw notSent("answered without a message id", true);
-    }
-    return id.stringValue();
-  }
-
-  private static boolean plausible(String id) {
-    return !id.isBlank()
-        && id.length() <= LONGEST_MESSAGE_ID
-        && id.chars().noneMatch(Character::isISOControl);
-  }
-
-  private static RuntimeException translate(RuntimeException thrown) {
-    if (!(thrown.getCause() instanceof IOException e)) {
-      return thrown;
-    }
-    boolean neverConnected =
-        switch (e) {
-          case ConnectException _, ConnectTimeoutException _ -> true;
-          case NoRouteToHostException _, UnknownHostException _ -> true;
-          case SSLHandshakeException _, SSLPeerUnverifiedException _ -> true;
-          default -> false;
-        };
-    String what = neverConnected ? "cannot be connected to" : "connection lost";
-    return notSent(what + " (" + e.getClass().getSimpleName() + ")", !neverConnected);
-  }
-
-  private static EmailNotSent notSent(String why, boolean outcomeUnknown) {
-    return new EmailNotSent(Failure.noAnswer(why, outcomeUnknown));
+    HttpHeaders headers = response.getHeaders();
+    return new ApiResponse(
+        response.getStatusCode().value(),
+        headers,
+        body,
+        RetryAfter.parse(headers.getFirst(HttpHeaders.RETRY_AFTER), clock));
   }
 }

@@ -46,8 +46,6 @@ public record EmailSettings(
     @DefaultValue("24h") Duration keyWindow,
     @Nullable Duration repeatUnknownAfter,
     @DefaultValue("0") int rateLimit,
-    @DefaultValue Http http,
-    @DefaultValue Resend resend,
     @DefaultValue Smtp smtp,
     @DefaultValue Webhooks webhooks,
     @Nullable String templates,
@@ -71,40 +69,15 @@ public record EmailSettings(
     }
   }
 
-  /**
-   * A provider that takes what {@code email-stub} takes.
-   *
-   * @param credentials the whole value of the header {@code credentialsHeader}
-   */
-  public record Http(
-      @DefaultValue("/v1/messages") String path,
-      @DefaultValue("Authorization") String credentialsHeader,
-      @DefaultValue("") String credentials) {
-
-    @Override
-    public String toString() {
-      return "Http[path=" + path + "]"; // this text may end up in a log
-    }
-  }
-
-  /** Resend's HTTP API. */
-  public record Resend(
-      @DefaultValue("https://api.resend.com") URI url, @DefaultValue("") String apiKey) {
-
-    @Override
-    public String toString() {
-      return "Resend[url=" + url + "]";
-    }
-  }
-
   public record Smtp(@Nullable String keyHeader) {}
 
   /**
-   * Where the provider reports whether emails arrive.
+   * The port for delivery reports.
    *
-   * @param port of its own, which may be public; closed unless there is a secret
-   * @param secrets that sign the reports, as the provider shows them; two while one replaces
-   *     another
+   * @param port Port that serves only the webhooks and may be public. It binds to {@code
+   *     server.address}, and is closed unless a provider's webhook credentials are set.
+   * @param secrets Signing secret of Resend's webhook ({@code whsec_…}). Enables {@code
+   *     /webhooks/resend} and {@code /webhooks/email}. List two during a rotation.
    */
   public record Webhooks(@DefaultValue("9083") int port, @DefaultValue List<String> secrets) {
 

@@ -32,13 +32,13 @@ class RetryAfterTest {
           Thu, 31 Dec 2099 00:00:00 GMT | PT5M
           """)
   void theWaitIsWhatWasAskedForWithinReason(String header, Duration wait) {
-    assertThat(HttpApi.retryAfter(header, NOW)).isEqualTo(wait);
+    assertThat(RetryAfter.parse(header, NOW)).isEqualTo(wait);
   }
 
   @ParameterizedTest
   @NullSource
   @ValueSource(strings = {"", "soon", "-5", "1.5.1", "7;8"})
   void whatIsNeitherSecondsNorADateIsNoWait(String header) {
-    assertThat(HttpApi.retryAfter(header, NOW)).isNull();
+    assertThat(RetryAfter.parse(header, NOW)).isNull();
   }
 }

@@ -1,4 +1,4 @@
-/** Sends emails through a generic JSON API. */
+/** The generic HTTP provider: any API that accepts the same JSON as email-stub. */
 @NullMarked
 package id.kabar.notification.provider.http;
 

@@ -1,58 +1,127 @@
 package id.kabar.notification.provider.resend;
 
+import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
-import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
-import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.provider.HttpEmailProvider;
+import id.kabar.notification.provider.RequiredSetting;
+import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
-import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Resend's {@code POST /emails}. It names its errors, as two of them share a status. */
+/** Sends through Resend's {@code POST /emails}, with the event id as idempotency key and tag. */
 @Component("resend")
 @Lazy
-final class ResendProvider implements EmailProvider {
+final class ResendProvider implements HttpEmailProvider {
+
+  /** Resend reports a malformed key or sender as a validation error, like a malformed recipient. */
+  private static final Pattern ACCOUNT_ERROR =
+      Pattern.compile("(?i)API key|`(from|reply_to)`|domain is not verified");
 
   private final HttpApi api;
-  private final URI emails;
+  private final URI url;
   private final String apiKey;
 
-  ResendProvider(HttpApi api, EmailSettings settings) {
+  ResendProvider(HttpApi api, ResendSettings settings) {
     this.api = api;
-    this.emails = HttpApi.below(settings.resend().url(), "/emails");
-    this.apiKey = settings.resend().apiKey().strip();
-    if (apiKey.isEmpty()) {
-      throw new InvalidConfigurationPropertyValueException(
-          "email.resend.api-key", "", "Resend takes no emails without one: make it at Resend.");
-    }
+    this.url = RequiredSetting.url("email.resend.url", settings.url());
+    this.apiKey =
+        RequiredSetting.text(
+            "email.resend.api-key",
+            settings.apiKey(),
+            "Create a key with sending access at Resend.");
   }
-
-  /** What Resend's API calls an email. */
-  private record Message(String from, List<String> to, String subject, String text, String html) {}
 
   @Override
-  public String send(UUID key, Email email) {
-    return api.post(
-        emails,
-        headers -> {
-          headers.setBearerAuth(apiKey);
-          headers.set("Idempotency-Key", key.toString());
-        },
-        new Message(email.from(), List.of(email.to()), email.subject(), email.text(), email.html()),
-        ResendProvider::kind,
-        "email.resend.api-key, and that the domain of email.from is verified at Resend");
+  public String send(UUID key, Email email, Handover handover) {
+    ApiResponse response =
+        api.submit(
+            HttpApi.below(url, "/emails"),
+            headers -> {
+              headers.setBearerAuth(apiKey);
+              headers.set("Idempotency-Key", key.toString());
+            },
+            request(key, email),
+            handover);
+    if (!response.isSuccessful()) {
+      throw notSent(response);
+    }
+    return response.messageId("/id");
   }
 
-  private static Kind kind(Kind byStatus, String error) {
-    return switch (error) {
-      case "invalid_idempotent_request" -> Kind.OTHER_TEXT;
-      case "concurrent_idempotent_requests" -> Kind.KEY_IN_FLIGHT;
-      case "invalid_from_address" -> Kind.CREDENTIALS_REFUSED;
-      default -> byStatus;
+  private static ObjectNode request(UUID key, Email email) {
+    ObjectNode request = JsonMapper.shared().createObjectNode();
+    request.put("from", Mailbox.parse(email.from()).quoted()).putArray("to").add(email.to());
+    request.put("subject", email.subject()).put("text", email.text()).put("html", email.html());
+    if (email.replyTo() != null) {
+      request.put("reply_to", Mailbox.parse(email.replyTo()).quoted());
+    }
+    email
+        .headers()
+        .forEach((name, value) -> request.withObjectProperty("headers").put(name, value));
+    request
+        .putArray("tags")
+        .addObject()
+        .put("name", DeliveryReport.METADATA_KEY)
+        .put("value", key.toString());
+    return request;
+  }
+
+  @Override
+  public boolean supportsIdempotencyKeys() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> checkLogin() {
+    ApiResponse response =
+        api.get(HttpApi.below(url, "/domains"), headers -> headers.setBearerAuth(apiKey));
+    boolean sendingOnly =
+        response.status() == 401 && response.field("/name").equals("restricted_api_key");
+    if (!response.isSuccessful() && !sendingOnly) {
+      throw notSent(response);
+    }
+    return Optional.of("Resend accepts the API key");
+  }
+
+  private static EmailNotSent notSent(ApiResponse response) {
+    return new EmailNotSent(
+        response
+            .failure()
+            .withHint(hint(response))
+            .withSettings(
+                "email.resend.api-key, and that the domain of email.from is verified at Resend"));
+  }
+
+  private static @Nullable FailureKind hint(ApiResponse response) {
+    return switch (response.field("/name")) {
+      case "invalid_idempotent_request" -> FailureKind.KEY_CONFLICT;
+      case "concurrent_idempotent_requests" -> FailureKind.KEY_IN_FLIGHT;
+      case "daily_quota_exceeded", "monthly_quota_exceeded" -> FailureKind.QUOTA;
+      case "rate_limit_exceeded" -> FailureKind.RATE_LIMIT;
+      case "invalid_from_address", "invalid_api_key", "missing_api_key" -> FailureKind.ACCOUNT;
+      default ->
+          response.status() == 400 || response.status() == 422
+              ? validationHint(response.field("/message"))
+              : null;
     };
+  }
+
+  private static @Nullable FailureKind validationHint(String message) {
+    if (message.contains("`to`")) {
+      return FailureKind.RECIPIENT;
+    }
+    return ACCOUNT_ERROR.matcher(message).find() ? FailureKind.ACCOUNT : null;
   }
 }

@@ -1,4 +1,4 @@
-/** Sends emails through Resend's API. */
+/** Resend's email API and webhook. */
 @NullMarked
 package id.kabar.notification.provider.resend;
 

@@ -1,117 +1,141 @@
 package id.kabar.notification.provider.resend;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalToJson;
-import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.standardwebhooks.Webhook;
+import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailNotSent.Failure;
-import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
-import id.kabar.notification.provider.EmailProvider;
-import id.kabar.notification.provider.http.HttpProviderTest;
-import id.kabar.notification.settings.EmailSettings;
-import id.kabar.notification.settings.GivenSettings;
-import java.util.Locale;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.ProviderContract;
+import id.kabar.notification.provider.ReportKind;
+import id.kabar.notification.provider.WebhookNotAuthentic;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answers that Resend documents. */
-class ResendProviderTest {
+class ResendProviderTest extends ProviderContract {
 
-  private static final WireMockServer RESEND = new WireMockServer(wireMockConfig().dynamicPort());
-  private static final Email EMAIL =
-      new Email("Shop <no-reply@shop.example>", "budi@example.com", "Paid", "text", "<p>html</p>");
+  private static final String SECRET = "whsec_a2FiYXI=";
 
-  private final UUID key = UUID.randomUUID();
-
-  @BeforeAll
-  static void start() {
-    RESEND.start();
+  @Override
+  protected String name() {
+    return "resend";
   }
 
-  @AfterAll
-  static void stop() {
-    RESEND.stop();
+  @Override
+  protected List<String> settings() {
+    return List.of("email.resend.api-key=re_123", "email.webhooks.secrets=" + SECRET);
+  }
+
+  @Override
+  protected ResponseDefinitionBuilder accepted() {
+    return okJson("{\"id\":\"m-1\"}");
   }
 
   @Test
-  void anEmailGoesUnderItsKeyAndTheShopsCredentials() {
-    answers(200, "{\"id\": \"49a3999c\"}");
+  void postsTheDocumentedRequest() {
+    provider.send(
+        KEY, new Email("Shop <no-reply@shop.example>", "budi@example.com", "Paid", "text", "html"));
 
-    assertThat(provider("re_123").send(key, EMAIL)).isEqualTo("49a3999c");
-
-    RESEND.verify(
+    server.verify(
         postRequestedFor(urlEqualTo("/emails"))
             .withHeader("Authorization", equalTo("Bearer re_123"))
-            .withHeader("Idempotency-Key", equalTo(key.toString()))
             .withRequestBody(
                 equalToJson(
                     """
                     {"from": "Shop <no-reply@shop.example>", "to": ["budi@example.com"],
-                     "subject": "Paid", "text": "text", "html": "<p>html</p>"}
-                    """)));
+                     "subject": "Paid", "text": "text", "html": "html",
+                     "tags": [{"name": "kabar_event_id", "value": "%s"}]}
+                    """
+                        .formatted(KEY))));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "400, validation_error, REJECTED",
-    "401, missing_api_key, CREDENTIALS_REFUSED",
-    "403, invalid_api_key, CREDENTIALS_REFUSED",
-    "403, validation_error, CREDENTIALS_REFUSED",
-    "404, not_found, NOT_AN_API",
-    "405, method_not_allowed, NOT_AN_API",
-    "409, concurrent_idempotent_requests, KEY_IN_FLIGHT",
-    "409, invalid_idempotent_request, OTHER_TEXT",
-    "422, missing_required_field, REJECTED",
-    "422, invalid_from_address, CREDENTIALS_REFUSED",
-    "429, rate_limit_exceeded, THROTTLED",
-    "429, daily_quota_exceeded, THROTTLED",
-    "500, application_error, UNAVAILABLE"
+    "400, validation_error, API key is invalid, ACCOUNT",
+    "400, validation_error, Error, REJECTED",
+    "401, missing_api_key, Error, ACCOUNT",
+    "403, invalid_api_key, Error, ACCOUNT",
+    "403, validation_error, The domain is not verified, ACCOUNT",
+    "404, not_found, Error, ACCOUNT",
+    "405, method_not_allowed, Error, ACCOUNT",
+    "409, concurrent_idempotent_requests, Error, KEY_IN_FLIGHT",
+    "409, invalid_idempotent_request, Error, KEY_CONFLICT",
+    "422, missing_required_field, Error, REJECTED",
+    "422, invalid_from_address, Error, ACCOUNT",
+    "422, validation_error, Invalid `reply_to` field, ACCOUNT",
+    "422, validation_error, Invalid `to` field, RECIPIENT",
+    "429, rate_limit_exceeded, Error, RATE_LIMIT",
+    "429, daily_quota_exceeded, Error, QUOTA",
+    "429, monthly_quota_exceeded, Error, QUOTA",
+    "500, application_error, Error, UNKNOWN"
   })
-  void anErrorIsJudgedByItsName(int status, String name, Kind kind) {
-    answers(
-        status,
-        String.format(
-            Locale.ROOT,
-            "{\"statusCode\": %d, \"name\": \"%s\", \"message\": \"budi\"}",
-            status,
-            name));
+  void classifiesErrors(int status, String name, String message, FailureKind kind) {
+    respond(status, json(Map.of("name", name, "message", message)));
 
-    Failure failure =
-        catchThrowableOfType(EmailNotSent.class, () -> provider("re_123").send(key, EMAIL))
-            .failure();
-
-    assertThat(failure.kind()).isEqualTo(kind);
-    assertThat(failure.why()).doesNotContain("budi");
+    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(failure().describe()).contains(name, message);
   }
 
   @Test
-  void withoutAnApiKeyNothingStarts() {
-    assertThatThrownBy(() -> provider(" ")).hasMessageContaining("email.resend.api-key");
+  void loginCheckAcceptsASendingOnlyKey() {
+    respond(401, "{\"name\":\"restricted_api_key\"}");
+    assertThat(provider.checkLogin()).isPresent();
+    assertThat(onlyRequest().getUrl()).isEqualTo("/domains");
+
+    respond(400, "{\"message\":\"API key is invalid\"}");
+    assertThatThrownBy(provider::checkLogin).hasMessageContaining("API key is invalid");
   }
 
-  private static void answers(int status, String body) {
-    RESEND.resetAll();
-    RESEND.stubFor(
-        post(urlEqualTo("/emails")).willReturn(aResponse().withStatus(status).withBody(body)));
+  @Test
+  void namesInvalidSettings() {
+    assertStartupNames("email.resend.api-key", " ");
+    assertStartupNames("email.webhooks.secrets", "whsec_");
+    assertStartupNames("email.webhooks.secrets", "re_123");
   }
 
-  private static EmailProvider provider(String apiKey) {
-    EmailSettings settings =
-        GivenSettings.email("resend.url", RESEND.baseUrl(), "resend.api-key", apiKey);
-    return new ResendProvider(HttpProviderTest.api(settings), settings);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sent             | "subject":"Lunas ✓"                                   | ACCEPTED   |
+          delivered        | "subject":"Paid"                                      | DELIVERED  |
+          delivery_delayed | "subject":"Paid"                                      | DELAYED    |
+          complained       | "subject":"Paid"                                      | COMPLAINED |
+          suppressed       | "subject":"Paid"                                      | BOUNCED    |
+          bounced          | "bounce":{"type":"Transient","subType":"MailboxFull"} | BOUNCED    | Transient MailboxFull
+          failed           | "failed":{"reason":"reached_daily_quota"}             | FAILED     | reached_daily_quota
+          failed           | "failed":{"reason":"not for budi@example.com"}        | FAILED     |
+          """)
+  void readsReports(String type, String data, ReportKind kind, String detail) throws Exception {
+    String body =
+        """
+        {"type":"email.%s","created_at":"2026-12-01T10:00:00.000Z",
+         "data":{"email_id":"m-1","tags":{"kabar_event_id":"%s"},%s}}"""
+            .formatted(type, KEY, data);
+    long now = Instant.now().getEpochSecond();
+    var headers =
+        Map.of(
+            "svix-id",
+            "r1",
+            "svix-timestamp",
+            Long.toString(now),
+            "svix-signature",
+            new Webhook(SECRET).sign("r1", now, body));
+
+    assertReport(read(body, headers), kind, detail);
+    assertThatThrownBy(() -> read(body + " ", headers)).isInstanceOf(WebhookNotAuthentic.class);
+    assertThatThrownBy(() -> read(body, Map.of())).isInstanceOf(WebhookNotAuthentic.class);
   }
 }

@@ -1,0 +1,24 @@
+package id.kabar.notification.provider.http;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The generic HTTP provider at {@code email.url}.
+ *
+ * @param path Path to which emails are posted.
+ * @param credentialsHeader Name of the header that carries the credentials.
+ * @param credentials Complete value of that header, for example {@code Bearer abc123}.
+ */
+@ConfigurationProperties("email.http")
+record HttpSettings(
+    @DefaultValue("/v1/messages") String path,
+    @DefaultValue("Authorization") String credentialsHeader,
+    @Nullable String credentials) {
+
+  @Override
+  public String toString() {
+    return "HttpSettings[path=" + path + "]";
+  }
+}
