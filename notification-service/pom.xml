@@ -148,6 +148,13 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<!-- sendgrid-java needs it to verify signatures, but does not declare it -->
+			<groupId>org.bouncycastle</groupId>
+			<artifactId>bcprov-jdk18on</artifactId>
+			<version>${bcprov.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>com.squareup.okhttp3</groupId>
 			<artifactId>okhttp-tls</artifactId>
 			<scope>test</scope>

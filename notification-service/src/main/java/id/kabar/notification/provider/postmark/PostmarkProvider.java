@@ -1,0 +1,151 @@
+package id.kabar.notification.provider.postmark;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.HttpEmailProvider;
+import id.kabar.notification.provider.RequiredSetting;
+import id.kabar.notification.settings.Mailbox;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Sends through Postmark's {@code POST /email}, and finds accepted emails by their metadata. */
+@Component("postmark")
+@Lazy
+final class PostmarkProvider implements HttpEmailProvider {
+
+  private final HttpApi api;
+  private final URI url;
+  private final String token;
+  private final String stream;
+
+  PostmarkProvider(HttpApi api, PostmarkSettings settings) {
+    this.api = api;
+    this.url = RequiredSetting.url("email.postmark.url", settings.url());
+    this.token =
+        RequiredSetting.text(
+            "email.postmark.server-token",
+            settings.serverToken(),
+            "Use the API token of the Postmark server, not that of the account.");
+    this.stream = settings.messageStream();
+  }
+
+  @Override
+  public String send(UUID key, Email email, Handover handover) {
+    return successful(
+            api.submit(
+                HttpApi.below(url, "/email"), this::authenticate, request(key, email), handover))
+        .messageId("/MessageID");
+  }
+
+  private ObjectNode request(UUID key, Email email) {
+    ObjectNode request =
+        JsonMapper.shared()
+            .createObjectNode()
+            .put("From", Mailbox.parse(email.from()).quoted())
+            .put("To", email.to())
+            .put("Subject", email.subject())
+            .put("TextBody", email.text())
+            .put("HtmlBody", email.html())
+            .put("MessageStream", stream);
+    if (email.replyTo() != null) {
+      request.put("ReplyTo", Mailbox.parse(email.replyTo()).quoted());
+    }
+    email
+        .headers()
+        .forEach(
+            (name, value) ->
+                request
+                    .withArrayProperty("Headers")
+                    .addObject()
+                    .put("Name", name)
+                    .put("Value", value));
+    request.putObject("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
+    return request;
+  }
+
+  @Override
+  public Optional<String> checkLogin() {
+    boolean sandbox = get("/server").field("/DeliveryType").equals("Sandbox");
+    return Optional.of(
+        "Postmark accepts the server token"
+            + (sandbox ? "; this is a sandbox server, which delivers no email" : ""));
+  }
+
+  @Override
+  public boolean supportsLookup() {
+    return true;
+  }
+
+  /** Compares the metadata again: a search that ignored the filter must not count as evidence. */
+  @Override
+  public Optional<String> findMessageId(UUID key) {
+    String filter = "metadata_" + DeliveryReport.METADATA_KEY + "=" + key;
+    ApiResponse found =
+        get(
+            "/messages/outbound?count=1&offset=0&"
+                + filter
+                + "&messagestream="
+                + URLEncoder.encode(stream, UTF_8));
+    return found.field("/Messages/0/Metadata/" + DeliveryReport.METADATA_KEY).equals(key.toString())
+        ? Optional.of(found.messageId("/Messages/0/MessageID"))
+        : Optional.empty();
+  }
+
+  private ApiResponse get(String path) {
+    return successful(api.get(HttpApi.below(url, path), this::authenticate));
+  }
+
+  private void authenticate(HttpHeaders headers) {
+    headers.set("X-Postmark-Server-Token", token);
+    headers.setAccept(List.of(MediaType.APPLICATION_JSON));
+  }
+
+  private static ApiResponse successful(ApiResponse response) {
+    if (response.isSuccessful()) {
+      return response;
+    }
+    String code = response.field("/ErrorCode");
+    String message = response.field("/Message");
+    throw new EmailNotSent(
+        response
+            .failure(code.isEmpty() ? "" : "ErrorCode " + code, message)
+            .withHint(hint(code, message))
+            .withSettings(
+                "email.postmark.server-token, email.postmark.message-stream, and that email.from is a confirmed sender at Postmark"));
+  }
+
+  /** Most errors have the status 422; the error code tells them apart. */
+  private static @Nullable FailureKind hint(String code, String message) {
+    return switch (code) {
+      // token, sender signature, account approval, message stream
+      case "10", "400", "401", "412", "413", "1235", "1236" -> FailureKind.ACCOUNT;
+      case "405" -> message.contains("credits") ? FailureKind.QUOTA : FailureKind.ACCOUNT;
+      case "100" -> FailureKind.UNAVAILABLE; // maintenance
+      case "406" -> FailureKind.RECIPIENT; // suppressed
+      case "300" -> {
+        if (message.contains("'To'")) {
+          yield FailureKind.RECIPIENT;
+        }
+        yield message.contains("'From'") || message.contains("'Reply") ? FailureKind.ACCOUNT : null;
+      }
+      default -> null;
+    };
+  }
+}

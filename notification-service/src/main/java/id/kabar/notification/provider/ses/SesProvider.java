@@ -1,0 +1,177 @@
+package id.kabar.notification.provider.ses;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.HttpEmailProvider;
+import id.kabar.notification.provider.RequiredSetting;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.settings.Mailbox;
+import java.net.URI;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Sends through SES v2 {@code SendEmail}, with the event id as a message tag. The SDK's client is
+ * not used: by default it repeats a request whose response was lost, which can send a duplicate.
+ */
+@Component("ses")
+@Lazy
+final class SesProvider implements HttpEmailProvider {
+
+  private final HttpApi api;
+  private final URI url;
+  private final SesSigner signer;
+  private final @Nullable String configurationSet;
+
+  SesProvider(HttpApi api, SesSettings settings, Environment environment) {
+    String advice = "Use the code of an AWS Region, such as ap-southeast-3.";
+    String region =
+        RequiredSetting.text(
+            "email.ses.region",
+            settings.region() == null ? environment.getProperty("aws.region") : settings.region(),
+            advice);
+    if (!region.matches(SesSettings.REGION_PATTERN)) {
+      throw new InvalidConfigurationPropertyValueException("email.ses.region", region, advice);
+    }
+    this.api = api;
+    this.url = settings.sesEndpoint(region);
+    this.signer = SesSigner.of(settings, region);
+    this.configurationSet = settings.configurationSet();
+  }
+
+  @Override
+  public String send(UUID key, Email email, Handover handover) {
+    URI endpoint = HttpApi.below(url, "/v2/email/outbound-emails");
+    byte[] body = JsonMapper.shared().writeValueAsBytes(request(key, email));
+    ApiResponse response =
+        api.submit(endpoint, signer.sign(SdkHttpMethod.POST, endpoint, body), body, handover);
+    if (!response.isSuccessful()) {
+      throw notSent(response);
+    }
+    return response.messageId("/MessageId");
+  }
+
+  private ObjectNode request(UUID key, Email email) {
+    if (!US_ASCII.newEncoder().canEncode(email.to())) {
+      throw new EmailNotSent(
+          FailureReport.noResponse(
+              Stage.PREPARE,
+              "Amazon SES does not support non-ASCII characters in the recipient's address"));
+    }
+    ObjectNode request = JsonMapper.shared().createObjectNode();
+    request.put("FromEmailAddress", Mailbox.parse(email.from()).encoded());
+    request.putObject("Destination").putArray("ToAddresses").add(email.to());
+    if (email.replyTo() != null) {
+      request.putArray("ReplyToAddresses").add(Mailbox.parse(email.replyTo()).encoded());
+    }
+    ObjectNode message = request.putObject("Content").putObject("Simple");
+    message.set("Subject", content(email.subject()));
+    message.putObject("Body").set("Text", content(email.text())).set("Html", content(email.html()));
+    email
+        .headers()
+        .forEach(
+            (name, value) ->
+                message
+                    .withArrayProperty("Headers")
+                    .addObject()
+                    .put("Name", name)
+                    .put("Value", value));
+    request
+        .putArray("EmailTags")
+        .addObject()
+        .put("Name", DeliveryReport.METADATA_KEY)
+        .put("Value", key.toString());
+    return configurationSet == null
+        ? request
+        : request.put("ConfigurationSetName", configurationSet);
+  }
+
+  private static ObjectNode content(String text) {
+    return JsonMapper.shared().createObjectNode().put("Data", text).put("Charset", "UTF-8");
+  }
+
+  @Override
+  public Optional<String> checkLogin() {
+    URI endpoint = HttpApi.below(url, "/v2/email/account");
+    ApiResponse account = api.get(endpoint, signer.sign(SdkHttpMethod.GET, endpoint, new byte[0]));
+    if (errorName(account).equals("AccessDeniedException")) {
+      return Optional.of(
+          "AWS accepts the credentials; allow ses:GetAccount to check the account's status too");
+    }
+    if (!account.isSuccessful()) {
+      throw notSent(account);
+    }
+    if (account.field("/SendingEnabled").equals("false")) {
+      throw new EmailNotSent(
+          FailureReport.noResponse(Stage.LOGIN, "Sending is disabled for this SES account")
+              .withHint(FailureKind.ACCOUNT)
+              .withSettings("email.ses.region and the account's status in the SES console"));
+    }
+    boolean sandbox = account.field("/ProductionAccessEnabled").equals("false");
+    return Optional.of(
+        "SES accepts the credentials"
+            + (sandbox
+                ? "; the account is in the sandbox and sends only to verified addresses"
+                : ""));
+  }
+
+  private static EmailNotSent notSent(ApiResponse response) {
+    String name = errorName(response);
+    // A signature error goes on to quote the signed headers, including the session token.
+    String message =
+        (response.field("/message") + response.field("/Message"))
+            .replaceFirst("(?s)The Canonical String.*", "");
+    return new EmailNotSent(
+        response
+            .failure(name, message)
+            .withHint(hint(name, message.toLowerCase(Locale.ROOT)))
+            .withSettings(
+                "the AWS credentials, email.ses.region, email.ses.configuration-set, that email.from is verified, and that the account has left the SES sandbox"));
+  }
+
+  /** AWS may put a namespace before the name and a URL after it. */
+  private static String errorName(ApiResponse response) {
+    String header = response.header("x-amzn-ErrorType");
+    return (header.isEmpty() ? response.field("/__type") : header)
+        .replaceFirst(":.*", "")
+        .replaceFirst(".*#", "");
+  }
+
+  private static @Nullable FailureKind hint(String name, String message) {
+    return switch (name) {
+      case "TooManyRequestsException", "ThrottlingException", "Throttling" ->
+          message.contains("quota") ? FailureKind.QUOTA : FailureKind.RATE_LIMIT;
+      case "LimitExceededException" ->
+          message.contains("quota") ? FailureKind.QUOTA : FailureKind.ACCOUNT;
+      case "AccountSuspendedException",
+          "SendingPausedException",
+          "MailFromDomainNotVerifiedException",
+          "NotFoundException",
+          "AccessDeniedException",
+          "ExpiredTokenException",
+          "InvalidSignatureException",
+          "RequestExpired" ->
+          FailureKind.ACCOUNT;
+      // An unverified recipient also concerns the account: it is still in the sandbox.
+      case "MessageRejected" -> message.contains("not verified") ? FailureKind.ACCOUNT : null;
+      default -> null;
+    };
+  }
+}

@@ -1,0 +1,169 @@
+package id.kabar.notification.provider.postmark;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.postmarkapp.postmark.Postmark;
+import com.postmarkapp.postmark.client.ApiClient;
+import com.postmarkapp.postmark.client.Parameters;
+import com.postmarkapp.postmark.client.data.model.message.Message;
+import id.kabar.notification.delivery.FailurePolicy;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.ProviderContract;
+import id.kabar.notification.provider.ReportKind;
+import id.kabar.notification.provider.WebhookNotAuthentic;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.HttpHeaders;
+
+class PostmarkProviderTest extends ProviderContract {
+
+  private static final Map<String, String> LOGIN = login("secret");
+
+  @Override
+  protected String name() {
+    return "postmark";
+  }
+
+  @Override
+  protected List<String> settings() {
+    return List.of(
+        "email.postmark.server-token=token",
+        "email.postmark.webhook-credentials=hook:old,hook:secret");
+  }
+
+  @Override
+  protected ResponseDefinitionBuilder accepted() {
+    return okJson("{\"ErrorCode\":0,\"Message\":\"OK\",\"MessageID\":\"m-1\"}");
+  }
+
+  @Test
+  void makesTheSameRequestAsPostmarksLibrary() throws Exception {
+    Message message =
+        new Message(EMAIL.from(), EMAIL.to(), EMAIL.subject(), EMAIL.html(), EMAIL.text());
+    message.setReplyTo(EMAIL.replyTo());
+    message.setMessageStream("outbound");
+    message.addHeader("Auto-Submitted", "auto-generated");
+    message.addMetadata("kabar_event_id", KEY.toString());
+
+    assertThat(library().deliverMessage(message).getMessageId()).isEqualTo("m-1");
+
+    assertSameRequestAsTheVendorLibrary("X-Postmark-Server-Token");
+  }
+
+  @Test
+  void findsAnEmailByItsMetadata() throws Exception {
+    respond(
+        200,
+        json(
+            Map.of(
+                "TotalCount",
+                1,
+                "Messages",
+                List.of(Map.of("MessageID", "m-1", "Metadata", Map.of("kabar_event_id", KEY))))));
+    var theirs =
+        library().getMessages(Parameters.init().build("count", 1)).getMessages().getFirst();
+    String theirUrl = onlyRequest().getUrl();
+
+    assertThat(provider.findMessageId(KEY)).contains(theirs.getMessageId());
+    assertThat(onlyRequest().getUrl())
+        .startsWith(theirUrl.replace("/?", "?"))
+        .contains("&metadata_kabar_event_id=" + KEY);
+    assertThat(provider.findMessageId(UUID.randomUUID())).as("another email's result").isEmpty();
+
+    respond(200, "{\"TotalCount\":0,\"Messages\":[]}");
+    assertThat(provider.findMessageId(KEY)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "401, 10, Bad token, ACCOUNT",
+    "422, 100, Maintenance, UNAVAILABLE",
+    "422, 300, Error parsing 'From': illegal, ACCOUNT",
+    "422, 300, Error parsing 'To': illegal, RECIPIENT",
+    "422, 300, Too long, REJECTED",
+    "422, 400, No signature, ACCOUNT",
+    "422, 401, Unconfirmed signature, ACCOUNT",
+    "422, 405, Out of credits, QUOTA",
+    "422, 405, Not allowed to send, ACCOUNT",
+    "422, 406, Marked as inactive, RECIPIENT",
+    "422, 412, Pending approval, ACCOUNT",
+    "422, 1235, No such stream, ACCOUNT"
+  })
+  void classifiesErrors(int status, int code, String message, FailureKind kind) {
+    respond(status, json(Map.of("ErrorCode", code, "Message", message)));
+
+    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(failure().describe()).contains("ErrorCode " + code, message);
+  }
+
+  @Test
+  void loginCheckReadsTheServer() {
+    respond(200, "{\"DeliveryType\":\"Sandbox\"}");
+    assertThat(provider.checkLogin().orElseThrow()).contains("sandbox");
+    assertThat(onlyRequest().getUrl()).isEqualTo("/server");
+
+    respond(401, "{\"ErrorCode\":10}");
+    assertThatThrownBy(provider::checkLogin).isInstanceOf(EmailNotSent.class);
+  }
+
+  @Test
+  void namesInvalidSettings() {
+    assertStartupNames("email.postmark.server-token", "");
+    assertStartupNames("email.postmark.webhook-credentials", "password-only");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Delivery, DeliveredAt, '', DELIVERED",
+    "Bounce, BouncedAt, HardBounce, BOUNCED",
+    "Bounce, BouncedAt, SoftBounce, BOUNCED",
+    "Bounce, BouncedAt, Transient, DELAYED",
+    "Bounce, BouncedAt, AutoResponder, ACCEPTED",
+    "Bounce, BouncedAt, SMTPApiError, FAILED",
+    "SpamComplaint, BouncedAt, SpamComplaint, COMPLAINED"
+  })
+  void readsReports(String recordType, String timeField, String type, ReportKind kind) {
+    String body =
+        json(
+            Map.of(
+                "RecordType",
+                recordType,
+                timeField,
+                "2026-12-01T05:00:00.0000000-05:00",
+                "Type",
+                type,
+                "MessageID",
+                "m-1",
+                "Metadata",
+                Map.of("kabar_event_id", KEY)));
+
+    assertReport(read(body, LOGIN), kind, type);
+    assertThat(read(body, login("old"))).as("repeated").isEqualTo(read(body, LOGIN));
+  }
+
+  @Test
+  void requiresTheWebhookCredentials() {
+    String body = "{\"RecordType\":\"Click\"}";
+
+    assertThat(read(body, LOGIN)).isEmpty();
+    assertThatThrownBy(() -> read(body, login("wrong"))).isInstanceOf(WebhookNotAuthentic.class);
+    assertThatThrownBy(() -> read(body, Map.of())).isInstanceOf(WebhookNotAuthentic.class);
+  }
+
+  private ApiClient library() {
+    return Postmark.getApiClient("token", false, "127.0.0.1:" + server.port());
+  }
+
+  private static Map<String, String> login(String password) {
+    return Map.of("Authorization", "Basic " + HttpHeaders.encodeBasicAuth("hook", password, UTF_8));
+  }
+}

@@ -1,0 +1,292 @@
+package id.kabar.notification.provider.ses;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import id.kabar.localstack.servers.Ports;
+import id.kabar.notification.delivery.FailurePolicy;
+import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.ProviderContext;
+import id.kabar.notification.provider.ProviderContract;
+import id.kabar.testservers.ExternalProgram;
+import jakarta.mail.internet.MimeUtility;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sesv2.SesV2Client;
+import software.amazon.awssdk.services.sesv2.model.Content;
+import software.amazon.awssdk.services.sesv2.model.Message;
+import software.amazon.awssdk.services.sesv2.model.MessageHeader;
+import software.amazon.awssdk.services.sesv2.model.MessageTag;
+
+class SesProviderTest extends ProviderContract {
+
+  private static final AwsBasicCredentials CREDENTIALS =
+      AwsBasicCredentials.create("test", "secret");
+
+  @Override
+  protected String name() {
+    return "ses";
+  }
+
+  @Override
+  protected List<String> settings() {
+    return List.of(
+        "email.ses.region=eu-west-1",
+        "email.ses.access-key-id=test",
+        "email.ses.secret-access-key=secret",
+        "email.ses.configuration-set=kabar");
+  }
+
+  @Override
+  protected ResponseDefinitionBuilder accepted() {
+    return okJson("{\"MessageId\":\"m-1\"}");
+  }
+
+  @Test
+  void makesTheSameRequestAsTheAwsSdk() throws IOException {
+    String from =
+        MimeUtility.encodeWord("Café Müller, Inc.", "UTF-8", "B") + " <shop@toko.example>";
+    Message message =
+        Message.builder()
+            .subject(content(EMAIL.subject()))
+            .body(body -> body.text(content(EMAIL.text())).html(content(EMAIL.html())))
+            .headers(MessageHeader.builder().name("Auto-Submitted").value("auto-generated").build())
+            .build();
+    try (SesV2Client sdk =
+        SesV2Client.builder()
+            .endpointOverride(URI.create(url()))
+            .region(Region.EU_WEST_1)
+            .credentialsProvider(StaticCredentialsProvider.create(CREDENTIALS))
+            .build()) {
+      var sent =
+          sdk.sendEmail(
+              request ->
+                  request
+                      .fromEmailAddress(from)
+                      .destination(to -> to.toAddresses(EMAIL.to()))
+                      .replyToAddresses(EMAIL.replyTo())
+                      .content(content -> content.simple(message))
+                      .emailTags(
+                          MessageTag.builder().name("kabar_event_id").value(KEY.toString()).build())
+                      .configurationSetName("kabar"));
+      assertThat(sent.messageId()).isEqualTo("m-1");
+    }
+
+    assertSameRequestAsTheVendorLibrary("Host", "Content-Type");
+  }
+
+  private static Content content(String text) {
+    return Content.builder().data(text).charset("UTF-8").build();
+  }
+
+  @Test
+  void signatureCoversTheRequestAsItArrives() {
+    provider.send(KEY, EMAIL);
+    LoggedRequest received = onlyRequest();
+    Instant at =
+        DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssX", Locale.ROOT)
+            .parse(received.getHeader("X-Amz-Date"), Instant::from);
+
+    var expected =
+        AwsV4HttpSigner.create()
+            .sign(
+                request ->
+                    request
+                        .identity(CREDENTIALS)
+                        .request(
+                            SdkHttpRequest.builder()
+                                .method(SdkHttpMethod.POST)
+                                .uri(URI.create(received.getAbsoluteUrl()))
+                                .build())
+                        .payload(ContentStreamProvider.fromByteArray(received.getBody()))
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, SesV2Client.SERVICE_NAME)
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, "eu-west-1")
+                        .putProperty(
+                            AwsV4HttpSigner.SIGNING_CLOCK, Clock.fixed(at, ZoneOffset.UTC)));
+
+    assertThat(expected.request().headers())
+        .containsKey("Authorization")
+        .allSatisfy((name, values) -> assertThat(received.header(name).values()).isEqualTo(values));
+  }
+
+  /** System properties are the chain's first source, so no other source is consulted. */
+  @Test
+  void usesTheCredentialChainWithoutAnAccessKey() {
+    var session =
+        Map.of(
+            "aws.accessKeyId",
+            "role",
+            "aws.secretAccessKey",
+            "secret",
+            "aws.sessionToken",
+            "session");
+    session.forEach(System::setProperty);
+    try (var chain = ProviderContext.start(url(), "aws.region=ap-southeast-3")) {
+      providerOf(chain).send(KEY, EMAIL);
+    } finally {
+      session.keySet().forEach(System::clearProperty);
+    }
+
+    LoggedRequest request = onlyRequest();
+    assertThat(request.getHeader("Authorization"))
+        .contains("Credential=role/", "/ap-southeast-3/ses/");
+    assertThat(request.getHeader("X-Amz-Security-Token")).isEqualTo("session");
+  }
+
+  @Test
+  void reportsMissingCredentialsAsAnAccountFailure() {
+    var signer =
+        new SesSigner(
+            () -> {
+              throw SdkClientException.create("none found");
+            },
+            "eu-west-1");
+
+    var notSent =
+        catchThrowableOfType(
+            EmailNotSent.class,
+            () -> signer.sign(SdkHttpMethod.GET, URI.create(url()), new byte[0]));
+
+    assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
+  }
+
+  @Test
+  void sendsToAnIndependentSesEmulator() throws Exception {
+    int port = Ports.free();
+    String emulator = "http://127.0.0.1:" + port;
+    Process process =
+        new ProcessBuilder(
+                ExternalProgram.require("node").toString(),
+                ExternalProgram.nodeModules().resolve(".bin/aws-ses-v2-local").toString(),
+                "--host",
+                "127.0.0.1",
+                "--port",
+                Integer.toString(port))
+            .redirectErrorStream(true)
+            .redirectOutput(Path.of("target", "aws-ses-v2-local.log").toFile())
+            .start();
+    try (var local = contextAt(emulator)) {
+      Callable<ApiResponse> store =
+          () -> local.getBean(HttpApi.class).get(URI.create(emulator + "/store"), _ -> {});
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .ignoreException(EmailNotSent.class)
+          .until(store, ApiResponse::isSuccessful);
+
+      String id = providerOf(local).send(KEY, EMAIL);
+
+      assertThat(store.call().json().path("emails"))
+          .singleElement()
+          .satisfies(
+              email -> {
+                assertThat(email.path("messageId").asString()).isEqualTo(id);
+                assertThat(email.path("subject").asString()).isEqualTo(EMAIL.subject());
+                assertThat(email.at("/destination/to/0").asString()).isEqualTo(EMAIL.to());
+                assertThat(email.at("/body/html").asString()).isEqualTo(EMAIL.html());
+              });
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400, BadRequestException, Illegal address, REJECTED",
+    "400, MessageRejected, Email address is not verified., ACCOUNT",
+    "400, MessageRejected, Message contains a virus, REJECTED",
+    "400, AccountSuspendedException:suffix, Error, ACCOUNT",
+    "400, com.amazonaws.sesv2#SendingPausedException, Error, ACCOUNT",
+    "400, MailFromDomainNotVerifiedException, Error, ACCOUNT",
+    "400, LimitExceededException, Daily message quota exceeded., QUOTA",
+    "404, NotFoundException, Configuration set does not exist, ACCOUNT",
+    "429, TooManyRequestsException, Maximum sending rate exceeded., RATE_LIMIT",
+    "429, TooManyRequestsException, Daily message quota exceeded., QUOTA"
+  })
+  void classifiesErrors(int status, String name, String message, FailureKind kind) {
+    respondWithError(status, name, message);
+
+    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(failure().text()).isEqualTo(message);
+  }
+
+  @Test
+  void doesNotQuoteTheSessionToken() {
+    respondWithError(
+        403,
+        "InvalidSignatureException",
+        "No match.\n\nThe Canonical String was\nx-amz-security-token:session");
+
+    assertThat(failure().text()).isEqualTo("No match.");
+  }
+
+  @Test
+  void rejectsANonAsciiRecipientWithoutARequest() {
+    var notSent =
+        catchThrowableOfType(
+            EmailNotSent.class,
+            () -> provider.send(KEY, new Email(EMAIL.from(), "saša@example.com", "s", "t", "h")));
+
+    assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.RECIPIENT);
+    assertThat(server.getAllServeEvents()).isEmpty();
+  }
+
+  @Test
+  void loginCheckReadsTheAccount() {
+    respond(200, "{\"SendingEnabled\":true,\"ProductionAccessEnabled\":false}");
+    assertThat(provider.checkLogin().orElseThrow()).contains("sandbox");
+    assertThat(onlyRequest().getUrl()).isEqualTo("/v2/email/account");
+
+    respondWithError(403, "AccessDeniedException", "Not authorized");
+    assertThat(provider.checkLogin().orElseThrow()).contains("ses:GetAccount");
+
+    respond(200, "{\"SendingEnabled\":false}");
+    assertThatThrownBy(provider::checkLogin).hasMessageContaining("disabled");
+
+    respondWithError(403, "UnrecognizedClientException", "Invalid token");
+    assertThatThrownBy(provider::checkLogin).hasMessageContaining("Invalid token");
+  }
+
+  @Test
+  void namesInvalidSettings() {
+    assertStartupNames("email.ses.region", "Jakarta");
+    assertStartupNames("email.ses.secret-access-key", "");
+    assertStartupNames("email.ses.topic-arns", "kabar-events");
+  }
+
+  private void respondWithError(int status, String name, String message) {
+    respond(
+        jsonResponse(json(Map.of("message", message)), status)
+            .withHeader("x-amzn-ErrorType", name));
+  }
+}
