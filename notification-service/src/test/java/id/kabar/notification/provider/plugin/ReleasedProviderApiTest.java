@@ -1,0 +1,92 @@
+package id.kabar.notification.provider.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import id.kabar.notification.delivery.FailurePolicy;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FakeProvider;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.ProviderContext;
+import id.kabar.notification.provider.SelectedProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Providers written from the manual of version 0.1.0 still compile and work. */
+class ReleasedProviderApiTest {
+
+  private static final Email EMAIL =
+      new Email("shop@toko.example", "budi@example.com", "Paid", "text", "html");
+
+  @AutoClose("stop")
+  private final FakeProvider server = new FakeProvider();
+
+  private final String url = server.url() + "/v1/messages";
+
+  @Test
+  void acmeExampleCompilesAndSends(@TempDir Path folder) throws IOException {
+    String released =
+        Files.readString(Path.of("src/test/resources/released/48e5e04-AcmeProvider.java.txt"));
+    String source = released.replace("https://api.acme.example/send", url);
+    assertThat(source).contains(url);
+    PluginJar.build(Files.writeString(folder.resolve("AcmeProvider.java"), source), folder);
+    try (var context =
+        ProviderContext.start(
+            url, "email.plugins.directory=" + folder, "email.provider=acme", "acme.token=t")) {
+      SelectedProvider acme = context.getBeanFactory().createBean(EmailProviders.class).primary();
+      AtomicBoolean begun = new AtomicBoolean();
+      server.answers(200, "{\"id\":\"m-1\"}");
+
+      assertThat(acme.send(UUID.randomUUID(), EMAIL, () -> begun.set(true))).isEqualTo("m-1");
+
+      assertThat(begun).isTrue();
+      assertThat(acme.supportsIdempotencyKeys()).isFalse();
+      assertThat(server.all().getFirst().getHeader("Authorization")).isEqualTo("Bearer t");
+      assertThat(server.all().getFirst().getBodyAsString())
+          .contains("\"recipient\":\"budi@example.com\"");
+
+      server.answers(200, "{\"ok\":true}");
+      assertThat(acme.send(UUID.randomUUID(), EMAIL, Handover.NONE)).isEmpty();
+
+      server.answers(401);
+      var notSent =
+          catchThrowableOfType(
+              EmailNotSent.class, () -> acme.send(UUID.randomUUID(), EMAIL, Handover.NONE));
+      assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
+      assertThat(notSent.report().settings()).isEqualTo("acme.token");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, locked, ACCOUNT", "400, other, REJECTED", "503, other, UNAVAILABLE"})
+  void errorNamesOverrideTheStatus(int status, String name, FailureKind kind) {
+    HttpApi.Errors errors =
+        (byStatus, error) -> error.equals("locked") ? Kind.CREDENTIALS_REFUSED : byStatus;
+    server.answers(status, "{\"name\":\"" + name + "\"}");
+    try (var context = ProviderContext.start(url)) {
+      var notSent =
+          catchThrowableOfType(
+              EmailNotSent.class,
+              () ->
+                  context
+                      .getBean(HttpApi.class)
+                      .post(URI.create(url), _ -> {}, EMAIL, errors, "acme.token"));
+
+      assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(kind);
+    }
+  }
+}
