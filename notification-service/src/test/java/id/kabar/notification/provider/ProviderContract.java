@@ -199,7 +199,7 @@ public abstract class ProviderContract {
   @Test
   void sendsNothingIfTheHandoverIsDenied() throws IOException {
     var denied = new HandoverDenied("The claim was lost", null);
-    try (var listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         var other = contextAt("http://127.0.0.1:" + listener.getLocalPort())) {
       assertThatThrownBy(
               () ->
