@@ -1,13 +1,11 @@
-# Three services, and databases, a broker and a provider that are somewhere else.
+# The three services, for a cluster whose databases, Kafka, token issuer and email provider are external.
 #
-# Before the first `kubectl apply -k k8s/overlays/production`:
-#   - say in *.env where those are, and who issues the tokens of the orders API (without that line whoever reaches it may
-#     use it); in network-policies.yaml, which addresses they have;
+# Before the first `kubectl apply -k k8s/overlays/production` (details: docs/guides/deploy-to-kubernetes.md):
+#   - set the addresses, the issuer and the audience in *.env, and the address ranges in network-policies.yaml;
 #   - run databases/*.sql on the databases;
-#   - see that the topics have min.insync.replicas=2, in Kafka's own settings or theirs: else a broker that is alone for a moment
-#     and loses its disk takes events along that nobody sends again;
-#   - kubectl create namespace kabar, and make the secrets in it (secrets.example.yaml shows their keys);
-#   - say where the images are: kustomize edit set image kabar/order-service=…/order-service:0.1.0, and so on.
+#   - set min.insync.replicas=2 on the brokers or the topics;
+#   - create the namespace kabar and the Secrets that secrets.example.yaml lists;
+#   - set your registry for each image with `kustomize edit set image`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: kabar
@@ -38,4 +36,5 @@ patches:
     target: {kind: Deployment, name: outbox-relay|notification-service}
   - patch: |-
       - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: email-provider, optional: true}}}
+      - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: orders-client, optional: true}}}
     target: {kind: Deployment, name: notification-service}

@@ -1,4 +1,4 @@
-# Who calls whom outside the cluster: write the addresses of your own databases, brokers and provider here.
+# Outbound connections. Replace the ranges with those of your databases, brokers, issuer and provider.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -14,7 +14,7 @@ spec:
             cidr: 10.0.0.0/8
       ports:
         - {port: 5432}
-    - to: # who issues the tokens of the orders API
+    - to: # the token issuer
         - ipBlock:
             cidr: 0.0.0.0/0
       ports:
@@ -61,13 +61,13 @@ spec:
             cidr: 10.0.0.0/8
       ports:
         - {port: 9093}
-    - to: # asked when somebody looks for an order's email
+    - to: # reconciliation and order lookups
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: order-service
       ports:
         - {port: 8080}
-    - to: # the email provider
+    - to: # the email provider and the token issuer; for SMTP, add its port
         - ipBlock:
             cidr: 0.0.0.0/0
             except: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16]

@@ -1,5 +1,5 @@
-# The secrets that the services expect, with their keys. Nothing applies this file: make them with what your cluster uses
-# for secrets, in the namespace kabar.
+# The Secrets that the services expect, with their keys. This file is not applied: create them in the namespace kabar
+# with your own tooling.
 apiVersion: v1
 kind: Secret
 metadata: {name: order-service}
@@ -18,23 +18,28 @@ stringData: {password: "of the database role notification_service"}
 apiVersion: v1
 kind: Secret
 metadata: {name: email-provider}
-stringData: {EMAIL_HTTP_CREDENTIALS: "or what docs/emails.md names for your provider"}
+stringData: {EMAIL_HTTP_CREDENTIALS: "or your provider's own settings, such as SPRING_MAIL_PASSWORD"}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: orders-client}
+stringData: {NOTIFICATION_ORDERS_OAUTH2_CLIENTSECRET: "of notification-service's client at the token issuer"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: operator}
-stringData: {password: "of the user operator, who settles dead letters and parked events"}
+stringData: {password: "of the user operator"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: postgresql-ca}
-stringData: {ca.crt: "who signed the databases' certificates, PEM"}
+stringData: {ca.crt: "the CA of the databases' certificates, PEM"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: kafka-client-tls}
 type: kubernetes.io/tls
 stringData:
-  ca.crt: "who signed the brokers' certificates, PEM"
+  ca.crt: "the CA of the brokers' certificates, PEM"
   tls.crt: "the services' own certificate, PEM"
   tls.key: "its key, PKCS #8, PEM"

@@ -14,19 +14,21 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.security.authentication.AuthenticationServiceException;
 import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.config.observation.SecurityObservationSettings;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.JwtTypeValidator;
 import org.springframework.security.oauth2.server.resource.web.BearerTokenAuthenticationEntryPoint;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
 import org.springframework.security.web.AuthenticationEntryPoint;
@@ -39,8 +41,8 @@ import org.springframework.web.ErrorResponseException;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 
 /**
- * Who may use the API: whoever reaches the port, or, where {@code
- * spring.security.oauth2.resourceserver.jwt} names an issuer or a key, who has a token of it.
+ * Authentication of the API. It requires bearer tokens if {@code
+ * spring.security.oauth2.resourceserver.jwt} names an issuer or a key, and is open otherwise.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(OperatorAccess.class)
@@ -48,21 +50,13 @@ class ApiAccess {
 
   private static final Logger log = LoggerFactory.getLogger(ApiAccess.class);
 
-  private static final String READ = "SCOPE_orders:read";
-  private static final String WRITE = "SCOPE_orders:write";
-
-  /** What describes the API, and what watches the service, on a port of its own. */
-  private static final String[] OPEN = {
-    "/v3/api-docs/**", "/swagger-ui/**", "/swagger-ui.html", "/actuator/**", "/error"
-  };
-
   private final HandlerExceptionResolver problems;
 
   ApiAccess(@Qualifier("handlerExceptionResolver") HandlerExceptionResolver problems) {
     this.problems = problems;
   }
 
-  /** The API itself answers odd methods and ids, and names what is wrong with them. */
+  /** Lets unusual methods and ids through, because the API rejects them with a precise error. */
   @Bean
   HttpFirewall firewall() {
     StrictHttpFirewall firewall = new StrictHttpFirewall();
@@ -77,10 +71,18 @@ class ApiAccess {
   @Bean
   @Order(1)
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
-    return door.guard(http.securityMatcher("/erasures"), "operator-credentials");
+    return door.guard(http.securityMatcher("/erasures", "/diagnostics"), "operator-credentials");
   }
 
-  /** Else each request has a span for each filter. */
+  /** Replaces Spring Security's default, which rejects the access tokens of RFC 9068. */
+  @Bean
+  JwtTypeValidator tokenTypes() {
+    var types = new JwtTypeValidator("JWT", "at+jwt", "application/at+jwt");
+    types.setAllowEmpty(true);
+    return types;
+  }
+
+  /** Avoids a span for each security filter of each request. */
   @Bean
   SecurityObservationSettings noObservations() {
     return SecurityObservationSettings.noObservations();
@@ -88,12 +90,11 @@ class ApiAccess {
 
   @Bean
   @Order(2)
-  SecurityFilterChain callersOfTheApi(HttpSecurity http, ObjectProvider<JwtDecoder> tokens) {
+  SecurityFilterChain callersOfTheApi(
+      HttpSecurity http, AccessRules rules, ObjectProvider<JwtDecoder> tokens) {
     JwtDecoder decoder = tokens.getIfAvailable();
     if (decoder == null) {
-      log.warn(
-          "Whoever reaches this port sees and changes all orders. To ask for tokens, set"
-              + " spring.security.oauth2.resourceserver.jwt.issuer-uri");
+
       return new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE); // nothing to filter
     }
     http.csrf(AbstractHttpConfigurer::disable)
@@ -102,80 +103,71 @@ class ApiAccess {
         .requestCache(AbstractHttpConfigurer::disable)
         .sessionManagement(
             sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS));
-    AuthenticationEntryPoint askForToken = askForToken();
-    return http.authorizeHttpRequests(
-            requests ->
-                requests
-                    .requestMatchers(HttpMethod.GET, "/orders/**")
-                    .hasAuthority(READ)
-                    .requestMatchers(HttpMethod.HEAD, "/orders/**")
-                    .hasAuthority(READ)
-                    .requestMatchers("/orders/**")
-                    .hasAuthority(WRITE)
-                    .requestMatchers(OPEN)
-                    .permitAll()
-                    .anyRequest()
-                    .authenticated())
+    AuthenticationEntryPoint challenge = challenge();
+    return http.authorizeHttpRequests(rules::apply)
         .oauth2ResourceServer(
             server ->
                 server
                     .jwt(jwt -> jwt.decoder(token -> decode(decoder, token)))
-                    .authenticationEntryPoint(askForToken)
-                    .withObjectPostProcessor(issuerMayBeAway(askForToken)))
+                    .authenticationEntryPoint(challenge)
+                    .withObjectPostProcessor(handleIssuerOutage(challenge)))
         .exceptionHandling(
-            refusals ->
-                refusals
-                    .authenticationEntryPoint(askForToken)
+            errors ->
+                errors
+                    .authenticationEntryPoint(challenge)
                     .accessDeniedHandler(
                         (request, response, denied) ->
-                            answer(
+                            respond(
                                 request,
                                 response,
                                 Problem.NOT_ALLOWED.exception(
-                                    "It needs the scope orders:read to look, and orders:write to"
-                                        + " place, pay or cancel."))))
+                                    String.valueOf(denied.getMessage())))))
         .build();
   }
 
-  private AuthenticationEntryPoint askForToken() {
+  private AuthenticationEntryPoint challenge() {
     var bearer = new BearerTokenAuthenticationEntryPoint();
-    return (request, response, refused) -> {
-      bearer.commence(request, response, refused);
-      answer(
+    return (request, response, failure) -> {
+      bearer.commence(request, response, failure);
+      respond(
           request,
           response,
           Problem.TOKEN_MISSING.exception(
-              "Send the header Authorization: Bearer, with a token of the shop's issuer that has"
-                  + " not expired."));
+              failure instanceof OAuth2AuthenticationException invalid
+                  ? "The token is invalid: " + invalid.getError().getDescription()
+                  : "Send an access token in the header Authorization: Bearer."));
     };
   }
 
-  /** Where an issuer is named, it is asked for its keys with the first token. */
+  /** The issuer's keys are fetched when the first token arrives. */
   private static Jwt decode(JwtDecoder decoder, String token) {
     try {
       return decoder.decode(token);
     } catch (JwtDecoderInitializationException e) {
-      throw new JwtException("The issuer does not tell its keys", e);
+      throw new JwtException("Failed to fetch the issuer's keys", e);
     }
   }
 
-  /** That the issuer's keys cannot be had is no fault of the client's. */
-  private ObjectPostProcessor<BearerTokenAuthenticationFilter> issuerMayBeAway(
-      AuthenticationEntryPoint askForToken) {
+  /** An unavailable issuer is a 503, because the token may well be valid. */
+  private ObjectPostProcessor<BearerTokenAuthenticationFilter> handleIssuerOutage(
+      AuthenticationEntryPoint challenge) {
     return new ObjectPostProcessor<>() {
       @Override
       public <F extends BearerTokenAuthenticationFilter> F postProcess(F filter) {
         filter.setAuthenticationFailureHandler(
-            (request, response, refused) -> {
-              if (refused instanceof AuthenticationServiceException) {
-                log.warn("Tokens cannot be checked: {}", refused.getMessage());
+            (request, response, failure) -> {
+              if (failure instanceof AuthenticationServiceException) {
+                log.warn(
+                    "Cannot verify tokens: {}",
+                    NestedExceptionUtils.getMostSpecificCause(failure).toString());
                 response.setHeader(HttpHeaders.RETRY_AFTER, "5");
-                answer(
+                respond(
                     request,
                     response,
-                    Problem.TOKEN_UNCHECKED.exception("The issuer does not answer. Try again."));
+                    Problem.TOKEN_UNCHECKED.exception(
+                        "The token issuer is unavailable. Retry later."));
               } else {
-                askForToken.commence(request, response, refused);
+                challenge.commence(request, response, failure);
               }
             });
         return filter;
@@ -183,14 +175,14 @@ class ApiAccess {
     };
   }
 
-  private void answer(
+  private void respond(
       HttpServletRequest request, HttpServletResponse response, ErrorResponseException problem) {
     if (problems.resolveException(request, response, null, problem) == null) {
       throw problem;
     }
   }
 
-  /** Tells who watches whether the API asks for tokens; it is well either way. */
+  /** Shows whether the API requires tokens; neither status is unhealthy. */
   @Bean
   HealthIndicator accessHealthIndicator(ObjectProvider<JwtDecoder> tokens) {
     String access = tokens.getIfAvailable() == null ? "OPEN" : "TOKENS";

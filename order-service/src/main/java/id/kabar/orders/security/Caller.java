@@ -4,31 +4,14 @@ import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.stereotype.Component;
 
-/** Who asks: the shop, for all orders, or one customer, for his own. */
+/** The caller of the current request: the shop, for all orders, or one customer, for their own. */
 @Component
 public class Caller {
-
-  private static final String FORBIDDEN = "The token is good for no customer's orders: ";
-
-  private static final GrantedAuthority ALL = new SimpleGrantedAuthority("SCOPE_orders:all");
-
-  /**
-   * Who may see which orders, where the API asks for tokens.
-   *
-   * @param customerClaim the claim that holds a customer's email address; a token with it is good
-   *     for his orders alone, one without it needs the scope {@code orders:all}. Null: each token
-   *     is good for all orders
-   */
-  @ConfigurationProperties("orders.access")
-  record AccessSettings(@Nullable String customerClaim) {}
 
   private final @Nullable String claim;
 
@@ -40,25 +23,24 @@ public class Caller {
   public @Nullable EmailAddress customer() {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();
     if (claim == null
-        || claim.isBlank()
-        || !(caller != null && caller.getPrincipal() instanceof Jwt token)) {
+        || !(caller != null && caller.getPrincipal() instanceof Jwt token)
+        || Scope.ALL.isGrantedTo(caller)) {
       return null;
     }
     String address = token.getClaimAsString(claim);
     if (address == null) {
-      if (caller.getAuthorities().stream().anyMatch(ALL::equals)) {
-        return null;
-      }
+
       throw Problem.NOT_ALLOWED.exception(
           "The token has neither the claim " + claim + " nor the scope orders:all.");
     }
     if (Boolean.FALSE.equals(token.getClaimAsBoolean("email_verified"))) {
-      throw Problem.NOT_ALLOWED.exception(FORBIDDEN + "its address is not verified.");
+      throw Problem.NOT_ALLOWED.exception("The token's email address is not verified.");
     }
     try {
       return EmailAddress.read(address);
     } catch (InvalidValue e) {
-      throw Problem.NOT_ALLOWED.exception(FORBIDDEN + claim + " " + e.getMessage() + ".");
+      throw Problem.NOT_ALLOWED.exception(
+          "The token's claim " + claim + " " + e.getMessage() + ".");
     }
   }
 
@@ -67,14 +49,15 @@ public class Caller {
     return own == null || own.spellings().equals(address.spellings());
   }
 
-  /** What tells of the shop's own affairs is not for customers. */
+  /** Rejects customers' tokens. */
   public void requireWholeShop() {
     if (customer() != null) {
-      throw Problem.NOT_ALLOWED.exception("This needs a token that is good for all orders.");
+      throw Problem.NOT_ALLOWED.exception(
+          "A customer's token cannot do this. Use the shop's token, with the scope orders:all.");
     }
   }
 
-  /** A customer orders for himself, and asks for his own orders. */
+  /** Rejects a customer's token for any address but its own. */
   public void requireOwn(EmailAddress address) {
     if (!covers(address)) {
       throw Problem.NOT_ALLOWED.exception(

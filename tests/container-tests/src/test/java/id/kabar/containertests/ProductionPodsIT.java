@@ -168,7 +168,12 @@ class ProductionPodsIT {
             .lines();
     List<String> line =
         new ArrayList<>(
-            List.of("--network-alias=kafka.example.com", "--volume=%s:/tls:ro".formatted(tls)));
+            List.of(
+                "--network-alias=kafka.example.com",
+                // keeps requests to the issuer and the provider inside the test network
+                "--network-alias=login.example.com",
+                "--network-alias=email.example.com",
+                "--volume=%s:/tls:ro".formatted(tls)));
     settings.forEach(setting -> line.add("--env=KAFKA_" + setting));
     line.add(ComposeFile.image("kafka"));
     pods.run("kafka", line);
@@ -184,10 +189,16 @@ class ProductionPodsIT {
     Identity client = certificates.issue("client");
     Map<String, String> values =
         Map.of(
-            "password", PASSWORD,
-            "ca.crt", certificates.authority(),
-            "tls.crt", client.certificate(),
-            "tls.key", client.key());
+            "password",
+            PASSWORD,
+            "NOTIFICATION_ORDERS_OAUTH2_CLIENTSECRET",
+            PASSWORD,
+            "ca.crt",
+            certificates.authority(),
+            "tls.crt",
+            client.certificate(),
+            "tls.key",
+            client.key());
     String example = Checkout.read(Manifests.PRODUCTION + "/secrets.example.yaml");
     return Manifests.of(example).objects().stream()
         .map(

@@ -1,0 +1,64 @@
+package id.kabar.orders.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+
+@ExtendWith(OutputCaptureExtension.class)
+class AccessDiagnosticTest {
+
+  private static final JwtDecoder DECODER =
+      _ -> {
+        throw new BadJwtException("unknown key");
+      };
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, , , true, jwt.issuer-uri",
+    "true, , email, false, jwt.audiences",
+    "true, orders, email, true, customer-payments=false",
+    "true, orders, , true, customer-claim=email"
+  })
+  void unsafeSettingIsAWarningAtStartupAndInDoctor(
+      boolean tokens,
+      @Nullable String audience,
+      @Nullable String claim,
+      boolean customerPayments,
+      String fix,
+      CapturedOutput log) {
+    var server = new OAuth2ResourceServerProperties();
+    server.getJwt().setAudiences(Stream.ofNullable(audience).toList());
+    var diagnostic =
+        new AccessDiagnostic(
+            tokens ? DECODER : null, server, new AccessSettings(claim, customerPayments));
+
+    diagnostic.afterPropertiesSet();
+
+    assertThat(log).contains(fix);
+    assertThat(diagnostic.run())
+        .filteredOn(finding -> finding.severity() == Severity.WARNING)
+        .singleElement()
+        .extracting(Finding::fix)
+        .asString()
+        .contains(fix);
+  }
+
+  @Test
+  void denyingCustomerPaymentsRequiresAWayToIdentifyCustomers() {
+    assertThatThrownBy(() -> new AccessSettings(" ", false))
+        .hasMessageContaining("requires orders.access.customer-claim");
+  }
+}
