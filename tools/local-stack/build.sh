@@ -2,7 +2,7 @@
 # Sourced by ./kabar, which has set $checkout and $jar: builds what is missing or older than its sources. No release has this.
 
 parts='email-stub order-service outbox-relay notification-service'
-rivals='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
+baselines='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
 
 # A part is stale if its jar is missing, or a source is younger than both its jar and our last build of it. The jar
 # that the build repackages keeps the true time; the final one has the same time in every build.
@@ -20,7 +20,7 @@ build() {
   modules=$(printf '%s' "$*" | tr ' ' ',')
   log=$checkout/target/kabar-build.log
   mkdir -p "$checkout/target"
-  printf 'Building %s; the first time takes some minutes. Details: %s\n' "$*" "$log"
+  printf 'Building %s; the first build takes a few minutes. Log: %s\n' "$*" "$log"
   (
     cd "$checkout"
     # The tests of a part need test-servers to be built; they themselves are neither compiled nor run here.
@@ -28,7 +28,7 @@ build() {
   ) 2>&1 | tee "$log" | sed -n 's/^\[INFO\] Building \([a-z-]*\) .*/  \1/p'
   if [ ! -f "$log.done" ]; then
     grep '^\[ERROR\]' "$log" | head -n 20 >&2 || true
-    fail "the build failed; $log has all of it"
+    fail "the build failed; see $log"
   fi
   rm -f "$log.done"
   for part in "$@"; do
@@ -36,8 +36,7 @@ build() {
   done
 }
 
-# What only looks or stops must not wait for a build; what starts a service must not start an old one, unless it is to
-# be as it was (KABAR_BUILD=no).
+# Only commands that start services rebuild stale jars, and KABAR_BUILD=no prevents even that.
 starts_services() {
   [ "${KABAR_BUILD:-}" != no ] || return 1
   for argument in "$@"; do
@@ -52,27 +51,27 @@ starts_services() {
   return 1
 }
 
-asks_for_help() {
+requests_help() {
   for argument in "$@"; do
     case $argument in -h | --help | -V | --version) return 0 ;; esac
   done
   return 1
 }
 
-# The commands as the README of local-stack lists them, for a checkout in which nothing is built yet.
+# Prints the commands from the CLI reference, for a checkout in which nothing is built yet.
 print_commands() {
-  printf 'Usage: ./kabar COMMAND\n\n'
-  sed -n '/^## Commands/,/^Exit codes/{
-    s/ (\[below\](#[a-z]*))//
-    s/^| `\(.*\)` | \(.*\) |$/  \1\
-      \2/p
-  }' "$checkout/tools/local-stack/README.md" | tr -d '`\\'
-  printf '\nNothing is built here yet: `./kabar up` does it, and --help tells more then.\n'
+  printf 'Usage: ./kabar [OPTIONS] COMMAND\n'
+  awk -F ' *[|] *' '
+    /^## Global options/ { exit }
+    /^### / { printf "\n%s:\n", substr($0, 5) }
+    /^[|] \[/ { split($2, name, "`"); printf "  %-14s %s\n", name[2], $3 }
+  ' "$checkout/docs/reference/cli.md"
+  printf '\nNothing is built yet. Run `./kabar up`, or see docs/reference/cli.md for the options.\n'
 }
 
 # before_java COMMAND…: help needs neither a build nor Java
 before_java() {
-  if asks_for_help "$@"; then
+  if requests_help "$@"; then
     if [ ! -f "$jar" ]; then
       print_commands
       exit
@@ -86,7 +85,7 @@ build_what_is_stale() {
   if [ ! -f "$jar" ]; then needed=tools/local-stack; fi
   if starts_services "$@"; then
     if stale tools/local-stack; then needed=tools/local-stack; fi
-    case " $* " in *' bench '*) parts="$parts $rivals tools/benchmarks" ;; esac
+    case " $* " in *' bench '*) parts="$parts $baselines tools/benchmarks" ;; esac
     for part in $parts; do
       if stale "$part"; then needed="$needed $part"; fi
     done

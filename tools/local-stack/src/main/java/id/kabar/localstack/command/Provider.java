@@ -25,7 +25,7 @@ final class Provider {
 
   @Command(
       aliases = "breaks",
-      description = "Enable one of the faults listed in email-stub's README.")
+      description = "Enable one of the faults listed in docs/reference/email-stub.md.")
   void fail(
       @Mixin SiteOption on,
       @Parameters(

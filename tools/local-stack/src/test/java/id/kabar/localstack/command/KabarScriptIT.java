@@ -44,7 +44,7 @@ class KabarScriptIT {
 
     Run help = run(checkout, Map.of(), "./kabar " + question);
 
-    assertThat(help.output()).contains("up [-d]", "./kabar up").doesNotContain(BUILD);
+    assertThat(help.output()).contains("Start all services", "./kabar up").doesNotContain(BUILD);
     assertThat(help.code()).isZero();
   }
 
@@ -101,7 +101,8 @@ class KabarScriptIT {
     Files.copy(
         CHECKOUT.resolve("kabar"), checkout.resolve("kabar"), StandardCopyOption.COPY_ATTRIBUTES);
     Files.createDirectories(checkout.resolve("tools/local-stack"));
-    for (String file : List.of("tools/local-stack/build.sh", "tools/local-stack/README.md")) {
+    for (String file : List.of("tools/local-stack/build.sh", "docs/reference/cli.md")) {
+      Files.createDirectories(checkout.resolve(file).getParent());
       Files.copy(CHECKOUT.resolve(file), checkout.resolve(file));
     }
     Path build = checkout.resolve("mvnw");
