@@ -1,7 +1,6 @@
 /**
- * Sends one email per payment. An email passes the packages {@code inbox}, {@code content} and
- * {@code provider}, and {@code letters} if it has failed for good. The README tells what the others
- * do.
+ * Sends one email per order event. An event passes through {@code consumer}, {@code store}, {@code
+ * delivery}, {@code content} and {@code provider}.
  */
 @NullMarked
 package id.kabar.notification;

@@ -25,7 +25,9 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "id.kabar.notification.provider..", "id.kabar.notification.customers")
+              "id.kabar.notification.provider..",
+              "id.kabar.notification.customers",
+              "id.kabar.notification.orderservice")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.springframework.web.client..", "java.net.http..");

@@ -8,13 +8,22 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import id.kabar.notification.content.EmailKinds;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An order-service that knows some orders, all of the same customer. */
 final class GivenOrders {
 
   private final WireMockServer server = new WireMockServer(wireMockConfig().dynamicPort());
+
+  private final Map<UUID, ArrayNode> events = new ConcurrentHashMap<>();
 
   GivenOrders() {
     server.start();
@@ -34,7 +43,7 @@ final class GivenOrders {
     String json =
         """
         {"id":"%s","customerEmail":"%s","totalAmount":15000000,"currency":"IDR","status":"%s",\
-        "createdAt":"2026-11-30T10:15:00Z","paidAt":%s}"""
+        "createdAt":"2026-11-30T10:15:00Z","paidAt":%s,"orderNumber":"INV/%1$s"}"""
             .formatted(
                 order,
                 OrderPaidRecords.ADDRESS,
@@ -42,17 +51,49 @@ final class GivenOrders {
                 paidAt == null ? "null" : "\"" + paidAt + "\"");
     answers(order + "", json);
     answers(order + "/customer", "{\"customerEmail\":\"%s\"}".formatted(OrderPaidRecords.ADDRESS));
-    answers(order + "/event", "{\"state\":\"PUBLISHED\"}");
+    events.put(order, JsonMapper.shared().createArrayNode());
+    if (paidAt != null) { // as if version 0.1.0 had recorded it: without an event id
+      add(order, EmailKinds.RECEIPT_TYPE, paidAt, OrderPaidRecords.json(order, order))
+          .putNull("eventId");
+    }
+    serveEvents(order);
     server.stubFor(
         get(urlPathEqualTo("/orders"))
             .withQueryParam("customerEmail", equalTo(OrderPaidRecords.ADDRESS))
             .willReturn(okJson("{\"orders\":[%s],\"next\":null}".formatted(json))));
+    server.stubFor(
+        get(urlPathEqualTo("/orders"))
+            .withQueryParam("orderNumber", equalTo("INV/" + order))
+            .willReturn(okJson("{\"orders\":[%s]}".formatted(json))));
     return order;
   }
 
   /** Its event is still in the outbox. */
   void waits(UUID order, String waitsFor) {
-    answers(order + "/event", "{\"state\":\"WAITING\",\"waitsFor\":\"%s\"}".formatted(waitsFor));
+    ((ObjectNode) events.get(order).get(0)).put("state", "WAITING").put("waitsFor", waitsFor);
+    serveEvents(order);
+  }
+
+  /** Adds a published event to the order. */
+  void published(UUID order, String type, String json) {
+    add(order, type, Instant.now(), json);
+    serveEvents(order);
+  }
+
+  private ObjectNode add(UUID order, String type, Instant at, String json) {
+    JsonNode data = JsonMapper.shared().readTree(json);
+    return events
+        .get(order)
+        .addObject()
+        .put("type", type)
+        .put("state", "PUBLISHED")
+        .put("occurredAt", at.toString())
+        .set("eventId", data.get("eventId"))
+        .set("data", data);
+  }
+
+  private void serveEvents(UUID order) {
+    answers(order + "/events", "{\"events\":" + events.get(order) + "}");
   }
 
   /** Nobody tells of it any more. */

@@ -62,7 +62,7 @@ class OperatorIT extends RunningService {
           GET  | /dead-letters/9999999          |                  | 404 | no-such-letter     | 9999999
           GET  | /dead-letters/x                |                  | 400 | bad-request        | id
           POST | /dead-letters/9999999/replay   |                  | 404 | no-such-letter     | 9999999
-          POST | /dead-letters/replay           | {"couse":"BAD"}  | 400 | bad-request        | couse: not known here
+          POST | /dead-letters/replay           | {"couse":"BAD"}  | 400 | bad-request        | couse: unknown field
           POST | /dead-letters/replay           | {"cause":"BAD"}  | 400 | bad-request        | cause: expected one of [POISON
           POST | /dead-letters/replay           | {"limit":10001}  | 400 | bad-request        | between 1 and 10000
           POST | /dead-letters/replay           | {"perSecond":0}  | 400 | bad-request        | between 1 and 500
@@ -72,7 +72,7 @@ class OperatorIT extends RunningService {
           GET  | /dead-letters/jobs/9999999     |                  | 404 | no-such-replay     | 9999999
           POST | /dead-letters/jobs/9999999/cancel |               | 404 | no-such-replay     | 9999999
           POST | /dead-letters/replay           | not json         | 400 | bad-request        | valid JSON
-          POST | /dead-letters/replay           | {"state":"DISCARDED"} | 400 | bad-request   | only open letters
+          POST | /dead-letters/replay           | {"state":"DISCARDED"} | 400 | bad-request   | only OPEN dead letters
           PUT  | /dead-letters                  | {}               | 405 | method-not-allowed |
           GET  | /nothing-here                  |                  | 404 | not-found          |
           """)

@@ -30,7 +30,7 @@ class OrderHistoryIT extends RunningService {
     assertThat(steps(history))
         .containsExactly("ORDERED", "PAID", "PUBLISHED", "RECEIVED", "ACCEPTED");
     assertThat(history.toString())
-        .contains("in Kafka: partition ", "message message-" + event, "s***@pelanggan.example")
+        .contains("partition ", "message message-" + event, "s***@pelanggan.example")
         .doesNotContain(OrderPaidRecords.ADDRESS);
     assertThat(history.get("waits")).isEmpty();
   }
@@ -38,13 +38,13 @@ class OrderHistoryIT extends RunningService {
   @Test
   void whatHasNotHappenedIsNamedWithItsReason() {
     assertThat(waits(ORDERS.order(null))).isEqualTo("its payment");
-    UUID paid = ORDERS.paid();
-    assertThat(waits(paid)).contains("to read it from Kafka", "an operator has discarded it");
+    UUID paid = ORDERS.order(Instant.now());
+    assertThat(waits(paid)).contains("to read it from Kafka");
     ORDERS.waits(paid, "the relays, which sari has paused: a move");
     assertThat(waits(paid)).isEqualTo("the relays, which sari has paused: a move");
     PROVIDER.asksForAPause(429, "60");
     UUID order = paidOrder(event);
-    eventually().until(() -> waits(order).equals("the provider, which asked for a pause"));
+    eventually().until(() -> waits(order).equals("the provider's rate limit or quota"));
     assertThat(history(order).at("/waits/0/until").isNull()).isFalse();
   }
 
@@ -56,7 +56,7 @@ class OrderHistoryIT extends RunningService {
 
     assertThat(steps(history(order))).contains("PAID", "FAILED", "GIVEN_UP");
     assertThat(waits(order))
-        .isEqualTo("a person: dead letter " + idOf(event) + " is open, REJECTED");
+        .isEqualTo("an operator to resolve dead letter " + idOf(event) + " (REJECTED)");
   }
 
   @Test
@@ -68,7 +68,7 @@ class OrderHistoryIT extends RunningService {
     JsonNode history = history(order);
 
     assertThat(steps(history)).containsExactly("PAID", "PUBLISHED", "RECEIVED", "ACCEPTED");
-    assertThat(history.get("note").asString()).startsWith("Only what notification-service knows");
+    assertThat(history.get("note").asString()).startsWith("The history may be incomplete");
     assertThat(operator().call("GET", "/orders/" + UUID.randomUUID(), null).status())
         .isEqualTo(404);
     assertThat(operator().call("GET", "/orders/x", null).status()).isEqualTo(400);
@@ -116,7 +116,7 @@ class OrderHistoryIT extends RunningService {
     JsonNode history = history(order);
     assertThat(steps(history)).contains("SENT_AGAIN").endsWith("ACCEPTED");
     assertThat(history.toString())
-        .contains("operator sends it again to s***@neu.example: mistyped");
+        .contains("operator resent the receipt email to s***@neu.example: mistyped");
     assertThat(PROVIDER.callsFor(event)).isEqualTo(1);
   }
 
@@ -126,9 +126,9 @@ class OrderHistoryIT extends RunningService {
     awaitSent(event);
     String why = "{\"reason\":\"asked for\"}";
     String emails = "/orders/" + order + "/emails";
-    assertThat(post(emails, "{}").text()).contains("give a reason");
+    assertThat(post(emails, "{}").text()).contains("reason: required");
     assertThat(post(emails, "{\"to\":\"siti\",\"reason\":\"x\"}").text())
-        .contains("give one address");
+        .contains("must be one address");
     assertThat(post(emails, why).status()).isEqualTo(200);
 
     eventually().until(() -> history(order).get("waits").isEmpty());
@@ -171,17 +171,17 @@ class OrderHistoryIT extends RunningService {
   void nothingIsSentAgainWhileTheFirstIsOnItsWay() {
     PROVIDER.asksForAPause(429, "60");
     UUID order = paidOrder(event);
-    eventually().until(() -> waits(order).equals("the provider, which asked for a pause"));
+    eventually().until(() -> waits(order).equals("the provider's rate limit or quota"));
     String why = "{\"reason\":\"asked for\"}";
 
-    assertThat(post("/orders/" + order + "/emails", why).text()).contains("still on its way");
+    assertThat(post("/orders/" + order + "/emails", why).text()).contains("still pending");
     UUID notArrived = ORDERS.order(Instant.now());
     assertThat(post("/orders/" + notArrived + "/emails", why).status()).isEqualTo(409);
     openGate();
     PROVIDER.reset();
     awaitSent(event);
     String taken = "{\"reason\":\"asked for\",\"key\":\"%s\"}".formatted(event);
-    assertThat(post("/orders/" + order + "/emails", taken).text()).contains("make a new UUID");
+    assertThat(post("/orders/" + order + "/emails", taken).text()).contains("use a new UUID");
   }
 
   @Test

@@ -64,7 +64,7 @@ class ListenersHealth implements HealthIndicator {
     Gauge.builder(
             "notification.oldest_waiting",
             () -> waiting == null ? Double.NaN : waiting.oldest().toMillis() / 1_000.0)
-        .description("How long the oldest email in the inbox should have gone")
+        .description("Age of the oldest email in the inbox")
         .baseUnit("seconds")
         .register(meters);
     Gauge.builder(
@@ -75,7 +75,7 @@ class ListenersHealth implements HealthIndicator {
                     : stuck().toMillis() / 1_000.0)
         .description(
             "How long emails or events have been due without one being finished; NaN if database or"
-                + " Kafka does not tell")
+                + " Kafka is unavailable")
         .baseUnit("seconds")
         .register(meters);
   }

@@ -2,8 +2,8 @@ package id.kabar.notification.consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.OrderPaid;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
@@ -26,11 +26,12 @@ import org.springframework.stereotype.Component;
 @Component
 public class NewEmails {
 
+  private final EmailKinds kinds;
   private final Duration ledgerRetention;
   private final Clock clock;
 
-  NewEmails(NotificationSettings settings, Clock clock) {
-
+  NewEmails(EmailKinds kinds, NotificationSettings settings, Clock clock) {
+    this.kinds = kinds;
     this.ledgerRetention = settings.ledger().retention();
     this.clock = clock;
   }
@@ -41,22 +42,19 @@ public class NewEmails {
    * @throws UnreadableRecord if it holds no valid event
    */
   List<NewEmail> of(ConsumerRecord<byte[], byte @Nullable []> record) {
-    OrderPaid paid =
-        OrderPaid.read(StoredHeaders.text(record.headers(), StoredHeaders.TYPE), record.value());
-    var event =
-        new Envelope(
-            paid.eventId(), paid.orderId(), OrderPaid.TYPE, Objects.requireNonNull(record.value()));
-    return List.of(email(event, record.key(), record.headers(), Origin.of(record)));
+    Envelope event =
+        kinds.read(StoredHeaders.text(record.headers(), StoredHeaders.TYPE), record.value());
+    return withCopy(email(event, record.key(), record.headers(), Origin.of(record)));
   }
 
   /** Returns the emails of an event that was not read from Kafka. */
   public List<NewEmail> of(Envelope event, Headers headers, @Nullable Origin origin) {
-    return List.of(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
+    return withCopy(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
   }
 
   /** Returns an operator's resend, which has no copy and waits for no missing event. */
   public NewEmail resend(Envelope event) {
-    var position = new OrderPosition(sequence(StoredEvent.of(event.data())), null, null);
+    var position = new OrderPosition(StoredEvent.of(event.data()).sequence(), null, null);
     return new NewEmail(
         event,
         key(event),
@@ -73,12 +71,8 @@ public class NewEmails {
     if (occurredAt == null) {
       occurredAt = origin == null ? clock.instant() : origin.at();
     }
-    var position = new OrderPosition(sequence(fields), predecessor(event, fields), null);
+    var position = new OrderPosition(fields.sequence(), predecessor(event, fields), null);
     return new NewEmail(event, key, headers, origin, occurredAt, position);
-  }
-
-  private static int sequence(StoredEvent fields) {
-    return Math.max(1, fields.json().path("sequence").intValue(1));
   }
 
   /**
@@ -86,11 +80,30 @@ public class NewEmails {
    */
   private @Nullable UUID predecessor(Envelope event, StoredEvent fields) {
     Instant at = fields.time("previousEventAt");
-    if (sequence(fields) == 1
+    if (fields.sequence() == 1
         || (at != null && at.plus(ledgerRetention).isBefore(clock.instant()))) {
       return null;
     }
     return Objects.requireNonNullElse(fields.uuid("previousEventId"), event.orderId());
+  }
+
+  private List<NewEmail> withCopy(NewEmail original) {
+    Envelope copy = kinds.shopCopy(original.envelope()).orElse(null);
+    if (copy == null) {
+      return List.of(original);
+    }
+    var position =
+        new OrderPosition(original.position().sequence(), null, original.envelope().eventId());
+    Headers headers = typed(original.headers(), StoredHeaders.COPY_TYPE, copy);
+    return List.of(
+        original,
+        new NewEmail(
+            copy,
+            original.recordKey(),
+            headers,
+            original.origin(),
+            original.occurredAt(),
+            position));
   }
 
   private static Headers typed(Headers headers, String name, Envelope event) {

@@ -1,7 +1,9 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.store.AuditLog;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.DeadLetters;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Instant;
@@ -21,12 +23,31 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.ModelAndView;
 
-/** One letter at a time: look, count, replay, discard; and the page that does it for people. */
+/** Lists dead letters, and shows, replays or discards a single one. */
 @RestController
 @RequestMapping("/dead-letters")
-record DeadLetterController(Letters letters, Replays replays) {
+class DeadLetterController {
 
   private static final int LARGEST_PAGE = 500;
+
+  private final Letters letters;
+  private final DeadLetterSummaries summaries;
+  private final Replays replays;
+  private final DeadLetters store;
+  private final AuditLog audit;
+
+  DeadLetterController(
+      Letters letters,
+      DeadLetterSummaries summaries,
+      Replays replays,
+      DeadLetters store,
+      AuditLog audit) {
+    this.letters = letters;
+    this.summaries = summaries;
+    this.replays = replays;
+    this.store = store;
+    this.audit = audit;
+  }
 
   @GetMapping("/")
   ModelAndView page() {
@@ -34,7 +55,7 @@ record DeadLetterController(Letters letters, Replays replays) {
   }
 
   /** One page; the next one starts after {@code next}, if there is any. */
-  record Page(List<Letter> letters, @Nullable Long next) {}
+  record Page(List<DeadLetterSummary> letters, @Nullable Long next) {}
 
   @GetMapping
   Page list(
@@ -48,7 +69,7 @@ record DeadLetterController(Letters letters, Replays replays) {
     Problems.within("limit", limit, LARGEST_PAGE);
     var filter = new LetterFilter(cause, state, orderId, since, until, null);
     List<Letter> found = letters.list(filter, after, limit);
-    return new Page(found, found.size() < limit ? null : found.getLast().id());
+    return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
   }
 
   @GetMapping("/causes")
@@ -67,7 +88,7 @@ record DeadLetterController(Letters letters, Replays replays) {
    * @param obstacle what a replay would be refused for; null if nothing
    */
   record Whole(
-      Letter letter,
+      DeadLetterSummary letter,
       @Nullable Object payload,
       int payloadBytes,
       @Nullable Map<String, String> headers,
@@ -84,12 +105,12 @@ record DeadLetterController(Letters letters, Replays replays) {
     Letter letter = existing(id);
     if (full) {
       Problems.requireSightOfAddresses(request);
-      letters.seen(operator.getName(), id, null);
+      audit.addressShown(operator.getName(), id, null);
     }
     LetterContent content = letters.content(id);
     Refusal refusal = letter.refusal();
     return new Whole(
-        letter,
+        summaries.of(letter),
         full ? content.whole() : content.masked(),
         content.payload() == null ? 0 : content.payload().length,
         full ? content.headersAsText() : null,
@@ -128,7 +149,7 @@ record DeadLetterController(Letters letters, Replays replays) {
   Letter discard(@PathVariable long id, @RequestBody Discard request, Principal operator) {
     existing(id);
     String reason = Problems.reason(request.reason(), "discard");
-    if (letters.discard(List.of(id), operator.getName(), reason, null) == 0) {
+    if (store.discard(List.of(id), operator.getName(), reason, null) == 0) {
       throw refused(
           switch (existing(id).state()) {
             case OPEN -> Refusal.BEING_REPLAYED;
@@ -142,7 +163,12 @@ record DeadLetterController(Letters letters, Replays replays) {
   private Letter existing(long id) {
     return letters
         .find(id)
-        .orElseThrow(() -> Problems.of(HttpStatus.NOT_FOUND, "no-such-letter", "No letter " + id));
+        .orElseThrow(
+            () ->
+                Problems.of(
+                    HttpStatus.NOT_FOUND,
+                    "no-such-letter",
+                    "Dead letter " + id + " does not exist."));
   }
 
   private static ErrorResponseException refused(Refusal refusal) {

@@ -3,10 +3,11 @@ package id.kabar.notification.deadletter;
 import static id.kabar.notification.event.DeadLetterHeaders.text;
 import static id.kabar.notification.event.DeadLetterHeaders.uuid;
 
-import id.kabar.notification.deadletter.Letters.NewLetter;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.DeadLetters;
+import id.kabar.notification.store.NewDeadLetter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -19,11 +20,17 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes in what others put into the dead-letter topic: instances of version 0.1, which keep their
- * letters nowhere else at first, and people. Our own copies are known by their id, and passed by.
+ * Stores the dead letters that other producers, such as version 0.1.0, write to the dead-letter
+ * topic. This service's own copies carry an id header and are skipped.
  */
 @Component
-record DeadLetterListener(Letters letters) {
+class DeadLetterListener {
+
+  private final DeadLetters store;
+
+  DeadLetterListener(DeadLetters store) {
+    this.store = store;
+  }
 
   @KafkaListener(
       id = "dead-letters",
@@ -33,11 +40,11 @@ record DeadLetterListener(Letters letters) {
       concurrency = "1")
   void on(ConsumerRecord<byte[], byte @Nullable []> record) {
     if (record.headers().lastHeader(DeadLetterHeaders.ID) == null) {
-      letters.take(letterIn(record), true);
+      store.add(letterIn(record));
     }
   }
 
-  static NewLetter letterIn(ConsumerRecord<byte[], byte @Nullable []> record) {
+  static NewDeadLetter letterIn(ConsumerRecord<byte[], byte @Nullable []> record) {
     Headers headers = record.headers();
     Origin own = Origin.of(record);
     Origin origin = DeadLetterHeaders.origin(headers);
@@ -48,8 +55,8 @@ record DeadLetterListener(Letters letters) {
     String reference =
         event != null
             ? "event:" + event // else it is known by the record it came in
-            : Letters.reference(origin != null ? origin : own);
-    return new NewLetter(
+            : NewDeadLetter.referenceOf(origin != null ? origin : own);
+    return new NewDeadLetter(
         known != null ? known : reference,
         event,
         order != null ? order : uuid(record.key()),

@@ -11,13 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A dead letter as operators see it; nothing in it names the customer.
  *
- * @param replays people asked for
- * @param redrives nobody asked for, as far as they count
+ * @param replays requested by operators
+ * @param redrives automatic retries that count toward the limit
  * @param quarantined whether only force replays it
- * @param redrivesItself whether it will be sent again without anybody doing anything
+ * @param redrivesItself whether it will be retried automatically
+ * @param nextRetryAt the earliest time of that retry, provided that the provider is available
  * @param refusal what a replay would be refused for; null if nothing
  */
-record Letter(
+public record Letter(
     long id,
     @Nullable UUID eventId,
     @Nullable UUID orderId,
@@ -31,22 +32,30 @@ record Letter(
     Instant lastFailedAt,
     boolean quarantined,
     boolean redrivesItself,
+    @Nullable Instant nextRetryAt,
+    @JsonIgnore @Nullable String type,
+    @JsonIgnore String headers,
     @JsonIgnore @Nullable Refusal refusal,
     @JsonIgnore @Nullable String originTopic,
     @JsonIgnore int originPartition,
     @JsonIgnore long originOffset,
     @JsonIgnore @Nullable Instant originAt) {
 
-  /** Where it stands. */
-  enum State {
-    /** Somebody has to look at it. */
+  /** The life cycle. */
+  public enum State {
+    /** Waiting for an operator or an automatic retry. */
     OPEN,
-    /** On its way again; it ends as RESOLVED, or OPEN once more. */
+    /** Back in the inbox; it ends as RESOLVED, or OPEN once more. */
     REPLAYED,
     /** The email was sent after all. */
     RESOLVED,
-    /** Somebody decided that it need not be sent. */
+    /** An operator decided that it need not be sent. */
     DISCARDED
+  }
+
+  @JsonIgnore
+  public boolean isUnresolved() {
+    return state == State.OPEN;
   }
 
   /** The record that failed. */
@@ -63,11 +72,12 @@ record Letter(
       Instant at,
       Cause cause,
       String detail,
+      @Nullable String provider,
       @Nullable Integer providerStatus,
       boolean outcomeUnknown) {}
 
   /**
-   * What somebody did to it.
+   * An audit entry.
    *
    * @param job the replay it belongs to
    */

@@ -2,20 +2,19 @@ package id.kabar.notification.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.operator.MaskedAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,26 +25,20 @@ import tools.jackson.databind.node.ObjectNode;
 @SuppressWarnings("ArrayRecordComponent") // bytes as they came; nobody compares them
 record LetterContent(byte @Nullable [] recordKey, byte @Nullable [] payload, String headers) {
 
-  /** What may be shown as it is; a field nobody knows could hold anything. */
-  private static final List<String> HARMLESS =
-      List.of("eventId", "orderId", "totalAmount", "currency", "paidAt");
-
   private static final String ADDRESS = "customerEmail";
 
   private static final JsonMapper JSON = JsonMapper.shared();
+
+  String type() {
+    return StoredHeaders.type(StoredHeaders.read(headers));
+  }
 
   /** Returns the known fields with the address masked; null if the payload is no JSON object. */
   @Nullable JsonNode masked() {
     if (!(parsed() instanceof ObjectNode event)) {
       return null;
     }
-    ObjectNode shown = JsonNodeFactory.instance.objectNode();
-    for (String field : HARMLESS) {
-      JsonNode value = event.get(field);
-      if (value != null && value.isValueNode()) {
-        shown.set(field, value);
-      }
-    }
+    ObjectNode shown = new StoredEvent(event).withoutPersonalData();
     JsonNode address = event.get(ADDRESS);
     if (address != null && address.isString()) {
       shown.put(ADDRESS, MaskedAddress.of(address.stringValue()));

@@ -2,9 +2,10 @@ package id.kabar.notification.deadletter;
 
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
-import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.DeadLetters;
+import id.kabar.notification.store.TopicCopy;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -34,8 +35,8 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Copies dead letters to the dead-letter topic, for whoever listens there. Published before it is
- * marked: a crash in between repeats a copy, the other way round would lose it.
+ * Copies dead letters to the dead-letter topic, for other consumers. Published before it is marked:
+ * a crash in between repeats a copy, the other way round would lose it.
  */
 @Component
 class LetterCopies {
@@ -59,18 +60,8 @@ class LetterCopies {
       limit 100
       """;
 
-  /** One that has failed once more meanwhile needs another copy. */
-  private static final String COPIED =
-      """
-      update dead_letter d
-      set dead_letter_partition = copy.partition, dead_letter_offset = copy.place
-      from json_to_recordset(cast(:copies as json))
-          as copy (id bigint, failed_at timestamptz, partition integer, place bigint)
-      where d.id = copy.id
-        and d.last_failed_at = copy.failed_at
-      """;
-
   private final JdbcClient jdbc;
+  private final DeadLetters store;
   private final KafkaTemplate<byte[], byte[]> kafka;
   private final NotificationSettings settings;
   private final TransactionTemplate transaction;
@@ -82,11 +73,13 @@ class LetterCopies {
 
   LetterCopies(
       JdbcClient jdbc,
+      DeadLetters store,
       KafkaTemplate<byte[], byte[]> kafka,
       NotificationSettings settings,
       TransactionTemplate transaction,
       MeterRegistry meters) {
     this.jdbc = jdbc;
+    this.store = store;
     this.kafka = kafka;
     this.settings = settings;
     this.transaction = transaction;
@@ -111,16 +104,13 @@ class LetterCopies {
     }
   }
 
-  /** Where a copy lies. */
-  private record Copy(long id, OffsetDateTime failedAt, int partition, long place) {}
-
   @Scheduled(fixedDelay = 1_000)
   void copy() {
     try {
       while (restUntil - System.nanoTime() <= 0
           && Boolean.TRUE.equals(transaction.execute(status -> copyBatch()))) {}
     } catch (DataAccessException | TransactionException e) {
-      log.debug("Cannot look for dead letters to copy", e);
+      log.debug("Failed to query the dead letters to copy", e);
     }
   }
 
@@ -137,16 +127,16 @@ class LetterCopies {
     if (letters.isEmpty()) {
       return false;
     }
-    List<Copy> copies = publish(letters);
-    jdbc.sql(COPIED).param("copies", Rows.of(copies)).update();
+    List<TopicCopy> copies = publish(letters);
+    store.markCopied(copies);
     if (copies.size() < letters.size()) {
       restUntil = System.nanoTime() + settings.deadLetters().pause().toNanos();
     }
     return letters.size() == BATCH;
   }
 
-  private List<Copy> publish(List<Letter> letters) {
-    List<Copy> copies = new ArrayList<>();
+  private List<TopicCopy> publish(List<Letter> letters) {
+    List<TopicCopy> copies = new ArrayList<>();
     long deadline = System.nanoTime() + settings.deadLetters().publishTimeout().toNanos();
     Letter letter = letters.getFirst();
     try {
@@ -160,7 +150,8 @@ class LetterCopies {
         try {
           long left = Math.max(0, deadline - System.nanoTime());
           var place = sent.get(i).get(left, TimeUnit.NANOSECONDS).getRecordMetadata();
-          copies.add(new Copy(letter.id(), letter.failedAt(), place.partition(), place.offset()));
+          copies.add(
+              new TopicCopy(letter.id(), letter.failedAt(), place.partition(), place.offset()));
         } catch (ExecutionException | TimeoutException e) {
           notPublished(letter, e);
         }
@@ -186,10 +177,10 @@ class LetterCopies {
   private void notPublished(Letter letter, Exception e) {
     unpublished.increment();
     log.error(
-        "Dead letter {} cannot be copied to {}: {}",
+        "Failed to copy dead letter {} to {}; retrying: {}",
         letter.id(),
         settings.topics().deadLetters(),
-        NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName());
+        NestedExceptionUtils.getMostSpecificCause(e).toString());
   }
 
   private Letter letter(ResultSet row) throws SQLException {

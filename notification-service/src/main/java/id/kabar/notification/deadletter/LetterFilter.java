@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which letters; what is absent does not restrict.
+ * Selects dead letters. A null component matches everything.
  *
  * @param since the last failure was then or later
  * @param until the last failure was before then
@@ -27,8 +27,8 @@ record LetterFilter(
 
   private static final int IDS_IN_WORDS = 20;
 
-  /** The same letters, as far as they are open. */
-  LetterFilter open() {
+  /** Restricts the filter to the state OPEN. */
+  LetterFilter unresolved() {
     return new LetterFilter(cause, Letter.State.OPEN, orderId, since, until, ids);
   }
 
@@ -44,7 +44,7 @@ record LetterFilter(
     return parameters;
   }
 
-  /** As people would say it. */
+  /** Describes the filter for the audit trail. */
   String inWords() {
     var restrictions = new LinkedHashMap<String, @Nullable Object>();
     restrictions.put("state ", state);
@@ -52,14 +52,14 @@ record LetterFilter(
     restrictions.put("order ", orderId);
     restrictions.put("since ", since);
     restrictions.put("until ", until);
-    restrictions.put("letters ", ids == null || ids.size() > IDS_IN_WORDS ? null : ids);
+    restrictions.put("ids ", ids == null || ids.size() > IDS_IN_WORDS ? null : ids);
     restrictions.put(
-        "number of letters ", ids == null || ids.size() <= IDS_IN_WORDS ? null : ids.size());
+        "number of ids ", ids == null || ids.size() <= IDS_IN_WORDS ? null : ids.size());
     String words =
         restrictions.entrySet().stream()
             .filter(each -> each.getValue() != null)
             .map(each -> each.getKey() + each.getValue())
             .collect(Collectors.joining(", "));
-    return words.isEmpty() ? "all letters" : words;
+    return words.isEmpty() ? "all dead letters" : words;
   }
 }

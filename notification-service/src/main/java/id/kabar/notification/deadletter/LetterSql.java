@@ -3,19 +3,17 @@ package id.kabar.notification.deadletter;
 /** The statements of {@link Letters}. */
 final class LetterSql {
 
-  /**
-   * A letter together with what became of its event. An attempt of unknown outcome, longer ago than
-   * the provider remembers keys, is repeated by nobody but a person with a reason.
-   */
+  /** A dead letter with what the ledger and the settings allow to be done with it. */
   private static final String LETTERS =
       """
       select *,
-             obstacle is null and cause = 'PROVIDER_UNAVAILABLE' and event_id is not null and redrives < :rounds
-               as redrives_itself,
+             case when redrives_itself then last_failed_at + least(
+                 cast(:pause as interval) * (power(2, least(redrives, 20)) - 1), cast(:maxPause as interval))
+             end as next_retry_at,
              case when quarantined and obstacle is null then 'TOO_MANY_REPLAYS' else obstacle end as refusal
       from (
           select d.id, d.event_id, d.order_id, d.cause, d.detail, d.state, d.attempts, d.replays, d.redrives,
-                 d.first_failed_at, d.last_failed_at,
+                 d.first_failed_at, d.last_failed_at, d.headers, p.type,
                  d.origin_topic, coalesce(d.origin_partition, 0) as origin_partition,
                  coalesce(d.origin_offset, 0) as origin_offset, d.origin_at,
                  d.state = 'OPEN' and d.replays >= :maxReplays as quarantined,
@@ -23,11 +21,16 @@ final class LetterSql {
                       when p.state = 'SENT' and d.state in ('OPEN', 'REPLAYED') then 'ALREADY_SENT'
                       when d.state = 'REPLAYED' then 'ON_ITS_WAY'
                       when d.state <> 'OPEN' then 'NOT_OPEN'
-                      when p.unknown_since <= now() - cast(:keyWindow as interval) then 'OUTCOME_UNKNOWN'
+                      when p.unknown_since <= now() - coalesce(
+                          cast(cast(:keyWindows as json) ->> coalesce(p.unknown_provider, '') as interval), '0')
+                          then 'OUTCOME_UNKNOWN'
                  end as obstacle
           from dead_letter d
-          left join processed_event p on p.event_id = d.event_id
-      ) letter
+          left join lateral (select * from processed_event where event_id = d.event_id offset 0) p on true
+      ) letter, lateral (
+          select state = 'OPEN' and cause = 'PROVIDER_UNAVAILABLE' and obstacle is null
+                 and event_id is not null and redrives < :rounds as redrives_itself
+      ) redrive
       """;
 
   private static final String MATCHES =
@@ -51,20 +54,19 @@ final class LetterSql {
 
   static final String FIND = LETTERS + "where id = :id";
 
-  /**
-   * Open letters that were in the way of an outage only. After every round that came back the wait
-   * is twice as long. To test the provider one is enough, where no other email is due.
-   */
-  static final String STRANDED =
+  static final String OF_ORDER =
+      LETTERS + "where order_id = :order or event_id = any(:events) order by id";
+
+  /** A probe is needed only if no other email is due. */
+  static final String DUE_FOR_REDRIVE =
       "select id from ("
           + LETTERS
           + """
-          ) stranded
+          ) candidate
           where redrives_itself
-            and last_failed_at <= now() - least(
-                    cast(:pause as interval) * (power(2, redrives) - 1), cast(:longestPause as interval))
-            and (not :test or not exists (select from inbox where due_at <= now()))
-          order by last_failed_at, id
+            and next_retry_at <= now()
+            and (not :probe or not exists (select from inbox where due_at <= now()))
+          order by :probe and attempts > 0, last_failed_at, id
           limit :limit
           """;
 
@@ -77,7 +79,7 @@ final class LetterSql {
   /** By the event, or by the letter if nobody could read which event it is. */
   static final String ATTEMPTS =
       """
-      select number, at, cause, detail, provider_status, outcome_unknown
+      select number, at, cause, detail, provider, provider_status, outcome_unknown
       from attempt
       where event_id = (select event_id from dead_letter where id = :id)
          or letter_id = :id
@@ -94,100 +96,6 @@ final class LetterSql {
           limit 200
       ) latest
       order by at
-      """;
-
-  static final String AUDIT =
-      """
-      insert into dead_letter_audit (operator, action, letter_id, filter, count, reason, job_id)
-      values (:operator, :action, cast(:letter as bigint), cast(:filter as text), :count, cast(:reason as text), cast(:job as bigint))
-      """;
-
-  /**
-   * Waits for letters that are being copied. Every letter keeps its own line: the filter's says
-   * only how many.
-   */
-  static final String DISCARD =
-      """
-      with open as (
-          select id from dead_letter
-          where id = any(cast(:ids as bigint[])) and state = 'OPEN'
-          order by id
-          for update
-      ), discarded as (
-          update dead_letter d
-          set state = 'DISCARDED', settled_at = now()
-          from open
-          where d.id = open.id
-          returning d.id
-      ), acts as (
-          insert into dead_letter_audit (operator, action, letter_id, count, reason)
-          select :operator, 'DISCARD', id, 1, :reason
-          from discarded
-      ), filtered as (
-          insert into dead_letter_audit (operator, action, filter, count, reason)
-          select :operator, 'DISCARD_FILTER', cast(:filter as text), (select count(*) from discarded), :reason
-          where cast(:filter as text) is not null
-      )
-      select count(*) from discarded
-      """;
-
-  /**
-   * A further failure updates its letter and opens it again; an older one, or the same record read
-   * once more, is no news. An event's attempts are on record already; those of what cannot be read
-   * are noted here.
-   */
-  static final String TAKE =
-      """
-      with taken as (
-          insert into dead_letter as d
-              (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at,
-               origin_topic, origin_partition, origin_offset, origin_at,
-               dead_letter_partition, dead_letter_offset, record_key, payload, headers)
-          select reference, event_id, order_id, cause, detail, 'OPEN', attempts, first_failed_at, last_failed_at,
-                 origin ->> 'topic', cast(origin ->> 'partition' as integer),
-                 cast(origin ->> 'offset' as bigint), cast(origin ->> 'at' as timestamptz),
-                 copy_partition, copy_offset, decode(record_key, 'base64'), decode(payload, 'base64'),
-                 cast(headers as json)
-          from json_to_record(cast(:letter as json)) as l (
-              reference text, event_id uuid, order_id uuid, cause text, detail text, attempts integer,
-              first_failed_at timestamptz, last_failed_at timestamptz, origin json,
-              copy_partition integer, copy_offset bigint, record_key text, payload text, headers text)
-          on conflict (reference) do update
-          set cause = excluded.cause,
-              detail = excluded.detail,
-              state = 'OPEN',
-              attempts = excluded.attempts,
-              last_failed_at = excluded.last_failed_at,
-              dead_letter_partition = excluded.dead_letter_partition,
-              dead_letter_offset = excluded.dead_letter_offset,
-              settled_at = null
-          where :again and excluded.last_failed_at > d.last_failed_at
-          returning d.*
-      )
-      insert into attempt (letter_id, number, at, cause, detail, outcome_unknown)
-      select id, replays + 1, last_failed_at, cause, detail, false
-      from taken
-      where event_id is null
-      on conflict do nothing
-      """;
-
-  /** For what was sent while its letter was on the way from a released version to the database. */
-  static final String RESOLVE_SENT =
-      """
-      update dead_letter d
-      set state = 'RESOLVED', settled_at = now()
-      from processed_event p
-      where d.state in ('OPEN', 'REPLAYED')
-        and d.cause <> 'BOUNCED'
-        and p.event_id = d.event_id
-        and p.state = 'SENT'
-      """;
-
-  static final String OPEN =
-      """
-      select count(*) as letters, coalesce(extract(epoch from now() - min(last_failed_at)), 0)::float8 as seconds
-      from dead_letter
-      where state = 'OPEN'
       """;
 
   private LetterSql() {}

@@ -4,24 +4,22 @@ import java.util.Locale;
 
 /** Why a letter is not replayed. */
 enum Refusal {
-  NOT_OPEN("The letter is not open: it is resolved, or discarded."),
-  ON_ITS_WAY(
-      "The letter has been replayed and is on its way. If it never arrives, force it with a"
-          + " reason."),
-  BEING_REPLAYED("Somebody else is replaying this letter right now, or a job is about to."),
+  NOT_OPEN("The dead letter is already resolved or discarded."),
+  ON_ITS_WAY("The dead letter has been replayed, and its email is waiting in the inbox."),
+  BEING_REPLAYED("Another request or replay job is replaying this dead letter."),
   ADDRESS_REFUSED(
-      "The customer's mail server refused the address: send the email again to a corrected one, from"
-          + " the page of its order."),
-  ALREADY_SENT("The email has been sent meanwhile; the letter is resolved now."),
+      "The customer's mail server rejected the address. Resend the email to a corrected address"
+          + " from the order's page."),
+  ALREADY_SENT("The email has been sent in the meantime; the dead letter is now resolved."),
   TOO_MANY_REPLAYS(
-      "The letter came back from every replay it may have. Find out why; then force it with a"
-          + " reason, or discard it."),
+      "The dead letter has reached notification.dead-letters.max-replays. Fix the cause, then"
+          + " force the replay with a reason, or discard it."),
   OUTCOME_UNKNOWN(
-      "An earlier attempt may have been accepted, too long ago for the provider to recognise a"
-          + " repetition: the customer could get a second email. Force it with a reason, or discard"
-          + " it."),
-  /** Only of replays in the past. */
-  ORIGIN_UNKNOWN("The letter does not come from the topic this service replayed to.");
+      "An earlier attempt may have been accepted, and the provider would not detect a duplicate:"
+          + " the customer could get a second email. Check the provider's log, then force the"
+          + " replay with a reason, or discard it."),
+  /** Occurs only in replay jobs of version 0.1.0. */
+  ORIGIN_UNKNOWN("The dead letter did not come from the topic that it was replayed to.");
 
   private final String explanation;
 
@@ -38,7 +36,7 @@ enum Refusal {
     return "replay-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether a person with a reason may overrule it. */
+  /** Whether an operator may override it. */
   boolean yieldsToForce() {
     return this == TOO_MANY_REPLAYS || this == OUTCOME_UNKNOWN || this == ON_ITS_WAY;
   }

@@ -1,10 +1,12 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.deadletter.ReplayJob.Refused;
-import id.kabar.notification.deadletter.ReplayJob.Request;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.DeadLetters;
+import id.kabar.notification.store.ReplayQueue;
+import id.kabar.notification.store.ReplayRequest;
 import java.net.URI;
 import java.security.Principal;
 import java.time.Instant;
@@ -24,13 +26,35 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Many letters at once: replays and discards. */
+/** Replays and discards all dead letters that match a filter. */
 @RestController
 @RequestMapping("/dead-letters")
-record ReplayController(Letters letters, Replays replays, NotificationSettings settings) {
+class ReplayController {
 
   private static final int LARGEST_PAGE = 100;
   private static final int FASTEST = 500;
+
+  private final Letters letters;
+  private final Replays replays;
+  private final ReplayJobs jobs;
+  private final ReplayQueue queue;
+  private final DeadLetters store;
+  private final NotificationSettings settings;
+
+  ReplayController(
+      Letters letters,
+      Replays replays,
+      ReplayJobs jobs,
+      ReplayQueue queue,
+      DeadLetters store,
+      NotificationSettings settings) {
+    this.letters = letters;
+    this.replays = replays;
+    this.jobs = jobs;
+    this.queue = queue;
+    this.store = store;
+    this.settings = settings;
+  }
 
   /**
    * Which open letters, and what to do with them.
@@ -61,7 +85,7 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
 
   private List<Letter> matching(Many request) {
     if (request.state() != null && request.state() != Letter.State.OPEN) {
-      throw Problems.badRequest("state: only open letters can be replayed or discarded");
+      throw Problems.badRequest("state: only OPEN dead letters can be replayed or discarded");
     }
     int largest = settings.deadLetters().largestReplay();
     int most = request.limit() == null ? largest : request.limit();
@@ -69,7 +93,7 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
     if (request.ids() != null) {
       Problems.within("ids", request.ids().size(), largest);
     }
-    return letters.open(request.filter(), most);
+    return letters.unresolved(request.filter(), most);
   }
 
   /**
@@ -91,7 +115,7 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
       long notLookedAt,
       @Nullable ReplayJob job) {}
 
-  /** Answers at once; the letters go by themselves. */
+  /** Returns at once; the emails are sent in the background. */
   @PostMapping("/replay")
   ResponseEntity<Report> replay(@RequestBody Many request, Principal operator) {
     int usual = settings.deadLetters().replaysPerSecond();
@@ -99,11 +123,12 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
     Problems.within("perSecond", perSecond, FASTEST);
     String reason = request.reason() == null ? null : Problems.reason(request.reason(), "replay");
     List<Letter> found = matching(request);
-    long matched = letters.countOpen(request.filter());
+    long matched = letters.countUnresolved(request.filter());
     ReplayJob job = null;
     if (!request.isDryRun() && !found.isEmpty()) {
       String filter = request.filter().inWords();
-      long id = replays.replay(found, new Request(operator.getName(), reason, filter, perSecond));
+      long id =
+          replays.replay(found, new ReplayRequest(operator.getName(), reason, filter, perSecond));
       job = existing(id);
     }
     List<Refused> refused = Replays.refused(found);
@@ -131,12 +156,12 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
   @PostMapping("/discard")
   Discarded discard(@RequestBody Many request, Principal operator) {
     String reason = request.isDryRun() ? "" : Problems.reason(request.reason(), "discard");
-    long matched = letters.countOpen(request.filter());
+    long matched = letters.countUnresolved(request.filter());
     List<Long> ids = matching(request).stream().map(Letter::id).toList();
     int discarded =
         request.isDryRun()
             ? ids.size()
-            : letters.discard(ids, operator.getName(), reason, request.filter().inWords());
+            : store.discard(ids, operator.getName(), reason, request.filter().inWords());
     long notLookedAt = Math.max(0, matched - ids.size());
     return new Discarded(request.isDryRun(), matched, discarded, notLookedAt);
   }
@@ -147,7 +172,7 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
   @GetMapping("/jobs")
   Page jobs(@RequestParam @Nullable Long after, @RequestParam(defaultValue = "20") int limit) {
     Problems.within("limit", limit, LARGEST_PAGE);
-    List<ReplayJob> found = replays.list(after, limit);
+    List<ReplayJob> found = jobs.list(after, limit);
     return new Page(found, found.size() < limit ? null : found.getLast().id());
   }
 
@@ -167,16 +192,20 @@ record ReplayController(Letters letters, Replays replays, NotificationSettings s
         request == null || request.reason() == null
             ? null
             : Problems.reason(request.reason(), "cancel the replay of");
-    if (!replays.cancel(existing(id).id(), operator.getName(), reason)) {
+    if (!queue.cancelJob(existing(id).id(), operator.getName(), reason)) {
       throw Problems.of(
-          HttpStatus.CONFLICT, "replay-ended", "Replay " + id + " has ended already.");
+          HttpStatus.CONFLICT, "replay-ended", "Replay job " + id + " has already ended.");
     }
     return existing(id);
   }
 
   private ReplayJob existing(long id) {
-    return replays
-        .find(id)
-        .orElseThrow(() -> Problems.of(HttpStatus.NOT_FOUND, "no-such-replay", "No replay " + id));
+    return jobs.find(id)
+        .orElseThrow(
+            () ->
+                Problems.of(
+                    HttpStatus.NOT_FOUND,
+                    "no-such-replay",
+                    "Replay job " + id + " does not exist."));
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.store.ReplayRequest;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 record ReplayJob(
     long id,
     String kind,
-    Request request,
+    ReplayRequest request,
     String state,
     int letters,
     int replayed,
@@ -34,14 +35,6 @@ record ReplayJob(
     JsonNode today,
     List<Refused> refusals) {
 
-  /**
-   * What was asked for.
-   *
-   * @param filter which letters, in words
-   * @param perSecond letters at most, over all instances
-   */
-  record Request(String by, @Nullable String reason, String filter, int perSecond) {}
-
   /** A letter that is left where it is. */
   record Refused(long id, Refusal reason, String explanation) {
     Refused(long id, Refusal reason) {
@@ -50,9 +43,9 @@ record ReplayJob(
   }
 
   /**
-   * @param shut whether no email is sent for now
+   * @param suspended whether sending is suspended
    */
-  static ReplayJob of(ResultSet row, boolean shut) throws SQLException {
+  static ReplayJob of(ResultSet row, boolean suspended) throws SQLException {
     boolean running = row.getInt("in_inbox") > 0;
     int letters = row.getInt("letters");
     int refused = row.getInt("refused");
@@ -63,7 +56,7 @@ record ReplayJob(
     return new ReplayJob(
         row.getLong("id"),
         row.getString("kind"),
-        new Request(
+        new ReplayRequest(
             row.getString("requested_by"),
             row.getString("reason"),
             row.getString("filter"),
@@ -73,7 +66,7 @@ record ReplayJob(
         letters - refused - waiting,
         refused,
         waiting,
-        running && shut ? "the provider, which is not called right now" : null,
+        running && suspended ? "sending to the provider to resume" : null,
         row.getObject("created_at", OffsetDateTime.class).toInstant(),
         running || ended == null ? null : ended.toInstant(),
         row.getString("ended_by"),

@@ -1,6 +1,6 @@
 package id.kabar.notification.erasure;
 
-import id.kabar.notification.event.OrderPaid;
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.operators.StoredAddress;
@@ -8,8 +8,11 @@ import java.security.Principal;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,53 +21,63 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * How an operator has a customer forgotten; order-service is asked first, and knows how else he is
- * written.
- */
+/** Erases a customer. The caller gets the spellings and orders from order-service's erasure. */
 @RestController
-record ErasureController(Erasures erasures, NotificationSettings settings, Clock clock) {
+class ErasureController {
 
   private static final Logger log = LoggerFactory.getLogger(ErasureController.class);
 
   /**
-   * @param addresses one mailbox in all its spellings
-   * @param orders his orders, whose emails may have gone to another address of his
+   * The customer.
+   *
+   * @param addresses all spellings of one mailbox
    */
-  record Forget(@Nullable List<String> addresses, @Nullable List<UUID> orders) {}
+  record ErasureRequest(@Nullable List<String> addresses, @Nullable List<UUID> orders) {}
 
   /**
-   * What was found, and what cannot be reached.
+   * What was erased, and what remains in Kafka.
    *
-   * @param keptInTopicsUntil at the latest, as far as the settings tell; by topic
+   * @param matched whether any waiting email or dead letter contained the customer's data
+   * @param keptInTopicsUntil by topic, according to the retention settings
    */
-  record Forgotten(int waiting, int letters, Map<String, Instant> keptInTopicsUntil) {}
+  record ErasureResult(
+      int waiting, int letters, boolean matched, Map<String, Instant> keptInTopicsUntil) {}
+
+  private final Erasures erasures;
+  private final NotificationSettings settings;
+  private final Clock clock;
+
+  ErasureController(Erasures erasures, NotificationSettings settings, Clock clock) {
+    this.erasures = erasures;
+    this.settings = settings;
+    this.clock = clock;
+  }
 
   @PostMapping("/erasures")
-  Forgotten forget(@RequestBody Forget request, Principal operator) {
+  ErasureResult erase(@RequestBody ErasureRequest request, Principal operator) {
     List<String> addresses = request.addresses();
     if (addresses == null
         || addresses.isEmpty()
-        || addresses.stream()
-            .anyMatch(each -> each == null || !OrderPaid.isAddress(each.strip()))) {
-      throw Problems.badRequest("addresses: give a list of email addresses");
+        || addresses.stream().anyMatch(each -> each == null || !Addresses.isValid(each.strip()))) {
+      throw Problems.badRequest("addresses: must be a list of email addresses");
     }
-    Erasures.Erased erased =
+    Erasures.Counts erased =
         erasures.erase(
-            new StoredAddress(addresses.stream().map(String::strip).toList()),
-            request.orders() == null ? List.of() : request.orders());
+            new ErasedCustomer(
+                new StoredAddress(addresses.stream().map(String::strip).toList()),
+                request.orders() == null ? Set.of() : new HashSet<>(request.orders())));
     log.info(
-        "Operator {} had a customer forgotten: {} waiting emails, {} dead letters",
+        "Operator {} erased a customer from {} waiting emails and {} dead letters",
         operator.getName(),
         erased.waiting(),
         erased.letters());
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     NotificationSettings.Topics topics = settings.topics();
-    return new Forgotten(
-        erased.waiting(),
-        erased.letters(),
-        Map.of(
-            topics.orderPaid(), now.plus(topics.retention()),
-            topics.deadLetters(), now.plus(topics.deadLetterRetention())));
+    Map<String, Instant> keptUntil = new LinkedHashMap<>();
+    keptUntil.put(topics.orderPaid(), now.plus(topics.retention()));
+    keptUntil.put(topics.orderEvents(), now.plus(topics.retention()));
+    keptUntil.put(topics.deadLetters(), now.plus(topics.deadLetterRetention()));
+    return new ErasureResult(
+        erased.waiting(), erased.letters(), erased.waiting() + erased.letters() > 0, keptUntil);
   }
 }

@@ -1,147 +1,88 @@
 package id.kabar.notification.erasure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import id.kabar.notification.customers.OrderService;
-import id.kabar.operators.StoredAddress;
+import id.kabar.notification.store.CustomerData;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Takes a customer's address and name out of all that is stored here. An email that waited for him
- * is not sent.
+ * Removes a customer's personal data from everything that this service stores. Payloads are
+ * compared in Java: they may be invalid UTF-8, and PostgreSQL's case folding depends on its locale.
  */
 @Component
 class Erasures {
 
-  private static final Logger log = LoggerFactory.getLogger(Erasures.class);
-
-  private static final JsonMapper JSON = JsonMapper.shared();
-
-  /** In the bytes, as some of them could not be read. */
-  private static final String TELLS_OF_CUSTOMER =
-      """
-      exists (
-          select from unnest(cast(:addresses as text[])) a
-          where strpos(lower(encode(payload, 'escape')), lower(encode(convert_to(a, 'UTF8'), 'escape'))) > 0)
-      """;
-
-  /** An email may have been sent again to another address of his. */
-  private static final String OF_HIS_ORDERS =
-      "coalesce(order_id = any(cast(:orders as uuid[])), false)";
-
-  private static final String FOUND =
-      OF_HIS_ORDERS + " as his_order from %s where " + OF_HIS_ORDERS + " or " + TELLS_OF_CUSTOMER;
-
   private static final String WAITING =
-      "select event_id::text as id, payload, " + FOUND.replace("%s", "inbox");
-
-  private static final String LETTERS =
-      "select id::text as id, payload, " + FOUND.replace("%s", "dead_letter");
-
-  private static final String REPLACE_WAITING =
-      "update inbox set payload = :payload where event_id = cast(:id as uuid)";
-
-  private static final String REPLACE_LETTER =
-      "update dead_letter set payload = :payload where id = cast(:id as bigint)";
-
-  /** What operators have typed. */
-  private static final String REASONS =
       """
-      with letters as (
-          update dead_letter_audit
-          set reason = regexp_replace(reason, :pattern, 'erased', 'gi')
-          where reason ~* :pattern
-      ), replays as (
-          update replay_job
-          set reason = regexp_replace(reason, :pattern, 'erased', 'gi')
-          where reason ~* :pattern
-      ), emails as (
-          update resend
-          set reason = regexp_replace(reason, :pattern, 'erased', 'gi')
-          where reason ~* :pattern
-      ), orders as (
-          update provider_audit
-          set reason = regexp_replace(reason, :pattern, 'erased', 'gi')
-          where reason ~* :pattern
-      )
-      update provider
-      set manual_reason = regexp_replace(manual_reason, :pattern, 'erased', 'gi')
-      where manual_reason ~* :pattern
+      select event_id as id, order_id, payload from inbox
+      where event_id > :after
+      order by event_id
+      limit 100
       """;
 
-  private final JdbcClient jdbc;
+  private static final String DEAD_LETTERS =
+      """
+      select id, order_id, payload from dead_letter
+      where id > :after and payload is not null
+      order by id
+      limit 100
+      """;
 
-  Erasures(JdbcClient jdbc) {
-    this.jdbc = jdbc;
-  }
+  private static final UUID LOWEST_ID = new UUID(0, 0);
+
+  /** How many waiting emails and dead letters contained the customer's data. */
+  record Counts(int waiting, int letters) {}
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Stored(String id, byte @Nullable [] payload, boolean hisOrder) {}
+  private record Stored<K>(K id, @Nullable UUID order, byte[] payload) {}
 
-  /** How many emails waited, and how many dead letters told of the customer. */
-  record Erased(int waiting, int letters) {}
+  private final JdbcClient jdbc;
+  private final CustomerData data;
 
-  /**
-   * Erases him.
-   *
-   * @param orders of his, as order-service knows them
-   */
-  @Transactional
-  Erased erase(StoredAddress address, List<UUID> orders) {
-    int waiting = replace(address, orders, WAITING, REPLACE_WAITING);
-    int letters = replace(address, orders, LETTERS, REPLACE_LETTER);
-    jdbc.sql(REASONS).param("pattern", address.pattern()).update();
-    return new Erased(waiting, letters);
+  Erasures(JdbcClient jdbc, CustomerData data) {
+    this.jdbc = jdbc;
+    this.data = data;
   }
 
-  private int replace(StoredAddress address, List<UUID> orders, String find, String replace) {
-    List<Stored> found =
-        jdbc.sql(find)
-            .param("addresses", address.inJson())
-            .param("orders", orders.stream().map(UUID::toString).toArray(String[]::new))
-            .query(
-                (row, n) ->
-                    new Stored(
-                        row.getString("id"), row.getBytes("payload"), row.getBoolean("his_order")))
-            .list();
+  /** Erases a customer. Repeating the call after a failure completes the erasure. */
+  Counts erase(ErasedCustomer customer) {
+    int waiting = scan(WAITING, UUID.class, LOWEST_ID, customer, data::eraseWaiting);
+    int letters = scan(DEAD_LETTERS, Long.class, 0L, customer, data::eraseDeadLetter);
+    if (letters > 0) { // one of them may have been replayed in between
+      waiting += scan(WAITING, UUID.class, LOWEST_ID, customer, data::eraseWaiting);
+    }
+    data.eraseFromReasons(customer.address());
+    return new Counts(waiting, letters);
+  }
+
+  private <K> int scan(
+      String sql, Class<K> type, K first, ErasedCustomer customer, BiPredicate<K, byte[]> replace) {
     int replaced = 0;
-    for (Stored each : found) {
-      byte[] erased =
-          each.payload() == null ? null : erased(each.payload(), address, each.hisOrder());
-      if (erased != null) {
-        replaced += jdbc.sql(replace).param("id", each.id()).param("payload", erased).update();
+    for (var page = page(sql, type, first);
+        !page.isEmpty();
+        page = page(sql, type, page.getLast().id())) {
+      for (Stored<K> row : page) {
+        byte[] erased = customer.removeFrom(row.payload(), row.order());
+        if (erased != null && replace.test(row.id(), erased)) {
+          replaced++;
+        }
       }
     }
     return replaced;
   }
 
-  /** Null if it tells of somebody else, whose address contains this one. */
-  private static byte @Nullable [] erased(byte[] payload, StoredAddress his, boolean hisOrder) {
-    try {
-      if (JSON.readTree(payload) instanceof ObjectNode event
-          && event.path("customerEmail").isString()) {
-        String address = event.path("customerEmail").stringValue();
-        if (address.equals(OrderService.ERASED)
-            || (!hisOrder && his.spellings().stream().noneMatch(address::equalsIgnoreCase))) {
-          return null;
-        }
-        event.put("customerEmail", OrderService.ERASED);
-        event.remove("customerName");
-        return JSON.writeValueAsBytes(event);
-      }
-    } catch (JacksonException e) {
-      log.debug("Erasing a payload that nobody could read");
-    }
-    return his.isIn(new String(payload, UTF_8)) ? "erased".getBytes(UTF_8) : null;
+  private <K> List<Stored<K>> page(String sql, Class<K> type, K after) {
+    return jdbc.sql(sql)
+        .param("after", after)
+        .query(
+            (row, _) ->
+                new Stored<>(
+                    row.getObject("id", type),
+                    row.getObject("order_id", UUID.class),
+                    row.getBytes("payload")))
+        .list();
   }
 }

@@ -1,4 +1,4 @@
-/** Forgets customers. */
+/** Erases a customer's personal data on request. */
 @NullMarked
 package id.kabar.notification.erasure;
 

@@ -3,18 +3,37 @@ package id.kabar.notification.event;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Lenient access to the top-level fields of a payload. A malformed field counts as absent. */
 public record StoredEvent(JsonNode json) {
 
   private static final Pattern UUID_TEXT =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  /** Any other field, including those of custom kinds, may hold personal data. */
+  private static final List<String> NON_PERSONAL =
+      List.of(
+          "eventId",
+          "orderId",
+          "orderNumber",
+          "totalAmount",
+          "currency",
+          "paidAt",
+          "occurredAt",
+          "sequence",
+          "reference",
+          "amount",
+          "refundedAmount",
+          "copyOf",
+          "resendOf");
 
   /** A payload that is not JSON has no fields. */
   public static StoredEvent of(byte @Nullable [] payload) {
@@ -23,6 +42,22 @@ public record StoredEvent(JsonNode json) {
     } catch (JacksonException notJson) {
       return new StoredEvent(JsonMapper.shared().missingNode());
     }
+  }
+
+  /** The position among the events of its order, from 1. */
+  public int sequence() {
+    return Math.max(1, json.path("sequence").intValue(1));
+  }
+
+  /** Returns only the fields that are known to say nothing about the customer. */
+  public ObjectNode withoutPersonalData() {
+    ObjectNode kept = JsonMapper.shared().createObjectNode();
+    for (String field : NON_PERSONAL) {
+      if (json.path(field).isValueNode()) {
+        kept.set(field, json.path(field));
+      }
+    }
+    return kept;
   }
 
   public @Nullable String text(String field) {

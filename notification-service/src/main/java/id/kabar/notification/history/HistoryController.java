@@ -1,12 +1,10 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.customers.OrderService;
-import id.kabar.notification.customers.OrderService.OrderUnknown;
-import id.kabar.notification.deadletter.Letters;
-import id.kabar.notification.event.OrderPaid;
-import id.kabar.notification.history.Histories.OrderHistory;
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.store.AuditLog;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Instant;
@@ -23,10 +21,55 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** "Where is my email?", for the person who is asked. */
+/** Lets support staff find an order, see its emails and resend one. */
 @RestController
-record HistoryController(
-    Histories histories, Resends resends, OrderService orders, Letters letters) {
+class HistoryController {
+
+  /** An order in a search result; the customer is masked. */
+  record FoundOrder(
+      UUID id,
+      @Nullable String orderNumber,
+      String status,
+      long totalAmount,
+      String currency,
+      Instant createdAt,
+      @Nullable Instant paidAt,
+      String customer) {
+
+    static FoundOrder of(OrderService.Order order) {
+      return new FoundOrder(
+          order.id(),
+          order.orderNumber(),
+          order.status(),
+          order.totalAmount(),
+          order.currency(),
+          order.createdAt(),
+          order.paidAt(),
+          MaskedAddress.of(order.customerEmail()));
+    }
+  }
+
+  /** The newest first. */
+  record FoundOrders(List<FoundOrder> orders) {}
+
+  private final Histories histories;
+  private final HistoryQueries queries;
+  private final Resends resends;
+  private final OrderService orders;
+  private final AuditLog audit;
+
+  HistoryController(
+      Histories histories,
+      HistoryQueries queries,
+      Resends resends,
+      OrderService orders,
+      AuditLog audit) {
+    this.histories = histories;
+    this.queries = queries;
+    this.resends = resends;
+    this.orders = orders;
+    this.audit = audit;
+  }
 
   @GetMapping("/orders/{order}")
   OrderHistory show(
@@ -41,64 +84,48 @@ record HistoryController(
         histories
             .find(order, full)
             .orElseThrow(
-                () -> Problems.of(HttpStatus.NOT_FOUND, "no-such-order", "No order " + order));
+                () ->
+                    Problems.of(
+                        HttpStatus.NOT_FOUND,
+                        "no-such-order",
+                        "Order " + order + " does not exist."));
     if (full) {
-      letters.seen(operator.getName(), null, "order " + order);
+      audit.addressShown(operator.getName(), null, "order " + order);
     }
     return found;
   }
 
-  /** An order of a customer. */
-  record Found(
-      UUID id, String status, Instant createdAt, @Nullable Instant paidAt, String customer) {}
-
-  /** Orders of a mailbox, the latest first. */
-  record Orders(List<Found> orders) {}
-
   @GetMapping("/orders")
-  Orders find(@RequestParam String customer) {
-    String address = customer.strip();
-    if (!OrderPaid.isAddress(address)) {
-      throw Problems.badRequest("customer: give an email address, such as ani@example.com");
+  FoundOrders find(
+      @RequestParam(defaultValue = "") String customer,
+      @RequestParam(defaultValue = "") String orderNumber) {
+    if (customer.isBlank() == orderNumber.isBlank()) {
+      throw Problems.badRequest("Specify exactly one of the parameters customer and orderNumber.");
     }
-    return new Orders(
-        orders.ordersOf(address).stream()
-            .map(
-                order ->
-                    new Found(
-                        order.id(),
-                        order.status(),
-                        order.createdAt(),
-                        order.paidAt(),
-                        MaskedAddress.of(order.customerEmail())))
-            .toList());
+    if (orderNumber.isBlank() && !Addresses.isValid(customer.strip())) {
+      throw Problems.badRequest("customer: must be an email address, such as ani@example.com");
+    }
+    List<OrderService.Order> found =
+        customer.isBlank()
+            ? orders.ordersByNumber(orderNumber.strip())
+            : orders.ordersOf(customer.strip());
+    return new FoundOrders(found.stream().map(FoundOrder::of).toList());
   }
 
-  /**
-   * Whom to send it to, and why.
-   *
-   * @param to null for the order's own address
-   * @param key the same for a second click; null for a new one
-   */
-  record SendAgain(@Nullable String to, @Nullable String reason, @Nullable UUID key) {}
-
   @PostMapping("/orders/{order}/emails")
-  OrderHistory sendAgain(
-      @PathVariable UUID order, @RequestBody SendAgain request, Principal operator) {
-    String to = request.to() == null || request.to().isBlank() ? null : request.to();
-    UUID key = request.key() == null ? UUID.randomUUID() : request.key();
-    resends.send(order, to, key, operator.getName(), Problems.reason(request.reason()));
+  OrderHistory resend(
+      @PathVariable UUID order, @RequestBody ResendRequest request, Principal operator) {
+    resends.send(order, request, operator.getName());
     return histories.find(order, false).orElseThrow();
   }
 
-  /** Emails that the provider accepted in the last hour, minute by minute. */
   @GetMapping("/sent")
-  List<Histories.Minute> sent() {
-    return histories.sent();
+  List<HistoryQueries.Minute> sent() {
+    return queries.sentPerMinute();
   }
 
   @ExceptionHandler
-  ProblemDetail unknown(OrderUnknown e) {
+  ProblemDetail orderServiceFailed(OrderService.OrderUnknown e) {
     String why = String.valueOf(e.getMessage());
     return e.isForGood()
         ? Problems.detail(HttpStatus.NOT_FOUND, "no-such-order", why)

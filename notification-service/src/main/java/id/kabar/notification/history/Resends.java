@@ -1,186 +1,222 @@
 package id.kabar.notification.history;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import id.kabar.notification.consumer.NewEmails;
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.customers.OrderService;
-import id.kabar.notification.customers.OrderService.Customer;
-import id.kabar.notification.customers.OrderService.Order;
-import id.kabar.notification.event.OrderPaid;
+import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.Resend;
+import id.kabar.notification.store.ResendQueue;
 import java.net.IDN;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.UUID;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Headers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Sends the email of an order again, because a person wants it: a new email under a key of its own,
- * which waits in the inbox like any other.
- */
+/** Sends one email of an order again, under a new id, from the complete event in order-service. */
 @Component
-record Resends(
-    JdbcClient jdbc,
-    OrderService orders,
-    NotificationSettings settings,
-    TransactionTemplate transaction,
-    Clock clock) {
+class Resends {
 
   private static final Logger log = LoggerFactory.getLogger(Resends.class);
 
-  /** Longer than a relay or Kafka may be away for without somebody noticing. */
+  /** An event that has not arrived after this time is not expected any more. */
   private static final Duration LATEST_ARRIVAL = Duration.ofDays(7);
 
-  /** What is known of the order's emails, and of those that were sent again. */
-  private record Resent(
-      int ofOrder,
-      int ofHour,
-      boolean again,
-      boolean justNow,
-      boolean taken,
-      boolean underWay,
-      boolean known) {}
+  private final OrderService orders;
+  private final HistoryQueries queries;
+  private final ResendLimits limits;
+  private final EmailKinds kinds;
+  private final NewEmails emails;
+  private final ResendQueue queue;
+  private final TransactionTemplate transaction;
+  private final Clock clock;
 
-  /**
-   * Sends it again.
-   *
-   * @param to another address than the order's; null for that
-   * @param key the new email's; the same key again changes nothing
-   */
-  void send(UUID id, @Nullable String to, UUID key, String operator, String reason) {
-    Order order = orders.order(id);
-    if (order.paidAt() == null) {
+  Resends(
+      OrderService orders,
+      HistoryQueries queries,
+      ResendLimits limits,
+      EmailKinds kinds,
+      NewEmails emails,
+      ResendQueue queue,
+      TransactionTemplate transaction,
+      Clock clock) {
+    this.orders = orders;
+    this.queries = queries;
+    this.limits = limits;
+    this.kinds = kinds;
+    this.emails = emails;
+    this.queue = queue;
+    this.transaction = transaction;
+    this.clock = clock;
+  }
+
+  void send(UUID order, ResendRequest request, String operator) {
+    String reason = Problems.reason(request.reason());
+    UUID key = request.key() == null ? UUID.randomUUID() : request.key();
+    List<OrderEvent> events = eventsOf(order);
+    OrderEvent event =
+        request.email() == null ? payment(events) : eventOf(request.email(), order, events);
+    String customer = event.data().path("customerEmail").asString();
+    if (customer.equals(OrderService.ERASED)) {
       throw Problems.of(
-          HttpStatus.CONFLICT, "not-paid", "The order is not paid: there is no email to repeat.");
+          HttpStatus.CONFLICT,
+          "customer-erased",
+          "The customer was erased, so no email can be sent.");
     }
-    Customer customer = orders.customer(id);
-    if (customer.customerEmail().equals(OrderService.ERASED)) {
-      throw Problems.of(
-          HttpStatus.CONFLICT, "customer-erased", "The customer was erased: nobody is written to.");
-    }
-    if (orders.event(id).waitsFor() != null) {
-      throw underWay();
-    }
-    String recipient = to == null ? customer.customerEmail() : address(to);
-    byte[] payload = event(order, customer, recipient, key);
-    OrderPaid.read(OrderPaid.TYPE, payload); // as any event is checked before it reaches the inbox
+    String recipient =
+        request.to() == null || request.to().isBlank() ? customer : address(request.to());
+    boolean corrected = !recipient.equalsIgnoreCase(customer);
     transaction.executeWithoutResult(
         _ -> {
-          jdbc.sql(HistorySql.TURN).query().singleRow();
-          jdbc.sql(HistorySql.HOLD).param("order", id).query().listOfRows();
-          if (!isAllowed(order, key)) {
+          queue.lock(order);
+          OrderRecords records = queries.of(order, events);
+          List<StoredEmail> earlier =
+              records.emails().stream().filter(each -> each.isAbout(event)).toList();
+          if (earlier.stream()
+              .anyMatch(each -> each.eventId().equals(key) && each.resentAt() != null)) {
             return;
           }
-          jdbc.sql(HistorySql.RESEND)
-              .param("key", key)
-              .param("order", id)
-              .param("operator", operator)
-              .param("reason", reason)
-              .param("recipient", MaskedAddress.of(recipient))
-              .param("recordKey", id.toString().getBytes(UTF_8))
-              .param("payload", payload)
-              .param("corrected", !recipient.equalsIgnoreCase(customer.customerEmail()))
-              .param(
-                  "headers",
-                  StoredHeaders.write(
-                      new RecordHeaders().add("ce_type", OrderPaid.TYPE.getBytes(UTF_8)),
-                      _ -> true))
-              .update();
-          log.info("Operator {} sends the email of order {} again", operator, id);
+          limits.requireUnusedKey(key);
+          requireFinished(event, earlier, records);
+          limits.requireCapacity(order, earlier);
+          UUID original =
+              earlier.stream()
+                  .filter(each -> each.resentAt() == null)
+                  .map(StoredEmail::eventId)
+                  .findFirst()
+                  .orElse(event.eventId());
+          var source =
+              new Envelope(
+                  original == null ? key : original,
+                  order,
+                  event.type(),
+                  JsonMapper.shared().writeValueAsBytes(event.data()));
+          queue.resend(
+              new Resend(
+                  emails.resend(kinds.forResend(source, key, recipient)),
+                  original,
+                  operator,
+                  reason,
+                  MaskedAddress.of(recipient),
+                  superseded(event, earlier, records, corrected)));
+          log.info(
+              "Operator {} resent the {} email of order {}",
+              operator,
+              kinds.nameOf(event.type()),
+              order);
         });
   }
 
-  /** False if it was done already, under the same key. */
-  private boolean isAllowed(Order order, UUID key) {
-    Resent before =
-        jdbc.sql(HistorySql.RESENT)
-            .param("order", order.id())
-            .param("key", key)
-            .query(Resent.class)
-            .single();
-    if (before.again()) {
-      return false;
-    }
-    if (before.taken()) {
+  private List<OrderEvent> eventsOf(UUID order) {
+    try {
+      return orders.events(order);
+    } catch (OrderService.OrderUnknown e) {
+      if (!e.isForGood()) {
+        throw e;
+      }
+      orders.order(order); // throws if the order is missing, rather than the route
       throw Problems.of(
-          HttpStatus.CONFLICT, "key-taken", "key: another email has it; make a new UUID.");
+          HttpStatus.SERVICE_UNAVAILABLE,
+          "order-service-unavailable",
+          "Resending requires order-service 0.2.0 or later. Retry after its upgrade.");
     }
-    if (before.underWay() || (!before.known() && isRecent(order))) {
-      throw underWay();
-    }
-    if (before.justNow()) {
-      throw tooMany(
-          "This order's email was sent again less than a minute ago: look what becomes of it"
-              + " first.");
-    }
-    if (before.ofOrder() >= settings.resend().perOrder()) {
-      throw tooMany(
-          "This order's email was sent again "
-              + before.ofOrder()
-              + " times, which is the most (notification.resend.per-order).");
-    }
-    if (before.ofHour() >= settings.resend().perHour()) {
-      throw tooMany(
-          "In the last hour "
-              + before.ofHour()
-              + " emails were sent again, which is the most (notification.resend.per-hour).");
-    }
-    return true;
   }
 
-  /** Whether its event may still come; one that came long ago may be forgotten. */
-  private boolean isRecent(Order order) {
-    return order.paidAt() != null && order.paidAt().isAfter(clock.instant().minus(LATEST_ARRIVAL));
+  private static OrderEvent payment(List<OrderEvent> events) {
+    return events.stream()
+        .filter(each -> each.type().equals(EmailKinds.RECEIPT_TYPE))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Problems.of(
+                    HttpStatus.CONFLICT,
+                    "not-paid",
+                    "The order is not paid, so it has no receipt to resend."));
   }
 
-  private static RuntimeException underWay() {
-    return Problems.of(
-        HttpStatus.CONFLICT,
-        "email-under-way",
-        "An email of this order is still on its way: its history says what it waits for.");
+  private OrderEvent eventOf(UUID email, UUID order, List<OrderEvent> events) {
+    StoredEmail stored = queries.of(order, events).email(email).orElse(null);
+    if (stored != null && stored.copyOf() != null) {
+      throw Problems.badRequest(
+          "email: the shop's copy cannot be resent; replay its dead letter if it failed");
+    }
+    return events.stream()
+        .filter(each -> stored == null ? email.equals(each.eventId()) : stored.isAbout(each))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Problems.of(
+                    HttpStatus.NOT_FOUND,
+                    "no-such-email",
+                    "Order " + order + " has no event for email " + email + " in order-service."));
   }
 
-  private static RuntimeException tooMany(String detail) {
-    return Problems.of(HttpStatus.TOO_MANY_REQUESTS, "sent-again-too-often", detail);
+  /** The customer would get two emails if an earlier one could still be sent. */
+  private void requireFinished(OrderEvent event, List<StoredEmail> earlier, OrderRecords records) {
+    boolean expected =
+        earlier.isEmpty()
+            && unreadable(event, records).findAny().isEmpty()
+            && !event.state().equals("DISCARDED")
+            && event.occurredAt().plus(LATEST_ARRIVAL).isAfter(clock.instant());
+    if (expected
+        || event.waitsFor() != null
+        || earlier.stream().anyMatch(each -> each.dueAt() != null)) {
+      throw Problems.of(
+          HttpStatus.CONFLICT,
+          "email-under-way",
+          "This email is still pending. The order's history shows what it is waiting for.");
+    }
   }
 
-  /** With a domain of any script in Punycode, as mail servers know it. */
+  /** Only this email's dead letters. A bounce stays unresolved unless the address was corrected. */
+  private static List<Long> superseded(
+      OrderEvent event, List<StoredEmail> earlier, OrderRecords records, boolean corrected) {
+    return Stream.concat(
+            earlier.stream().flatMap(each -> records.deadLetterOf(each.eventId()).stream()),
+            unreadable(event, records))
+        .filter(letter -> corrected || letter.cause() != Cause.BOUNCED)
+        .map(Letter::id)
+        .toList();
+  }
+
+  /** An unreadable record is attributed to an event by its headers. */
+  private static Stream<Letter> unreadable(OrderEvent event, OrderRecords records) {
+    return records.deadLetters().stream()
+        .filter(letter -> letter.eventId() == null)
+        .filter(
+            letter -> {
+              Headers headers = StoredHeaders.read(letter.headers());
+              return event.type().equals(EmailKinds.RECEIPT_TYPE)
+                  ? StoredHeaders.type(headers).equals(event.type())
+                  : String.valueOf(event.eventId()).equals(StoredHeaders.text(headers, "ce_id"));
+            });
+  }
+
+  /** Converts an international domain to Punycode. */
   private static String address(String typed) {
     String text = typed.strip();
-    int domain = text.lastIndexOf('@') + 1;
-    if (OrderPaid.isAddress(text)) {
-      try {
-        return text.substring(0, domain)
-            + IDN.toASCII(text.substring(domain), IDN.ALLOW_UNASSIGNED);
-      } catch (IllegalArgumentException noDomain) {
-        log.debug("An operator typed a domain that cannot be");
-      }
+    if (!Addresses.isValid(text)) {
+      throw Problems.badRequest("to: must be one address, such as ani@example.com");
     }
-    throw Problems.badRequest("to: give one address, such as ani@example.com");
-  }
-
-  private static byte[] event(Order order, Customer customer, String recipient, UUID key) {
-    Map<String, @Nullable Object> event = new HashMap<>();
-    event.put("eventId", key.toString());
-    event.put("orderId", order.id().toString());
-    event.put("customerEmail", recipient);
-    event.put("totalAmount", order.totalAmount());
-    event.put("currency", order.currency());
-    event.put("paidAt", String.valueOf(order.paidAt()));
-    event.put("customerLocale", order.customerLocale());
-    event.put("customerName", customer.customerName());
-    return JsonMapper.shared().writeValueAsBytes(event);
+    int domain = text.lastIndexOf('@') + 1;
+    try {
+      return text.substring(0, domain) + IDN.toASCII(text.substring(domain), IDN.ALLOW_UNASSIGNED);
+    } catch (IllegalArgumentException e) {
+      throw Problems.badRequest("to: the part after the @ is not a valid domain name");
+    }
   }
 }

@@ -1,4 +1,4 @@
-/** Where an order's email is, from the payment to the customer's mailbox, and sending it again. */
+/** Shows what has happened to each email of an order, and resends one. */
 @NullMarked
 package id.kabar.notification.history;
 

@@ -8,6 +8,8 @@ public final class MaskedAddress {
   /** {@code budi@example.com} becomes {@code b***@example.com}. */
   public static String of(String address) {
     int at = address.lastIndexOf('@');
-    return at < 1 ? "***" : address.charAt(0) + "***" + address.substring(at);
+    return at < 1
+        ? "***"
+        : Character.toString(address.codePointAt(0)) + "***" + address.substring(at);
   }
 }

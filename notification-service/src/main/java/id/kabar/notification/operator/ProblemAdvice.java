@@ -1,5 +1,6 @@
 package id.kabar.notification.operator;
 
+import id.kabar.notification.store.DatabaseErrors;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -37,18 +38,20 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
   @ExceptionHandler({DataAccessException.class, TransactionException.class})
   ResponseEntity<ProblemDetail> database(RuntimeException e) {
-    log.warn("The database did not answer an operator: {}", e.getClass().getSimpleName());
+    log.warn("An operator request failed on the database: {}", DatabaseErrors.describe(e));
     return problem(
         HttpStatus.SERVICE_UNAVAILABLE,
         "database-unavailable",
-        "The database does not answer. Try again.");
+        "The database is unavailable. Retry later.");
   }
 
   @ExceptionHandler(Exception.class)
   ResponseEntity<ProblemDetail> unexpected(Exception e) {
     log.error("An operator's request failed", e);
     return problem(
-        HttpStatus.INTERNAL_SERVER_ERROR, "internal-error", "This failed; the log says why.");
+        HttpStatus.INTERNAL_SERVER_ERROR,
+        "internal-error",
+        "Internal error. See notification-service's log for the cause.");
   }
 
   /** Names the field; the parser's own words would quote the request. */
@@ -66,14 +69,14 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     return switch (cause) {
       case UnrecognizedPropertyException unknown ->
           unknown.getPropertyName()
-              + ": not known here; known are "
+              + ": unknown field; the known fields are "
               + unknown.getKnownPropertyIds();
       case InvalidFormatException badly -> {
         String field = badly.getPath().isEmpty() ? "" : badly.getPath().getLast().getPropertyName();
         Class<?> type = badly.getTargetType();
         yield field + ": expected " + expected(type);
       }
-      case null, default -> "the request needs a body that is valid JSON";
+      case null, default -> "The request body must be valid JSON.";
     };
   }
 

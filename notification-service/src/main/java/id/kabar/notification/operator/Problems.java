@@ -32,32 +32,35 @@ public final class Problems {
     return of(HttpStatus.BAD_REQUEST, "bad-request", detail);
   }
 
-  /** Refuses an account that may only look. */
+  /** Rejects read-only accounts. */
   public static void requireSightOfAddresses(HttpServletRequest request) {
-    if (!request.isUserInRole("OPERATOR")) {
-      throw of(HttpStatus.FORBIDDEN, "read-only", "This account sees addresses only masked.");
+    if (!request.isUserInRole("OPERATOR") && !request.isUserInRole("SUPPORT")) {
+      throw of(
+          HttpStatus.FORBIDDEN,
+          "read-only",
+          "A read-only account cannot view unmasked customer data.");
     }
   }
 
   public static void within(String name, int value, int most) {
     if (value < 1 || value > most) {
-      throw badRequest(name + ": between 1 and " + most);
+      throw badRequest(name + ": must be between 1 and " + most);
     }
   }
 
   /** Returns why something is done to a letter, as one line. */
   public static String reason(@Nullable String reason, String act) {
-    return oneLine(reason, "to " + act + " a letter give a reason");
+    return oneLine(reason, "required to " + act + " a dead letter");
   }
 
   /** Returns why something is ordered, as one line. */
   public static String reason(@Nullable String reason) {
-    return oneLine(reason, "give a reason");
+    return oneLine(reason, "required");
   }
 
   private static String oneLine(@Nullable String reason, String wanted) {
     if (reason == null || reason.isBlank() || reason.length() > LONGEST_REASON) {
-      throw badRequest("reason: " + wanted + " of at most " + LONGEST_REASON + " characters");
+      throw badRequest("reason: " + wanted + ", at most " + LONGEST_REASON + " characters");
     }
     return reason.replaceAll("\\p{Cntrl}", " ").strip();
   }

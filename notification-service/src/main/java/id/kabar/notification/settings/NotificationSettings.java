@@ -56,6 +56,7 @@ public record NotificationSettings(
    * Kafka topics.
    *
    * @param orderPaid Topic of payment events, which outbox-relay creates.
+   * @param orderEvents Topic of refunds, shipments and cancellations, which outbox-relay creates.
    * @param deadLetters Topic that receives a copy of each dead letter.
    * @param retention Assumed retention of events in Kafka. A longer retention on the topic takes
    *     precedence.
@@ -63,6 +64,7 @@ public record NotificationSettings(
    */
   public record Topics(
       @DefaultValue("order.paid") String orderPaid,
+      @DefaultValue("order.events") String orderEvents,
       @DefaultValue("order.paid.DLT") String deadLetters,
       @DefaultValue("7d") Duration retention,
       @DefaultValue("30d") Duration deadLetterRetention) {}

@@ -34,7 +34,7 @@ public class QueueMetrics {
     }
   }
 
-  void deadLettered(Cause cause, long count) {
+  public void deadLettered(Cause cause, long count) {
     meters.counter("notification.dead_lettered", "cause", cause.name()).increment((double) count);
   }
 

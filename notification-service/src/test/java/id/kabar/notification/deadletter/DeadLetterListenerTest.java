@@ -3,10 +3,10 @@ package id.kabar.notification.deadletter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.deadletter.Letters.NewLetter;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.NewDeadLetter;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -41,12 +41,12 @@ class DeadLetterListenerTest {
     put("ce_source", "/order-service");
     DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
 
-    NewLetter letter = letter("key", "{}");
+    NewDeadLetter letter = letter("key", "{}");
 
     assertThat(letter)
         .usingRecursiveComparison()
         .isEqualTo(
-            new NewLetter(
+            new NewDeadLetter(
                 "event:" + EVENT,
                 EVENT,
                 ORDER,
@@ -66,7 +66,7 @@ class DeadLetterListenerTest {
   @Test
   void whatCouldNotBeReadIsKnownByItsRecordAndFoundAgainWhenItIsReplayed() {
     DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
-    NewLetter letter = letter(ORDER.toString(), "poison");
+    NewDeadLetter letter = letter(ORDER.toString(), "poison");
     assertThat(letter.reference()).isEqualTo("record:order.paid-2@17/" + WRITTEN.toEpochMilli());
     assertThat(letter.orderId()).isEqualTo(ORDER);
 
@@ -76,7 +76,7 @@ class DeadLetterListenerTest {
 
   @Test
   void aRecordNobodyOfUsWroteIsALetterToo() {
-    NewLetter letter = letter(null, null);
+    NewDeadLetter letter = letter(null, null);
     assertThat(letter.cause()).isEqualTo(Cause.UNEXPECTED);
     assertThat(letter.origin()).isNull();
     assertThat(letter.reference()).isEqualTo("record:order.paid.DLT-1@5/" + WRITTEN.toEpochMilli());
@@ -96,7 +96,7 @@ class DeadLetterListenerTest {
     headers.add("nothing", null);
     headers.add("strange\u0000name", new byte[] {0});
 
-    NewLetter letter = letter("key", "{}");
+    NewDeadLetter letter = letter("key", "{}");
 
     assertThat(letter.cause()).isEqualTo(Cause.UNEXPECTED);
     assertThat(letter.detail()).hasSize(500).startsWith("a b x");
@@ -111,7 +111,7 @@ class DeadLetterListenerTest {
     headers.add(name, value.getBytes(UTF_8));
   }
 
-  private NewLetter letter(String key, String value) {
+  private NewDeadLetter letter(String key, String value) {
     return DeadLetterListener.letterIn(
         new ConsumerRecord<>(
             "order.paid.DLT",

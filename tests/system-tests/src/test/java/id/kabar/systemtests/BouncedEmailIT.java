@@ -29,7 +29,7 @@ class BouncedEmailIT {
     Kabar.patiently("the other email is delivered")
         .until(() -> operator.get(order).toString().contains("delivered"));
     assertThat(operator.get(order).toString())
-        .contains("operator sends it again to a***@example.com: mistyped", "\"waits\":[]")
+        .contains("operator resent the receipt email to a***@example.com: mistyped", "\"waits\":[]")
         .doesNotContain(purchase.email());
   }
 }

@@ -1,0 +1,56 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.store.DeadLetters;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Samples the unresolved dead letters periodically, so that a scrape runs no query. */
+@Component
+class DeadLetterMetrics {
+
+  private static final Logger log = LoggerFactory.getLogger(DeadLetterMetrics.class);
+
+  private static final String UNRESOLVED =
+      """
+      select count(*) as letters, coalesce(extract(epoch from now() - min(last_failed_at)), 0)::float8 as seconds
+      from dead_letter
+      where state = 'OPEN'
+      """;
+
+  private record Sample(double letters, double seconds) {}
+
+  private static final Sample UNKNOWN = new Sample(Double.NaN, Double.NaN);
+
+  private final JdbcClient jdbc;
+  private final DeadLetters store;
+  private volatile Sample latest = UNKNOWN;
+
+  DeadLetterMetrics(JdbcClient jdbc, DeadLetters store, MeterRegistry meters) {
+    this.jdbc = jdbc;
+    this.store = store;
+    Gauge.builder("notification.dead_letters.open", () -> latest.letters())
+        .description("Dead letters in the state OPEN")
+        .register(meters);
+    Gauge.builder("notification.dead_letters.oldest", () -> latest.seconds())
+        .description("Time since the last failure of the oldest dead letter in the state OPEN")
+        .baseUnit("seconds")
+        .register(meters);
+  }
+
+  @Scheduled(fixedDelayString = "${notification.dead-letters.sample-every:15s}")
+  void sample() {
+    try {
+      store.resolveSent();
+      latest = jdbc.sql(UNRESOLVED).query(Sample.class).single();
+    } catch (DataAccessException e) {
+      latest = UNKNOWN;
+      log.debug("Failed to count the dead letters", e);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.OrderService;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.operator.MaskedAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Adds kind, order number and customer to dead letters. A bounce has no payload, and an event may
+ * carry no address; order-service is queried for those.
+ */
+@Component
+class DeadLetterSummaries {
+
+  private static final Logger log = LoggerFactory.getLogger(DeadLetterSummaries.class);
+
+  /** Requests to order-service per page. */
+  private static final int MAX_LOOKUPS = 50;
+
+  private final Letters letters;
+  private final EmailKinds kinds;
+  private final OrderService orders;
+
+  DeadLetterSummaries(Letters letters, EmailKinds kinds, OrderService orders) {
+    this.letters = letters;
+    this.kinds = kinds;
+    this.orders = orders;
+  }
+
+  DeadLetterSummary of(Letter letter) {
+    return of(List.of(letter)).getFirst();
+  }
+
+  List<DeadLetterSummary> of(List<Letter> page) {
+    List<DeadLetterSummary> summaries = new ArrayList<>();
+    int lookups = 0;
+    for (Letter letter : page) {
+      DeadLetterSummary summary = fromPayload(letter);
+      if (summary.customer() == null
+          && letter.eventId() != null
+          && letter.orderId() != null
+          && lookups++ < MAX_LOOKUPS) {
+        try {
+          OrderService.Order order = orders.order(letter.orderId());
+          summary =
+              new DeadLetterSummary(
+                  letter,
+                  summary.kind(),
+                  order.orderNumber(),
+                  MaskedAddress.of(order.customerEmail()));
+        } catch (OrderService.OrderUnknown e) {
+          log.debug("Listing dead letter {} without its customer", letter.id(), e);
+          lookups = e.isForGood() ? lookups : MAX_LOOKUPS;
+        }
+      }
+      summaries.add(summary);
+    }
+    return summaries;
+  }
+
+  private DeadLetterSummary fromPayload(Letter letter) {
+    StoredEvent event = StoredEvent.of(letters.content(letter.id()).payload());
+    String address = event.text("customerEmail");
+    return new DeadLetterSummary(
+        letter,
+        letter.eventId() == null
+            ? null
+            : kinds.nameOf(Objects.requireNonNullElse(letter.type(), EmailKinds.RECEIPT_TYPE)),
+        event.text("orderNumber"),
+        address == null || address.equals(OrderService.WITHHELD)
+            ? null
+            : MaskedAddress.of(address));
+  }
+}

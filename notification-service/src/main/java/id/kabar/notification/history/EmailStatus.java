@@ -1,0 +1,28 @@
+package id.kabar.notification.history;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One email of an order.
+ *
+ * @param id null for a payment that version 0.1.0 recorded and this service has no record of
+ * @param kind such as {@code receipt}
+ * @param at when it reached this state
+ * @param nextAttemptAt when it is retried automatically, if that is known
+ * @param deadLetter the id of its dead letter, if it has one
+ * @param resendOf the email that it repeats
+ * @param copyOf for the shop's copy: the customer's email
+ * @param waitsFor null if nothing more is going to happen
+ */
+record EmailStatus(
+    @Nullable UUID id,
+    String kind,
+    EmailState state,
+    Instant at,
+    @Nullable Instant nextAttemptAt,
+    @Nullable Long deadLetter,
+    @Nullable UUID resendOf,
+    @Nullable UUID copyOf,
+    @Nullable String waitsFor) {}

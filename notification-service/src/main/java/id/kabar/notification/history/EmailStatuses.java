@@ -1,0 +1,159 @@
+package id.kabar.notification.history;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.OrderEvent;
+import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Works out the state of each email of an order, and what it waits for. */
+@Component
+class EmailStatuses {
+
+  private record Progress(
+      EmailState state, Instant at, @Nullable String waitsFor, @Nullable Instant until) {
+
+    Progress(EmailState state, Instant at) {
+      this(state, at, null, null);
+    }
+  }
+
+  private final EmailKinds kinds;
+  private final Gate gate;
+  private final NotificationSettings settings;
+  private final Clock clock;
+
+  EmailStatuses(EmailKinds kinds, Gate gate, NotificationSettings settings, Clock clock) {
+    this.kinds = kinds;
+    this.gate = gate;
+    this.settings = settings;
+    this.clock = clock;
+  }
+
+  List<EmailStatus> of(List<OrderEvent> events, OrderRecords records) {
+    Gate.Status sending = gate.look();
+    List<EmailStatus> statuses = new ArrayList<>();
+    for (StoredEmail email : records.emails()) {
+      Letter letter = records.deadLetterOf(email.eventId()).orElse(null);
+      Progress now =
+          email.dueAt() != null
+              ? inInbox(email, email.dueAt(), sending)
+              : finished(email, letter, records);
+      statuses.add(
+          new EmailStatus(
+              email.eventId(),
+              kinds.nameOf(email.type()),
+              now.state(),
+              now.at(),
+              now.until(),
+              letter == null ? null : letter.id(),
+              email.originalId(),
+              email.copyOf(),
+              now.waitsFor()));
+    }
+    for (OrderEvent event : events) {
+      if (records.emails().stream().noneMatch(email -> email.isAbout(event))) {
+        Progress now = notReceived(event);
+        statuses.add(
+            new EmailStatus(
+                event.eventId(),
+                kinds.nameOf(event.type()),
+                now.state(),
+                now.at(),
+                now.until(),
+                null,
+                null,
+                null,
+                now.waitsFor()));
+      }
+    }
+    return statuses;
+  }
+
+  private Progress notReceived(OrderEvent event) {
+    Instant at = event.occurredAt();
+    if (event.state().equals("DISCARDED")) {
+      return new Progress(EmailState.DISCARDED, at);
+    }
+    if (event.waitsFor() != null) {
+      return new Progress(EmailState.WAITING, at, event.waitsFor(), event.until());
+    }
+    return at.plus(settings.ledger().retention()).isBefore(clock.instant())
+        ? new Progress(EmailState.PRUNED, at)
+        : new Progress(EmailState.WAITING, at, "notification-service to read it from Kafka", null);
+  }
+
+  private Progress inInbox(StoredEmail email, Instant due, Gate.Status sending) {
+    Instant at = email.receivedAt();
+    if (email.sending()) {
+      return new Progress(EmailState.SENDING, at, "the provider's response", null);
+    }
+    if (sending.reason() != null) {
+      Instant until =
+          sending.reason() == Gate.Reason.THROTTLED
+              ? clock.instant().plus(sending.throttled())
+              : null;
+      return new Progress(EmailState.WAITING, at, suspension(sending.reason(), sending), until);
+    }
+    if (email.blocked()) {
+      return new Progress(EmailState.WAITING, at, "an earlier email of this order", null);
+    }
+    return due.isAfter(clock.instant())
+        ? new Progress(EmailState.WAITING, at, "the next attempt", due)
+        : new Progress(EmailState.WAITING, at, "the emails ahead of it in the queue", null);
+  }
+
+  private static String suspension(Gate.Reason reason, Gate.Status sending) {
+    return switch (reason) {
+      case MANUAL ->
+          "sending to be resumed; " + sending.manualBy() + " paused it: " + sending.manualReason();
+      case THROTTLED -> "the provider's rate limit or quota";
+      case REFUSED -> "the provider account or its settings to be fixed: " + sending.refusal();
+      case OUTAGE -> "the end of a provider outage";
+    };
+  }
+
+  private static Progress finished(
+      StoredEmail email, @Nullable Letter letter, OrderRecords records) {
+    if (letter != null && letter.isUnresolved()) {
+      EmailState state =
+          letter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER;
+      return new Progress(state, letter.lastFailedAt(), waitOf(letter), letter.nextRetryAt());
+    }
+    if (email.erasedAt() != null) {
+      return new Progress(EmailState.ERASED, email.erasedAt());
+    }
+    if (email.sentAt() != null) {
+      return records
+          .report(email.eventId(), "BOUNCED")
+          .map(report -> new Progress(EmailState.BOUNCED, report.at()))
+          .or(
+              () ->
+                  records
+                      .report(email.eventId(), "DELIVERED")
+                      .map(report -> new Progress(EmailState.DELIVERED, report.at())))
+          .orElse(new Progress(EmailState.SENT, email.sentAt()));
+    }
+    return switch (letter == null ? null : letter.state()) {
+      case DISCARDED -> new Progress(EmailState.DISCARDED, email.receivedAt());
+      case REPLAYED -> new Progress(EmailState.WAITING, email.receivedAt(), "its replay", null);
+      case null, default -> new Progress(EmailState.PRUNED, email.receivedAt());
+    };
+  }
+
+  static String waitOf(Letter letter) {
+    return (letter.redrivesItself() ? "an automatic retry of" : "an operator to resolve")
+        + " dead letter "
+        + letter.id()
+        + " ("
+        + letter.cause()
+        + ")";
+  }
+}

@@ -1,0 +1,14 @@
+package id.kabar.notification.history;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of an order's history.
+ *
+ * @param step a stable code
+ * @param email null for a step of the order itself
+ * @param detail technical data, such as a Kafka offset or a message id
+ */
+record Step(Instant at, String step, String text, @Nullable UUID email, @Nullable String detail) {}

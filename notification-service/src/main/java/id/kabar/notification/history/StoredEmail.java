@@ -1,0 +1,48 @@
+package id.kabar.notification.history;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.OrderEvent;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the inbox, the ledger and the resend log hold about one email.
+ *
+ * @param dueAt null unless it is in the inbox
+ * @param blocked whether it waits for an earlier email of its order
+ * @param originalId for a resend: the email that it repeats; null if that is the receipt
+ */
+record StoredEmail(
+    UUID eventId,
+    String type,
+    @Nullable UUID copyOf,
+    @Nullable Instant occurredAt,
+    @Nullable Instant publishedAt,
+    @Nullable Integer originPartition,
+    @Nullable Long originOffset,
+    Instant receivedAt,
+    @Nullable Instant dueAt,
+    boolean sending,
+    boolean blocked,
+    @Nullable Instant sentAt,
+    @Nullable String provider,
+    @Nullable String messageId,
+    @Nullable Instant erasedAt,
+    @Nullable Instant resentAt,
+    @Nullable UUID originalId,
+    @Nullable String operator,
+    @Nullable String reason,
+    @Nullable String recipient) {
+
+  /** Whether this is the customer's email for the event, or a resend of it. */
+  boolean isAbout(OrderEvent event) {
+    if (copyOf != null || !type.equals(event.type())) {
+      return false;
+    }
+    // An order has one payment, whose event id order-service may not know.
+    return type.equals(EmailKinds.RECEIPT_TYPE)
+        || Objects.requireNonNullElse(originalId, eventId).equals(event.eventId());
+  }
+}

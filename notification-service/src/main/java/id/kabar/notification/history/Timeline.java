@@ -1,0 +1,183 @@
+package id.kabar.notification.history;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.OrderEvent;
+import id.kabar.notification.customers.OrderService;
+import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.store.Cause;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Words the facts about an order as steps. Steps with the same time keep the order they are added
+ * in.
+ */
+final class Timeline {
+
+  private final EmailKinds kinds;
+  private final List<Step> steps = new ArrayList<>();
+
+  private Timeline(EmailKinds kinds) {
+    this.kinds = kinds;
+  }
+
+  /** Builds the steps; {@code order} is null while order-service is unavailable. */
+  static List<Step> of(
+      OrderService.@Nullable Order order,
+      List<OrderEvent> events,
+      OrderRecords records,
+      EmailKinds kinds) {
+    var timeline = new Timeline(kinds);
+    if (order != null) {
+      timeline.add(order.createdAt(), "ORDERED", "ordered", null, null);
+    }
+    timeline.events(events, records);
+    records.emails().forEach(timeline::email);
+    records.attempts().forEach(timeline::attempt);
+    records.reports().forEach(report -> timeline.report(report, records));
+    records.deadLetters().forEach(letter -> timeline.deadLetter(letter, records));
+    records.actions().forEach(timeline::action);
+    return timeline.steps.stream().sorted(Comparator.comparing(Step::at)).toList();
+  }
+
+  private void events(List<OrderEvent> events, OrderRecords records) {
+    List<StoredEmail> originals =
+        records.emails().stream()
+            .filter(each -> each.resentAt() == null && each.copyOf() == null)
+            .toList();
+    for (OrderEvent event : events) {
+      UUID id =
+          originals.stream()
+              .filter(each -> each.isAbout(event))
+              .map(StoredEmail::eventId)
+              .findFirst()
+              .orElse(event.eventId());
+      event(event.occurredAt(), event.type(), id);
+    }
+    for (StoredEmail email : originals) {
+      if (events.stream().noneMatch(email::isAbout)) {
+        event(email.occurredAt(), email.type(), email.eventId());
+      }
+    }
+  }
+
+  private void event(@Nullable Instant at, String type, @Nullable UUID id) {
+    if (type.equals(EmailKinds.RECEIPT_TYPE)) {
+      add(at, "PAID", "paid", id, null);
+    } else {
+      add(at, "EVENT", kinds.nameOf(type) + " recorded", id, type);
+    }
+  }
+
+  private void email(StoredEmail email) {
+    UUID id = email.eventId();
+    String name =
+        (email.copyOf() == null ? "" : "shop's copy of the ")
+            + kinds.nameOf(email.type())
+            + " email";
+    if (email.resentAt() != null) {
+      add(
+          email.resentAt(),
+          "SENT_AGAIN",
+          email.operator()
+              + " resent the "
+              + name
+              + " to "
+              + email.recipient()
+              + ": "
+              + email.reason(),
+          id,
+          null);
+    } else if (email.copyOf() == null) {
+      add(
+          email.publishedAt(),
+          "PUBLISHED",
+          "published to Kafka",
+          id,
+          "partition " + email.originPartition() + ", offset " + email.originOffset());
+      add(email.receivedAt(), "RECEIVED", "received by notification-service", id, null);
+    }
+    add(
+        email.sentAt(),
+        "ACCEPTED",
+        name + " accepted by the provider",
+        id,
+        "message " + email.messageId() + suffix(", provider ", email.provider()));
+    add(email.erasedAt(), "ERASED", name + " not sent: the customer was erased", id, null);
+  }
+
+  private void attempt(OrderRecords.Attempt attempt) {
+    String text =
+        "attempt "
+            + attempt.number()
+            + " failed: "
+            + attempt.detail()
+            + (attempt.outcomeUnknown() ? " (outcome unknown)" : "");
+    add(
+        attempt.at(),
+        "FAILED",
+        text,
+        attempt.eventId(),
+        attempt.provider() == null ? null : "provider " + attempt.provider());
+  }
+
+  private void report(OrderRecords.Report report, OrderRecords records) {
+    String text = report.kind().toLowerCase(Locale.ROOT) + suffix(": ", report.detail());
+    add(
+        notBeforeAcceptance(report.at(), report.eventId(), records),
+        report.kind(),
+        text,
+        report.eventId(),
+        null);
+  }
+
+  private void deadLetter(Letter letter, OrderRecords records) {
+    if (letter.cause() == Cause.WITHDRAWN) {
+      return; // the operator's discard is its only step
+    }
+    Instant at =
+        letter.cause() == Cause.BOUNCED && letter.eventId() != null
+            ? notBeforeAcceptance(letter.lastFailedAt(), letter.eventId(), records)
+            : letter.lastFailedAt();
+    add(
+        at,
+        "GIVEN_UP",
+        "dead letter " + letter.id() + ", " + letter.cause() + ": " + letter.detail(),
+        letter.eventId(),
+        null);
+  }
+
+  /** Reports carry the provider's time, which may be earlier than its response arrived here. */
+  private static Instant notBeforeAcceptance(Instant at, UUID email, OrderRecords records) {
+    return records.email(email).map(StoredEmail::sentAt).filter(at::isBefore).orElse(at);
+  }
+
+  private void action(OrderRecords.Action action) {
+    String text =
+        action.operator()
+            + (action.discard() ? " discarded" : " replayed")
+            + " dead letter "
+            + action.letterId();
+    add(action.at(), "OPERATED", text + suffix(": ", action.reason()), action.eventId(), null);
+  }
+
+  private void add(
+      @Nullable Instant at,
+      String step,
+      String text,
+      @Nullable UUID email,
+      @Nullable String detail) {
+    if (at != null) {
+      steps.add(new Step(at, step, text, email, detail));
+    }
+  }
+
+  private static String suffix(String separator, @Nullable String text) {
+    return text == null ? "" : separator + text;
+  }
+}
