@@ -2,47 +2,33 @@ package id.kabar.notification.customers;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import id.kabar.notification.event.OrderPaid;
-import id.kabar.notification.provider.HttpApi;
-import id.kabar.notification.settings.NotificationSettings;
-import io.micrometer.observation.ObservationRegistry;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.orderservice.OrderServiceException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.RestClient;
-import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks order-service about orders, and whom an email goes to where the event does not say it. */
+/** Reads orders, their events and their customers from order-service. */
 @Component
 public class OrderService {
 
-  /** In place of the address of a customer who was erased: nobody is written to. */
+  /** Replaces the address of an erased customer, who gets no email. */
   public static final String ERASED = "erased@kabar.invalid";
 
   /** Replaces the address in an event whose personal fields must be fetched. */
   public static final String WITHHELD = "ask-order-service@kabar.invalid";
 
-  /** Less than what a claim lasts beyond the longest calls of the provider. */
-  private static final Duration DEADLINE = Duration.ofSeconds(1);
+  /** Short, because a request is made while an email is claimed. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final RestClient http;
-  private final @Nullable String url;
-  private final @Nullable Path tokenFile;
+  private final OrderServiceClient client;
 
-  OrderService(RestClient.Builder http, NotificationSettings settings) {
-    this.http =
-        http.requestFactory(HttpApi.requests(DEADLINE, DEADLINE, settings.inFlight()))
-            .observationRegistry(ObservationRegistry.NOOP) // it would note an address in the URL
-            .build();
-    this.url = settings.orders().url();
-    this.tokenFile = settings.orders().tokenFile();
+  OrderService(OrderServiceClient client) {
+    this.client = client;
   }
 
   /**
@@ -127,49 +113,17 @@ public class OrderService {
     return get(Orders.class, "/orders?customerEmail={address}", address).orders();
   }
 
-  /**
-   * @throws OrderUnknown unless order-service tells it
-   */
   private <T> T get(Class<T> type, String path, Object variable) {
-    if (url == null) {
-      throw new OrderUnknown("nobody to ask about orders: set notification.orders.url", false);
-    }
     try {
-      T answer =
-          http.get()
-              .uri(url + path, variable)
-              .headers(
-                  headers -> {
-                    if (tokenFile != null) {
-                      headers.setBearerAuth(token(tokenFile));
-                    }
-                  })
-              .retrieve()
-              .body(type);
-      if (answer != null) {
-        return answer;
-      }
-    } catch (HttpClientErrorException.NotFound e) {
-      throw new OrderUnknown("order-service knows no such order", true);
-    } catch (RestClientException e) {
-      throw noAnswer(e.getClass().getSimpleName());
-    }
-    throw noAnswer("an empty answer");
-  }
-
-  private static String token(Path file) {
-    try {
-      return Files.readString(file).strip();
-    } catch (IOException e) {
-      throw noAnswer("notification.orders.token-file cannot be read");
+      return client.get(type, TIMEOUT, path, variable);
+    } catch (OrderServiceException e) {
+      throw e.status() == 404
+          ? new OrderUnknown("order-service has no such order", true)
+          : new OrderUnknown(e.getMessage(), false);
     }
   }
 
-  private static OrderUnknown noAnswer(String why) {
-    return new OrderUnknown("order-service does not tell: " + why, false);
-  }
-
-  /** Order-service does not tell what was asked about an order. */
+  /** order-service did not return the requested data. */
   public static final class OrderUnknown extends RuntimeException {
 
     private final boolean forGood;
@@ -179,7 +133,7 @@ public class OrderService {
       this.forGood = forGood;
     }
 
-    /** Whether asking again would be answered alike. */
+    /** Whether a retry would fail too. */
     public boolean isForGood() {
       return forGood;
     }

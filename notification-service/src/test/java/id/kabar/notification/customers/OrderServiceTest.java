@@ -12,25 +12,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.GivenContent;
 import id.kabar.notification.customers.OrderService.OrderUnknown;
-import id.kabar.notification.event.OrderPaid;
-import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.orderservice.GivenClient;
+import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Currency;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.web.client.RestClient;
 
-/** Events that carry no address, and an order-service that knows it. */
+/** Emails of events that omit their personal fields. */
 class OrderServiceTest {
 
   private static final UUID ORDER = UUID.randomUUID();
+
+  private static final UUID EVENT = UUID.randomUUID();
+  private static final GivenContent CONTENT =
+      new GivenContent("kinds.refund.copy-to", "books@example.com");
 
   @TempDir Path folder;
   private final WireMockServer orderService = new WireMockServer(wireMockConfig().dynamicPort());
@@ -40,10 +46,14 @@ class OrderServiceTest {
     orderService.start();
     orderService.stubFor(any(anyUrl()).willReturn(unauthorized()));
     orderService.stubFor(
-        get("/orders/" + ORDER + "/customer")
+        get("/orders/" + ORDER + "/customer?eventId=" + EVENT)
             .withHeader("Authorization", equalTo("Bearer good"))
             .willReturn(
-                okJson("{\"customerEmail\":\"ani@example.com\",\"customerName\":\"Ani\"}")));
+                okJson(
+                    """
+                {"customerEmail": "ani@example.com", "customerName": "Ani", "reason": "Too small",
+                 "items": [{"name": "Sarong", "quantity": 1, "unitAmount": 500}]}
+                """)));
   }
 
   @AfterEach
@@ -51,51 +61,61 @@ class OrderServiceTest {
     orderService.stop();
   }
 
-  private OrderService orders(String token) throws IOException {
-    Path file = Files.writeString(folder.resolve("token"), token + "\n");
-    return new OrderService(
-        RestClient.builder(),
-        GivenSettings.notification(
-            "orders.url", orderService.baseUrl(), "orders.token-file", file.toString()));
-  }
+  @Test
+  void fetchesThePersonalFields() throws IOException {
+    Email email = composer("good").compose(event("receipt", OrderService.WITHHELD)).orElseThrow();
 
-  private static OrderPaid paid(String address) {
-    return new OrderPaid(
-        UUID.randomUUID(),
-        ORDER,
-        address,
-        5,
-        Currency.getInstance("IDR"),
-        Instant.now(),
-        null,
-        null);
+    assertThat(email.to()).isEqualTo("ani@example.com");
+    assertThat(email.text()).contains("Dear Ani", "Sarong");
   }
 
   @Test
-  void whatTheEventDoesNotSayOrderServiceDoes() throws IOException {
-    OrderPaid whole = orders("good").withCustomer(paid("ask-order-service@kabar.invalid"));
+  void copyAndResendFetchTheFieldsOfTheOriginalEvent() throws IOException {
+    Envelope refund = event("refund", OrderService.WITHHELD);
+    EmailComposer composer = composer("good");
 
-    assertThat(whole.customerEmail()).isEqualTo("ani@example.com");
-    assertThat(whole.customerName()).isEqualTo("Ani");
+    Email copy = CONTENT.kinds.shopCopy(refund).flatMap(composer::compose).orElseThrow();
+    Email resent =
+        composer.compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null)).orElseThrow();
+
+    assertThat(copy.to()).isEqualTo("books@example.com");
+    assertThat(resent.text()).contains("Too small").isEqualTo(copy.text());
   }
 
   @Test
-  void whatTheEventSaysIsAskedOfNobody() throws IOException {
-    OrderPaid paid = paid("budi@example.com");
+  void makesNoRequestForACompleteOrErasedEvent() throws IOException {
+    EmailComposer composer = composer("good");
 
-    assertThat(orders("good").withCustomer(paid)).isSameAs(paid);
+    assertThat(composer.compose(event("receipt", "budi@example.com"))).isPresent();
+    assertThat(composer.compose(event("receipt", OrderService.ERASED))).isEmpty();
     orderService.verify(0, anyRequestedFor(anyUrl()));
   }
 
   @Test
-  void withoutAnAnswerTheEmailIsNotSentNow() {
-    assertThatThrownBy(() -> orders("bad").withCustomer(paid("ask-order-service@kabar.invalid")))
+  void failsWithTheCauseIfTheFieldsAreUnavailable() {
+    Envelope event = event("receipt", OrderService.WITHHELD);
+
+    assertThatThrownBy(() -> composer("bad").compose(event))
         .isInstanceOf(OrderUnknown.class)
-        .hasMessageContaining("order-service does not tell");
-    assertThatThrownBy(
-            () ->
-                new OrderService(RestClient.builder(), GivenSettings.notification())
-                    .withCustomer(paid("ask-order-service@kabar.invalid")))
+        .hasMessageContaining("HTTP 401");
+    assertThatThrownBy(() -> composer(Map.of()).compose(event))
         .hasMessageContaining("notification.orders.url");
+  }
+
+  private EmailComposer composer(String token) throws IOException {
+    Path file = Files.write(folder.resolve("token"), List.of(token));
+    return composer(
+        Map.of("orders.url", orderService.baseUrl(), "orders.token-file", file.toString()));
+  }
+
+  private static EmailComposer composer(Map<String, String> settings) {
+    return CONTENT.composer(new OrderService(GivenClient.with(settings)));
+  }
+
+  private static Envelope event(String kind, String address) {
+    return CONTENT.event(
+        kind,
+        "{'eventId': '%s', 'orderId': '%s', 'customerEmail': '%s', 'totalAmount': 500}"
+            .formatted(EVENT, ORDER, address));
   }
 }
