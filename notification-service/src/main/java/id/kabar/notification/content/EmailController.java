@@ -132,6 +132,13 @@ class EmailController {
     ObjectNode event =
         Examples.complete(
             kind, JsonMapper.shared().valueToTree(requireNonNullElse(request.fields(), Map.of())));
+    if (request.fields() != null
+        && request.fields().containsKey("items")
+        && !request.fields().containsKey("totalAmount")) {
+      throw Problems.badRequest("totalAmount: is required with items");
+    }
+    event.put(
+        "currency", event.path("currency").stringValue("IDR").strip().toUpperCase(Locale.ROOT));
     if (request.to() != null) {
       event.put("customerEmail", request.to().strip()).remove(EmailKinds.COPY_OF);
     }

@@ -189,7 +189,7 @@ class TemplatesTest {
   @Test
   void partialsAndLabelsOfTheShopApplyToBuiltInTemplates() throws IOException {
     write("partials/footer.html", "Registered in Bandung");
-    write("en/labels.properties", "greeting=Hi");
+    write("en/labels.properties", "greeting = \"Hi\" ");
     assertThat(load().email("refund", "{}").html()).contains("Registered in Bandung", "Hi Sari");
   }
 

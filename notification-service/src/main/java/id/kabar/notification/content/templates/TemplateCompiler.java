@@ -87,9 +87,13 @@ final class TemplateCompiler {
         throw new InvalidTemplate(file.location() + ": " + e.getMessage());
       }
       properties.forEach(
-          (name, value) -> labels.putIfAbsent(name.toString(), value.toString().strip()));
+          (name, value) -> labels.putIfAbsent(name.toString(), unquoted(value.toString().strip())));
     }
     return Map.copyOf(labels);
+  }
+
+  private static String unquoted(String value) {
+    return value.replaceFirst("^\"([^\"]*)\"$", "$1");
   }
 
   private Stream<TemplateFile> candidates(String path) {
