@@ -1,19 +1,29 @@
 package id.kabar.operators;
 
 import java.util.Collection;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A customer's email address, to be found in what a service has stored. As a word of its own:
  * {@code rani@example.com} is not {@code ani@example.com}.
  *
- * @param spellings every way to write it; small and capital letters are alike
+ * @param spellings every way to write it; case and Unicode composition are ignored
  */
 public record StoredAddress(Collection<String> spellings) {
 
-  private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}]");
+  /** The one normalization of addresses: two spellings are equal if their folded forms are. */
+  public static String fold(String address) {
+    return CaseFolding.fold(address);
+  }
+
+  /** Like {@link #pattern()}, for a value that is the address and nothing else. */
+  public String exactPattern() {
+    return "^(?:" + either() + ")$";
+  }
 
   /** As they stand between the quotes of JSON. */
   public String[] inJson() {
@@ -23,21 +33,21 @@ public record StoredAddress(Collection<String> spellings) {
         .toArray(String[]::new);
   }
 
-  /** For PostgreSQL's regular expressions, which are to ignore case. */
+  /** Finds the address in text. Use it with PostgreSQL's case-sensitive operator {@code ~}. */
   public String pattern() {
     return "(?<![[:alnum:]._%+'-])(" + either() + ")(?![[:alnum:]-]|\\.[[:alnum:]])";
   }
 
   public boolean isIn(String text) {
     String pattern = "(?<![\\w.%+'-])(?:" + either() + ")(?![\\w-]|\\.\\w)";
-    return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
-        .matcher(text)
-        .find();
+    return Pattern.compile(pattern).matcher(text).find();
   }
 
   private String either() {
     return spellings.stream()
-        .map(spelling -> SPECIAL.matcher(spelling).replaceAll("\\\\$0"))
+        .flatMap(spelling -> Stream.of(spelling.toLowerCase(Locale.ROOT), fold(spelling)))
+        .distinct()
+        .map(CaseFolding::pattern)
         .collect(Collectors.joining("|"));
   }
 }
