@@ -19,17 +19,13 @@ class ApiDescriptionIT {
 
   @Test
   void theDocumentedExampleWorks() {
-    JsonNode properties = description().at("/components/schemas/PlaceOrder/properties");
-    Map<String, Object> example =
-        properties
-            .propertyStream()
-            .collect(Collectors.toMap(Map.Entry::getKey, p -> p.getValue().get("example")));
+    Map<String, Object> example = exampleOf("PlaceOrder");
+    example.put("items", List.of(exampleOf("Item")));
 
     Answer placed = shop.post("/orders", JsonMapper.shared().writeValueAsString(example));
 
     assertThat(example)
-        .containsOnlyKeys(
-            "customerEmail", "totalAmount", "currency", "customerLocale", "customerName");
+        .containsKeys("customerEmail", "totalAmount", "currency", "customerLocale", "customerName");
     assertThat(placed.status()).isEqualTo(201);
     assertThat(shop.get(placed.header("Location").orElseThrow()).json()).isEqualTo(placed.json());
   }
@@ -84,5 +80,14 @@ class ApiDescriptionIT {
 
   private JsonNode description() {
     return shop.get("/v3/api-docs").json();
+  }
+
+  private Map<String, Object> exampleOf(String schema) {
+    return description()
+        .at("/components/schemas/" + schema + "/properties")
+        .propertyStream()
+        .filter(property -> property.getValue().has("example"))
+        .collect(
+            Collectors.toMap(Map.Entry::getKey, property -> property.getValue().get("example")));
   }
 }

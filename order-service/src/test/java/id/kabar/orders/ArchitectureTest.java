@@ -63,6 +63,8 @@ class ArchitectureTest {
           .arePublic()
           .and()
           .areTopLevelClasses()
+          .and()
+          .haveSimpleNameNotEndingWith("Sql") // the compiler inlines constants
           .should(
               ArchCondition.from(
                   DescribedPredicate.describe(

@@ -120,16 +120,16 @@ class BadInputIT {
   }
 
   @Test
-  void aBodyHasAtMost64KilobytesWithOrWithoutItsLengthAnnounced() {
-    for (int tooLarge : new int[] {64 * 1024 + 1, 1024 * 1024}) {
+  void aBodyHasAtMost512KilobytesWithOrWithoutItsLengthAnnounced() {
+    for (int tooLarge : new int[] {512 * 1024 + 1, 1024 * 1024}) {
       assertRefused(post(announced(tooLarge), JSON), 413, "body-too-large");
       assertRefused(post(chunked(tooLarge), JSON), 413, "body-too-large");
     }
     Answer keyed = post(chunked(1024 * 1024), JSON[0], JSON[1], "Idempotency-Key", "large");
     assertRefused(keyed, 413, "body-too-large");
 
-    assertThat(post(announced(64 * 1024), JSON).status()).isEqualTo(201);
-    assertThat(post(chunked(64 * 1024), JSON).status()).isEqualTo(201);
+    assertThat(post(announced(512 * 1024), JSON).status()).isEqualTo(201);
+    assertThat(post(chunked(512 * 1024), JSON).status()).isEqualTo(201);
   }
 
   @ParameterizedTest

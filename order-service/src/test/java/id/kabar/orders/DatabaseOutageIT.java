@@ -77,4 +77,34 @@ class DatabaseOutageIT {
       assertThat(started.isRunning()).isTrue();
     }
   }
+
+  @Test
+  void readOnlyDatabaseIsNamedAsTheCauseUntilItAcceptsWrites() {
+    String id = shop.placeOrder();
+    String alter =
+        "alter database " + shop.database().texts("select current_database()").getFirst();
+    TestPostgres.shared().admin().execute(alter + " set default_transaction_read_only = on");
+    try {
+      pool.getHikariPoolMXBean().softEvictConnections();
+
+      assertThat(
+              List.of(
+                  shop.post("/orders", Shop.ORDER),
+                  shop.pay(id),
+                  shop.post("/orders", Shop.ORDER, "Idempotency-Key", "read-only")))
+          .allSatisfy(
+              response -> {
+                assertThat(response.status()).isEqualTo(503);
+                assertThat(response.text("detail")).contains("read-only");
+              });
+      assertThat(shop.manage("/actuator/health/readiness").status()).isEqualTo(503);
+    } finally {
+      TestPostgres.shared().admin().execute(alter + " reset default_transaction_read_only");
+    }
+
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> shop.manage("/actuator/health/readiness").status() == 200);
+    assertThat(shop.pay(id).status()).isEqualTo(200);
+  }
 }

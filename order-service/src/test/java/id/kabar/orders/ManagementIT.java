@@ -46,6 +46,7 @@ class ManagementIT {
         .contains("outbox_appended_total{type=\"OrderPaid\"}")
         .contains("outbox_doorbell_rings_total")
         .contains("outbox_doorbell_losses_total")
+        .contains("spring_data_repository_invocations_seconds_count")
         .contains("http_server_requests_seconds_count");
   }
 

@@ -33,7 +33,9 @@ class MigrationIT {
         }
       }
 
-      assertThat(migrated).isEqualTo(8);
+      assertThat(migrated)
+          .isPositive()
+          .isEqualTo(flyway(empty, "outbox_relay").load().info().all().length);
     }
   }
 

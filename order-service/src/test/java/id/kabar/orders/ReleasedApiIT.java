@@ -9,7 +9,8 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
@@ -19,10 +20,11 @@ class ReleasedApiIT {
 
   @Autowired Shop shop;
 
-  @Test
-  void routesParametersAndFieldsOf2577262AreThere() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"2577262", "48e5e04"})
+  void keepsReleasedRoutesParametersAndFields(String release) throws IOException {
     try (InputStream released =
-        requireNonNull(getClass().getResourceAsStream("/released/2577262-api.txt"))) {
+        requireNonNull(getClass().getResourceAsStream("/released/" + release + "-api.txt"))) {
       List<String> offered = new String(released.readAllBytes(), UTF_8).lines().toList();
 
       assertThat(offers(shop.get("/v3/api-docs").json())).containsAll(offered);

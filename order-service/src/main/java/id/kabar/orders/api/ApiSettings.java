@@ -7,12 +7,12 @@ import org.springframework.util.unit.DataSize;
 /**
  * The limits of the API.
  *
- * @param maxBody the largest body that is read
- * @param maxRequests how many requests are served at once, those that wait for the database
- *     included; more are refused
+ * @param maxBody Maximum size of a request body.
+ * @param maxRequests Maximum number of concurrent requests, including those waiting for the
+ *     database. Further requests get HTTP 503.
  */
 @ConfigurationProperties("orders.api")
-record ApiSettings(@DefaultValue("64KB") DataSize maxBody, @DefaultValue("100") int maxRequests) {
+record ApiSettings(@DefaultValue("512KB") DataSize maxBody, @DefaultValue("100") int maxRequests) {
 
   ApiSettings {
     if (maxBody.toBytes() < 1 || maxBody.toBytes() > DataSize.ofMegabytes(16).toBytes()) {

@@ -9,6 +9,9 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -32,6 +35,15 @@ public class BodyLimit extends OncePerRequestFilter {
 
   private static final String IDENTITY = "identity";
 
+  /**
+   * Every connection may buffer this much. Larger bodies share a few permits, which bounds memory.
+   */
+  private static final int SMALL_BODY = 64 * 1024;
+
+  private static final int LARGE_BODIES = 4;
+  private static final int PERMIT_TIMEOUT_SECONDS = 10;
+
+  private final Semaphore largeBodies = new Semaphore(LARGE_BODIES, true);
   private final int limit;
   private final HandlerExceptionResolver problems;
 
@@ -53,7 +65,40 @@ public class BodyLimit extends OncePerRequestFilter {
       problems.resolveException(request, response, null, tooLarge());
       return;
     }
-    byte[] body = request.getInputStream().readNBytes(limit + 1);
+    byte[] start = request.getInputStream().readNBytes(Math.min(limit, SMALL_BODY) + 1);
+    if (start.length <= SMALL_BODY || start.length > limit) {
+      proceed(request, start, response, chain);
+    } else if (acquirePermit()) {
+      try {
+        var whole =
+            new SequenceInputStream(new ByteArrayInputStream(start), request.getInputStream());
+        proceed(request, whole.readNBytes(limit + 1), response, chain);
+      } finally {
+        largeBodies.release();
+      }
+    } else {
+      response.setHeader(HttpHeaders.RETRY_AFTER, "1");
+      problems.resolveException(
+          request,
+          response,
+          null,
+          Problem.OVERLOADED.exception(
+              "Too many large requests are in progress. Retry in one second."));
+    }
+  }
+
+  private boolean acquirePermit() {
+    try {
+      return largeBodies.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException shutdown) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private void proceed(
+      HttpServletRequest request, byte[] body, HttpServletResponse response, FilterChain chain)
+      throws ServletException, IOException {
     if (body.length > limit) {
       problems.resolveException(request, response, null, tooLarge());
     } else if (isCompressed(request, body)) {
@@ -73,7 +118,8 @@ public class BodyLimit extends OncePerRequestFilter {
   }
 
   private ErrorResponseException tooLarge() {
-    return Problem.BODY_TOO_LARGE.exception("A body has at most " + limit + " bytes.");
+    return Problem.BODY_TOO_LARGE.exception(
+        "The body exceeds the limit of " + limit + " bytes (orders.api.max-body).");
   }
 
   private static ErrorResponseException compressed() {

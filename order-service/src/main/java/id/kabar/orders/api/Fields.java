@@ -1,38 +1,45 @@
 package id.kabar.orders.api;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads fields by a rule each; one refusal names all that are at fault. */
-public class Fields {
+/** Collects the errors of a request's fields, so that one response lists them all. */
+public final class Fields {
 
-  private final List<InvalidField> errors = new ArrayList<>();
+  private final Map<String, String> errors = new LinkedHashMap<>();
 
-  /** Null where the value is null or at fault. */
-  public final <V, T> @Nullable T read(
-      String name, @Nullable V value, Function<V, @Nullable T> rule) {
+  /** Returns the parsed value, or null if the value is null or invalid. */
+  public <V, T> @Nullable T read(String name, @Nullable V value, Function<V, @Nullable T> parser) {
     try {
-      return value == null ? null : rule.apply(value);
+      return value == null ? null : parser.apply(value);
     } catch (InvalidValue invalid) {
-      fault(name, String.valueOf(invalid.getMessage()));
+      reject(name, String.valueOf(invalid.getMessage()));
       return null;
     }
   }
 
-  public final void fault(String name, String message) {
-    errors.add(new InvalidField(name, message));
+  /** Records an error. Only the first error of a field is kept. */
+  public void reject(String name, String message) {
+    errors.putIfAbsent(name, message);
   }
 
-  /**
-   * To be called after all fields are read.
-   *
-   * @throws InvalidRequest if one was at fault
-   */
-  public void refuseFaults() {
+  /** Whether none of these fields, and none of their elements, has an error. */
+  public boolean areValid(String... names) {
+    return errors.keySet().stream()
+        .map(path -> path.split("\\[", 2)[0])
+        .noneMatch(List.of(names)::contains);
+  }
+
+  /** Throws {@link InvalidRequest} if any field has an error. */
+  public void requireValid() {
     if (!errors.isEmpty()) {
-      throw new InvalidRequest(errors);
+      throw new InvalidRequest(
+          errors.entrySet().stream()
+              .map(error -> new InvalidField(error.getKey(), error.getValue()))
+              .toList());
     }
   }
 }

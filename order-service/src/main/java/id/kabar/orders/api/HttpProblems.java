@@ -37,24 +37,26 @@ class HttpProblems extends ResponseEntityExceptionHandler {
 
   @ExceptionHandler
   @Nullable ResponseEntity<Object> failed(Exception failure) {
+    if (causes(failure).anyMatch(HttpProblems::isReadOnly)) {
+      return unavailable(
+          failure,
+          "The database is read-only (SQL state 25006), as during a failover. Nothing was changed. Retry shortly.");
+    }
     if (isDatabaseUnavailable(failure)) {
-      log.warn("The database is not available: {}", getMostSpecificCause(failure).getMessage());
-      return ResponseEntity.status(503)
-          .header(HttpHeaders.RETRY_AFTER, RETRY_SECONDS)
-          .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-          .body(
-              Problem.DATABASE_UNAVAILABLE.detail(
-                  "Try again in a moment. Whether the request took effect is known by asking again:"
-                      + " give an Idempotency-Key, and it takes effect once."));
+      return unavailable(
+          failure,
+          "The database did not respond, and the request may have taken effect. Retry with the same orderNumber, reference or Idempotency-Key.");
     }
     if (DisconnectedClientHelper.isClientDisconnectedException(failure)) {
-      log.debug("The client did not wait for its answer");
+      log.debug("The client disconnected before the response");
       return null;
     }
     log.error("A request failed", failure);
     return ResponseEntity.internalServerError()
         .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-        .body(Problem.INTERNAL_ERROR.detail("The request failed, and the service's log says why."));
+        .body(
+            Problem.INTERNAL_ERROR.detail(
+                "The request failed. See order-service's log for the cause."));
   }
 
   @Override
@@ -63,9 +65,7 @@ class HttpProblems extends ResponseEntityExceptionHandler {
       HttpHeaders headers,
       HttpStatusCode status,
       WebRequest request) {
-    if (failure.getRootCause() instanceof InvalidRequest refusal) {
-      return createResponseEntity(refusal.getBody(), headers, status, request);
-    }
+
     ProblemDetail problem =
         failure.getCause() instanceof JacksonException json
             ? JsonFault.problem(json)
@@ -81,8 +81,8 @@ class HttpProblems extends ResponseEntityExceptionHandler {
       WebRequest request) {
     String name = String.valueOf(failure.getPropertyName());
     String message = failure.getRequiredType() == UUID.class ? "must be a UUID" : "is malformed";
-    InvalidRequest refusal = new InvalidRequest(List.of(new InvalidField(name, message)));
-    return createResponseEntity(refusal.getBody(), headers, status, request);
+    InvalidRequest rejection = new InvalidRequest(List.of(new InvalidField(name, message)));
+    return createResponseEntity(rejection.getBody(), headers, status, request);
   }
 
   /** What Spring MVC refuses by itself gets our types, and keeps its words where they help. */
@@ -93,7 +93,7 @@ class HttpProblems extends ResponseEntityExceptionHandler {
       String detail =
           switch (status.value()) {
             case 404 -> "The API is described at /v3/api-docs.";
-            case 406 -> "Answers are JSON: send the header Accept: application/json, or none.";
+            case 406 -> "Responses are JSON: send the header Accept: application/json, or none.";
             default -> String.valueOf(problem.getDetail());
           };
       body = Problem.of(status.value(), detail);
@@ -103,6 +103,18 @@ class HttpProblems extends ResponseEntityExceptionHandler {
         .headers(headers)
         .contentType(MediaType.APPLICATION_PROBLEM_JSON)
         .body(body);
+  }
+
+  private static ResponseEntity<Object> unavailable(Exception failure, String detail) {
+    log.warn("The database is not available: {}", getMostSpecificCause(failure).getMessage());
+    return ResponseEntity.status(503)
+        .header(HttpHeaders.RETRY_AFTER, RETRY_SECONDS)
+        .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+        .body(Problem.DATABASE_UNAVAILABLE.detail(detail));
+  }
+
+  private static boolean isReadOnly(Throwable cause) {
+    return cause instanceof SQLException sql && "25006".equals(sql.getSQLState());
   }
 
   /** The pool gave up, or PostgreSQL broke off, shuts down, starts up or has no connection left. */
@@ -116,7 +128,7 @@ class HttpProblems extends ResponseEntityExceptionHandler {
         || (cause instanceof SQLException sql
             && (sql.getSQLState() == null
                 ? CLOSED_BY_THE_POOL.equals(sql.getMessage())
-                : sql.getSQLState().matches("08...|57P..|53...")));
+                : sql.getSQLState().matches("08...|57...|53...")));
   }
 
   private static Stream<Throwable> causes(Throwable failure) {

@@ -8,7 +8,7 @@ import org.springframework.web.ErrorResponseException;
 public final class InvalidRequest extends ErrorResponseException {
 
   public InvalidRequest(List<InvalidField> errors) {
-    this(errors.size() + (errors.size() == 1 ? " field is" : " fields are") + " at fault.");
+    this(errors.size() + (errors.size() == 1 ? " field is" : " fields are") + " invalid.");
     getBody().setProperty("errors", List.copyOf(errors));
   }
 

@@ -7,31 +7,36 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Every kind of refusal. The type, {@code https://kabar.id/problems/} and the name in kebab case,
- * never changes.
+ * Every kind of error response. The type, {@code https://kabar.id/problems/} and the name in kebab
+ * case, never changes.
  */
 public enum Problem {
   INVALID_REQUEST(HttpStatus.BAD_REQUEST, "The request is not valid"),
   MALFORMED_JSON(HttpStatus.BAD_REQUEST, "The body is not JSON"),
-  TOKEN_MISSING(HttpStatus.UNAUTHORIZED, "A valid token is needed"),
+  TOKEN_MISSING(HttpStatus.UNAUTHORIZED, "A valid token is required"),
   NOT_ALLOWED(HttpStatus.FORBIDDEN, "The token does not allow this"),
   TOKEN_UNCHECKED(HttpStatus.SERVICE_UNAVAILABLE, "The token cannot be checked now"),
-  NOT_FOUND(HttpStatus.NOT_FOUND, "There is nothing at this address"),
-  ORDER_NOT_FOUND(HttpStatus.NOT_FOUND, "There is no such order"),
+  NOT_FOUND(HttpStatus.NOT_FOUND, "Resource not found"),
+  ORDER_NOT_FOUND(HttpStatus.NOT_FOUND, "Order not found"),
   METHOD_NOT_ALLOWED(HttpStatus.METHOD_NOT_ALLOWED, "The method is not allowed here"),
-  NOT_ACCEPTABLE(HttpStatus.NOT_ACCEPTABLE, "The answer cannot have the wanted media type"),
-  BODY_TOO_LATE(HttpStatus.REQUEST_TIMEOUT, "The body came too late"),
+  NOT_ACCEPTABLE(HttpStatus.NOT_ACCEPTABLE, "The requested media type is not available"),
+  BODY_TOO_LATE(HttpStatus.REQUEST_TIMEOUT, "Timed out reading the body"),
   ORDER_NOT_PENDING(HttpStatus.CONFLICT, "The order is not PENDING"),
-  ORDER_ALREADY_PAID(HttpStatus.CONFLICT, "The order is paid already"),
-  ORDER_ALREADY_CANCELLED(HttpStatus.CONFLICT, "The order is cancelled already"),
+  ORDER_ALREADY_PAID(HttpStatus.CONFLICT, "The order is already paid"),
+  ORDER_ALREADY_CANCELLED(HttpStatus.CONFLICT, "The order is already cancelled"),
+  ORDER_NOT_PAID(HttpStatus.CONFLICT, "The order is not PAID"),
+  ORDER_NUMBER_TAKEN(HttpStatus.CONFLICT, "The order number is already in use"),
+  PAYMENT_MISMATCH(HttpStatus.CONFLICT, "The payment does not match the order"),
+  REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
+  REFUND_EXCEEDS_PAYMENT(HttpStatus.CONFLICT, "The refunds would exceed the payment"),
   REQUEST_IN_PROGRESS(HttpStatus.CONFLICT, "A request under this key is still running"),
   BODY_TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "The body is too large"),
   UNSUPPORTED_MEDIA_TYPE(
       HttpStatus.UNSUPPORTED_MEDIA_TYPE, "The body has an unsupported media type"),
   IDEMPOTENCY_KEY_REUSED(HttpStatus.UNPROCESSABLE_CONTENT, "The key belongs to another request"),
   EVENT_TOO_LARGE(HttpStatus.UNPROCESSABLE_CONTENT, "The order's event is too large"),
-  INTERNAL_ERROR(HttpStatus.INTERNAL_SERVER_ERROR, "Something went wrong here"),
-  OVERLOADED(HttpStatus.SERVICE_UNAVAILABLE, "There are more requests than can be served"),
+  INTERNAL_ERROR(HttpStatus.INTERNAL_SERVER_ERROR, "Internal server error"),
+  OVERLOADED(HttpStatus.SERVICE_UNAVAILABLE, "The service is overloaded"),
   DATABASE_UNAVAILABLE(HttpStatus.SERVICE_UNAVAILABLE, "The database is not available");
 
   private final HttpStatus status;

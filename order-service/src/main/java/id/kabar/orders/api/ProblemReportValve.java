@@ -33,8 +33,8 @@ final class ProblemReportValve extends ErrorReportValve {
     }
     ProblemDetail problem =
         failure != null && getMostSpecificCause(failure) instanceof SocketTimeoutException
-            ? Problem.BODY_TOO_LATE.detail("Nothing was done. Send the request again.")
-            : Problem.of(response.getStatus(), "The request could not be understood.");
+            ? Problem.BODY_TOO_LATE.detail("The request was not processed. Retry it.")
+            : Problem.of(response.getStatus(), "The HTTP request is malformed.");
     response.setStatus(problem.getStatus());
     response.setContentType("application/problem+json");
     response.setCharacterEncoding(StandardCharsets.UTF_8);
@@ -54,7 +54,7 @@ final class ProblemReportValve extends ErrorReportValve {
         response.finishResponse();
       }
     } catch (IOException clientLeft) {
-      container.getLogger().debug("The client did not wait for the answer", clientLeft);
+      container.getLogger().debug("The client disconnected before the response", clientLeft);
     }
   }
 

@@ -24,38 +24,38 @@ class RequestLimit extends OncePerRequestFilter {
 
   private static final String RETRY_SECONDS = "1";
 
-  private final Semaphore places;
+  private final Semaphore permits;
   private final HandlerExceptionResolver problems;
 
   RequestLimit(
       ApiSettings settings,
       @Qualifier("handlerExceptionResolver") HandlerExceptionResolver problems) {
-    this.places = new Semaphore(settings.maxRequests());
+    this.permits = new Semaphore(settings.maxRequests());
     this.problems = problems;
   }
 
   @Override
   protected boolean shouldNotFilter(HttpServletRequest request) {
-    return !request.getRequestURI().startsWith("/orders");
+    return !OrderPaths.include(request.getRequestURI());
   }
 
   @Override
   protected void doFilterInternal(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws ServletException, IOException {
-    if (!places.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       response.setHeader(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
       problems.resolveException(
           request,
           response,
           null,
-          Problem.OVERLOADED.exception("Nothing was done. Try again in a second."));
+          Problem.OVERLOADED.exception("The request was not processed. Retry in one second."));
       return;
     }
     try {
       chain.doFilter(request, response);
     } finally {
-      places.release();
+      permits.release();
     }
   }
 }

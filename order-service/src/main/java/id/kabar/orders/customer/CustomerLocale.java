@@ -1,38 +1,31 @@
 package id.kabar.orders.customer;
 
-import id.kabar.orders.api.InvalidValue;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import id.kabar.orders.api.TypedText;
-import java.util.IllformedLocaleException;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the language a customer wants to be written to in. */
-public final class CustomerLocale {
+/** The language of a customer's emails, as a canonical BCP 47 tag. */
+public record CustomerLocale(@JsonValue String value) {
 
-  public static final int MAX_LENGTH = 64;
+  private static final int MAX_LENGTH = 64;
 
-  private CustomerLocale() {}
+  private static final Pattern END_OF_TAG = Pattern.compile("[.@,;]");
+  private static final Pattern LANGUAGE = Pattern.compile("[A-Za-z]{2,3}(-.*)?");
 
   /**
-   * The canonical form of a language tag (BCP 47), also of one with underscores as many programs
-   * write it; null for an empty text, as of a form whose field was left empty.
+   * Reads a language tag, a POSIX locale ({@code en_US.UTF-8}) or the first entry of an
+   * Accept-Language header. Returns null for anything else: an email in the default language is
+   * better than a rejected order.
    */
-  public static @Nullable String read(String text) {
-    String tag = TypedText.trimmed(text).replace('_', '-');
-    if (tag.isEmpty()) {
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  public static @Nullable CustomerLocale read(String text) {
+    String tag = TypedText.trimmed(END_OF_TAG.split(text, 2)[0]).replace('_', '-');
+    if (tag.length() > MAX_LENGTH || !LANGUAGE.matcher(tag).matches()) {
       return null;
     }
-    try {
-      if (tag.length() <= MAX_LENGTH) {
-        return new Locale.Builder().setLanguageTag(tag).build().toLanguageTag();
-      }
-    } catch (IllformedLocaleException notATag) {
-      throw refusal();
-    }
-    throw refusal();
-  }
-
-  private static InvalidValue refusal() {
-    return new InvalidValue("must be a language tag (BCP 47) such as id, en-GB or zh-Hant-TW");
+    return new CustomerLocale(Locale.forLanguageTag(tag).toLanguageTag());
   }
 }

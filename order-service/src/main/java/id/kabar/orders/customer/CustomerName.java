@@ -1,12 +1,13 @@
 package id.kabar.orders.customer;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a customer is called, which never shows in a log: its text is asked for by name. */
+/** A customer's name. {@link #toString()} hides it, which keeps it out of logs. */
 public record CustomerName(@JsonValue String value) {
 
   public static final int MAX_LENGTH = 100;
@@ -16,6 +17,7 @@ public record CustomerName(@JsonValue String value) {
       Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]");
 
   /** Null for a text without a visible character: a form whose field was left empty. */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static @Nullable CustomerName read(String text) {
     String name = TypedText.trimmed(text);
     if (name.isEmpty()) {

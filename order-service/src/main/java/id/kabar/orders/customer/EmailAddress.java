@@ -1,6 +1,8 @@
 package id.kabar.orders.customer;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import id.kabar.operators.StoredAddress;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
 import java.net.IDN;
@@ -13,8 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One plain address, which never shows in a log: its text is asked for by name. */
+/** One address without a display name. {@link #toString()} hides it, which keeps it out of logs. */
 public record EmailAddress(@JsonValue String value) {
+
+  /** Replaces the address of an erased customer. */
+  public static final EmailAddress ERASED = new EmailAddress("erased@kabar.invalid");
 
   private static final int MAX_BYTES = 254;
   private static final int MAX_LOCAL_BYTES = 64;
@@ -37,6 +42,7 @@ public record EmailAddress(@JsonValue String value) {
    *
    * @throws InvalidValue if it is none that a mail server would take
    */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static EmailAddress read(String typed) {
     String text = TypedText.trimmed(typed);
     int at = text.lastIndexOf('@');
@@ -73,13 +79,27 @@ public record EmailAddress(@JsonValue String value) {
         (local.endsWith(".") ? '"' + local + '"' : local) + "@" + ascii(value.substring(at + 1)));
   }
 
-  /** Every way to write the mailbox that orders may have kept, in small letters. */
+  /** The normalized form, which all spellings of one mailbox share. */
+  public String mailbox() {
+    return StoredAddress.fold(forMailServers().value().replace("\"", ""));
+  }
+
+  public boolean isSameMailbox(EmailAddress other) {
+    return mailbox().equals(other.mailbox());
+  }
+
+  /** A PostgreSQL regular expression that matches the spellings of this mailbox. */
+  public String pattern() {
+    return new StoredAddress(spellings()).exactPattern();
+  }
+
+  /** The address in lower case, with and without quotes and Punycode. */
   public Set<String> spellings() {
     int at = value.lastIndexOf('@');
     String name = value.substring(0, at).replace("\"", "");
     String domain = value.substring(at + 1);
     String ascii = ascii(domain);
-    return Stream.of(domain, ascii, IDN.toUnicode(ascii))
+    return Stream.of(domain, ascii, IDN.toUnicode(ascii, IDNA))
         .flatMap(each -> Stream.of(name + "@" + each, '"' + name + "\"@" + each))
         .filter(spelling -> !isTooLong(spelling))
         .map(spelling -> spelling.toLowerCase(Locale.ROOT))
@@ -130,6 +150,9 @@ public record EmailAddress(@JsonValue String value) {
    * else's: stra\u00dfe.example is not strasse.example.
    */
   private static String ascii(String domain) {
+    if (domain.chars().allMatch(c -> c < 0x80)) {
+      return domain;
+    }
     String ascii = IDN.toASCII(domain, IDNA);
     String same = Normalizer.normalize(domain, Form.NFKC).toLowerCase(Locale.ROOT);
     return IDN.toUnicode(ascii, IDNA).toLowerCase(Locale.ROOT).equals(same) ? ascii : domain;

@@ -1,18 +1,23 @@
 package id.kabar.orders.erasure;
 
+import id.kabar.orders.customer.CustomerSql;
+
 /** The statements of {@link Erasures}. */
 final class ErasureSql {
 
   static final String ORDERS_OF =
       """
-      select id::text, created_at, status
+      select id::text, created_at, version, customer_email
       from orders
-      where lower(customer_email) in (:customer)
-      """;
+      where
+      """
+          + CustomerSql.HAS_ADDRESS;
+
+  static final String LOCK_ORDERS_OF = ORDERS_OF + "order by id for no key update";
 
   private static final String WITHOUT_CUSTOMER =
       """
-      set payload = ((payload::jsonb || '{"customerEmail": "erased@kabar.invalid"}') - 'customerName')::json
+      set payload = ((payload::jsonb || '{"customerEmail": "erased@kabar.invalid"}') - :fields::text[])::json
       where aggregate_id = any(:orders)
         and payload ->> 'customerEmail' <> 'erased@kabar.invalid'
       """;
@@ -21,7 +26,7 @@ final class ErasureSql {
 
   static final String REPLAYED_EVENTS = "update outbox_replay_event\n" + WITHOUT_CUSTOMER;
 
-  /** They were sent, and are not sent again. None is older than its order. */
+  /** No event is older than its order, so older partitions are skipped. */
   static final String PUBLISHED_EVENTS =
       """
       update outbox_archive
@@ -31,40 +36,52 @@ final class ErasureSql {
         and published_at >= :since
       """;
 
-  /** The answer stays, as a repeated request must not take effect again. */
-  static final String ANSWERS =
+  /**
+   * The row stays, because a repeated request must not take effect again. Every successful response
+   * starts with its order's id.
+   */
+  static final String RESPONSES =
       """
       update idempotent_answer
-      set body = convert_to(
-        regexp_replace(
-          regexp_replace(
-            convert_from(body, 'UTF8'), '"customerEmail":"([^"\\\\]|\\\\.)*"', '"customerEmail":"erased@kabar.invalid"', 'g'),
-          '"customerName":"([^"\\\\]|\\\\.)*"', '"customerName":null', 'g'),
-        'UTF8')
-      where exists (
-        select from unnest(:customer) c where strpos(lower(convert_from(body, 'UTF8')), '"customeremail":"' || c || '"') > 0)
+      set body = (
+        select convert_to(json_object_agg(f.key,
+          case
+            when f.key = 'customerEmail' then '"erased@kabar.invalid"'::json
+            when f.key <> all(:fields) then f.value
+          end)::text, 'UTF8')
+        from json_each(convert_from(body, 'UTF8')::json) f)
+      where status < 300
+        and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = any(:orders)
       """;
 
-  /** What operators have typed. */
+  /** Free text that operators entered. */
   static final String REASONS =
       """
       with reasons as (
         update outbox_replay
-        set reason = regexp_replace(reason, :pattern, 'erased', 'gi')
-        where reason ~* :pattern
+        set reason = regexp_replace(reason, :pattern, 'erased', 'g')
+        where reason ~ :pattern
       )
       update outbox_audit
-      set reason = regexp_replace(reason, :pattern, 'erased', 'gi')
-      where reason ~* :pattern
+      set reason = regexp_replace(reason, :pattern, 'erased', 'g')
+      where reason ~ :pattern
       """;
 
-  /** After the events, which are found by the orders' old address. */
+  /** Order numbers, references and amounts stay: they keep repeated requests idempotent. */
   static final String ORDERS =
       """
+      with refunds as (
+        update refund
+        set reason = null
+        where order_id = any(:orders::uuid[])
+      ), shipments as (
+        update shipment
+        set carrier = null, tracking_number = null, tracking_url = null
+        where order_id = any(:orders::uuid[])
+      )
       update orders
-      set customer_email = 'erased@kabar.invalid', customer_name = null, version = version + 1
-      where lower(customer_email) in (:customer)
-      returning id::text, created_at, status
+      set customer_email = 'erased@kabar.invalid', customer_name = null, items = null, data = null, version = version + 1
+      where id = any(:orders::uuid[])
       """;
 
   private ErasureSql() {}

@@ -1,5 +1,6 @@
 package id.kabar.orders.idempotency;
 
+import id.kabar.orders.api.OrderPaths;
 import id.kabar.orders.api.Problem;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -48,7 +49,7 @@ class IdempotencyFilter extends OncePerRequestFilter {
   protected boolean shouldNotFilter(HttpServletRequest request) {
     return !request.getMethod().equals("POST")
         || request.getHeader(KeyedRequest.HEADER) == null
-        || !request.getRequestURI().startsWith("/orders");
+        || !OrderPaths.include(request.getRequestURI());
   }
 
   @Override
@@ -79,7 +80,7 @@ class IdempotencyFilter extends OncePerRequestFilter {
     boolean stored = false;
     try {
       if (!answers.claim(keyed.key())) {
-        throw Problem.REQUEST_IN_PROGRESS.exception("Ask again in a second for its answer.");
+        throw Problem.REQUEST_IN_PROGRESS.exception("Retry in one second to get its response.");
       }
       Optional<StoredAnswers.Answer> earlier = answers.find(keyed.key());
       if (earlier.isPresent()) {
@@ -124,8 +125,7 @@ class IdempotencyFilter extends OncePerRequestFilter {
       throws IOException {
     if (!keyed.isThatOf(earlier)) {
       throw Problem.IDEMPOTENCY_KEY_REUSED.exception(
-          "Under this Idempotency-Key another request was answered. Give each request a key of its"
-              + " own.");
+          "This Idempotency-Key was used for a different request. Use a new key for each request.");
     }
     response.setStatus(earlier.status());
     response.setContentType(earlier.contentType());

@@ -17,8 +17,7 @@ import org.springframework.stereotype.Component;
  * request.
  */
 @Component
-record StoredAnswers(JdbcClient jdbc, StoredAnswers.IdempotencySettings settings)
-    implements SchedulingConfigurer {
+class StoredAnswers implements SchedulingConfigurer {
 
   private static final Logger log = LoggerFactory.getLogger(StoredAnswers.class);
 
@@ -37,11 +36,11 @@ record StoredAnswers(JdbcClient jdbc, StoredAnswers.IdempotencySettings settings
       byte[] body) {}
 
   /**
-   * How long answers are kept.
+   * Retention of the responses stored under idempotency keys.
    *
-   * @param keep how long a key is remembered, by the database's clock
-   * @param cleanEvery the wait between two cleanings
-   * @param cleanBatch how many forgotten answers one statement deletes
+   * @param keep How long a key and its response are kept, by the database's clock.
+   * @param cleanEvery Interval between deletions of expired responses.
+   * @param cleanBatch Maximum number of expired responses that one statement deletes.
    */
   @ConfigurationProperties("orders.idempotency")
   record IdempotencySettings(
@@ -55,6 +54,14 @@ record StoredAnswers(JdbcClient jdbc, StoredAnswers.IdempotencySettings settings
             "orders.idempotency: keep, clean-every and clean-batch must be positive");
       }
     }
+  }
+
+  private final JdbcClient jdbc;
+  private final IdempotencySettings settings;
+
+  StoredAnswers(JdbcClient jdbc, IdempotencySettings settings) {
+    this.jdbc = jdbc;
+    this.settings = settings;
   }
 
   /** Claims the key until the end of the transaction; false: another request holds it. */
@@ -104,7 +111,7 @@ record StoredAnswers(JdbcClient jdbc, StoredAnswers.IdempotencySettings settings
       total += deleted;
     } while (deleted == settings.cleanBatch());
     if (total > 0) {
-      log.info("Deleted {} answers past their time", total);
+      log.info("Deleted {} expired idempotency keys", total);
     }
   }
 }

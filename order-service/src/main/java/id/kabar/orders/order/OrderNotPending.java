@@ -18,7 +18,7 @@ final class OrderNotPending extends ErrorResponseException {
           "Order %s is %s; only a PENDING order can be paid or cancelled."
               .formatted(order.id(), order.status()));
     }
-    // An earlier request did it, perhaps one whose answer was lost: the caller has what it wants.
+    // An earlier request did it, perhaps one whose response was lost: the caller has what it wants.
     if (wanted == OrderStatus.CANCELLED) {
       return Problem.ORDER_ALREADY_CANCELLED.detail(
           "Order %s is CANCELLED. This request changed nothing.".formatted(order.id()));

@@ -4,8 +4,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Some orders, newest first, and where to go on. */
+/** A page of orders, newest first. */
 record OrderPage(
-    List<Order> orders,
+    List<OrderView> orders,
     @Schema(description = "The next page's `after`; null on the last page")
         @Nullable String next) {}

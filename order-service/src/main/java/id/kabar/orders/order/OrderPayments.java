@@ -1,72 +1,109 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.outbox.Outbox;
-import io.micrometer.core.instrument.MeterRegistry;
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.event.OrderCancelled;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.web.ErrorResponseException;
 
 /**
- * Pays an order: the change of its state and the event that tells of it are committed together, or
- * not at all (K-2).
+ * Places, pays and cancels orders. A state change and its event are committed together or not at
+ * all (K-2).
+ *
+ * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
+ * surrounding transaction stores it as the response.
  */
 @Service
+@Transactional(noRollbackFor = ErrorResponseException.class)
 class OrderPayments {
 
-  /**
-   * What events tell of the customer.
-   *
-   * @param addresses false: neither address nor name are in any event, and so not in Kafka;
-   *     notification-service asks for them when it writes the email
-   */
-  @ConfigurationProperties("orders.events")
-  record CustomerInEvents(@DefaultValue("true") boolean addresses) {}
-
   private final Orders orders;
-  private final Outbox outbox;
+  private final VisibleOrders visible;
+  private final OrderEvents events;
+  private final EventSettings settings;
   private final Supplier<UUID> ids;
   private final Clock clock;
-  private final JsonMapper json;
-  private final CustomerInEvents customer;
+
+  private volatile @Nullable UUID namespace;
 
   OrderPayments(
       Orders orders,
-      Outbox outbox,
+      VisibleOrders visible,
+      OrderEvents events,
+      EventSettings settings,
       Supplier<UUID> ids,
-      Clock clock,
-      JsonMapper json,
-      CustomerInEvents customer,
-      MeterRegistry meters) {
+      Clock clock) {
     this.orders = orders;
-    this.outbox = outbox;
+    this.visible = visible;
+    this.events = events;
+    this.settings = settings;
     this.ids = ids;
     this.clock = clock;
-    this.json = json;
-    this.customer = customer;
-    meters.counter("outbox.appended", "type", OrderPaid.TYPE); // with 0, before the first payment
+  }
+
+  Order place(PlaceOrder request) {
+    String number = request.orderNumber();
+    if (number != null) {
+      orders.lockNumber(number);
+      if (orders.existsByOrderNumber(number)) {
+        throw Conflicts.orderNumberTaken();
+      }
+    }
+    Order order = new Order(ids.get(), request, clock);
+    events.requirePublishable(order);
+    return orders.save(order);
+  }
+
+  Order pay(UUID id) {
+    Order order = visible.lock(id);
+    events.publish(order.pay(namespace(), clock));
+    return order;
   }
 
   /**
-   * Joins the transaction of a request under an Idempotency-Key. There a refusal is committed as
-   * the request's answer, so it does not roll back.
-   *
-   * @throws OrderNotPending if it is paid or cancelled already, also by a payment at the same
-   *     moment
+   * Pays the order of the request's number, creating it if necessary. Changes nothing if it is
+   * already paid.
    */
-  @Transactional(noRollbackFor = {OrderNotFound.class, OrderNotPending.class})
-  Order pay(UUID id) {
-    // The row is locked before the event draws its position: so events of one order have the order
-    // of their commits.
-    Instant now = Order.now(clock);
-    Order order = orders.change(id, OrderStatus.PAID, now);
-    OrderPaid paid = OrderPaid.of(order, ids.get(), now);
-    outbox.append((customer.addresses() ? paid : paid.withoutCustomer()).toOutboxEvent(json));
+  Recorded<Order> placeAndPay(PlaceOrder request) {
+    UUID installation = namespace();
+    String number = requireNonNull(request.orderNumber());
+    orders.lockNumber(number);
+    Order order = orders.findLockedByOrderNumber(number).orElse(null);
+    if (order == null) {
+      order = new Order(ids.get(), request, clock);
+    } else {
+      order.requireSameAs(request);
+      if (order.status() == OrderStatus.PAID) {
+        return new Recorded<>(order, false);
+      }
+      order.takeDetails(request);
+    }
+    events.requirePublishable(order);
+    events.publish(order.pay(installation, clock));
+    return new Recorded<>(orders.save(order), true); // after pay(): a new order needs no update
+  }
+
+  Order cancel(UUID id) {
+    Order order = visible.lock(id);
+    OrderCancelled event = order.cancel(namespace(), clock);
+    if (settings.cancellations()) {
+      events.publish(event);
+      order.markPublished(event);
+    }
     return order;
+  }
+
+  private UUID namespace() {
+    UUID known = namespace;
+    if (known == null) {
+      known = orders.eventIdNamespace();
+      namespace = known;
+    }
+    return known;
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.TypedText;
 import id.kabar.orders.customer.EmailAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -11,13 +12,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
 
-/**
- * A question for some orders, newest first: of one status or of all, of one customer or of all,
- * older than a cursor, at most a limit.
- */
+/** The filters and the page of a request to list orders. */
 record OrderQuery(
-    @Nullable OrderStatus status, UUID before, int limit, @Nullable EmailAddress customer) {
+    @Nullable OrderStatus status,
+    UUID before,
+    int limit,
+    @Nullable EmailAddress customer,
+    @Nullable String orderNumber) {
 
   static final int DEFAULT_LIMIT = 20;
   static final int MAX_LIMIT = 100;
@@ -28,28 +31,52 @@ record OrderQuery(
       @Nullable String status,
       @Nullable String after,
       @Nullable String limit,
-      @Nullable String customerEmail) {
+      @Nullable String customerEmail,
+      @Nullable String orderNumber) {
     Fields fields = new Fields();
     OrderStatus wantedStatus = fields.read("status", status, OrderQuery::status);
     UUID before = fields.read("after", after, OrderQuery::cursor);
     Integer wantedLimit = fields.read("limit", limit, OrderQuery::limit);
     EmailAddress customer = fields.read("customerEmail", customerEmail, EmailAddress::read);
-    fields.refuseFaults();
+    String number = fields.read("orderNumber", orderNumber, OrderQuery::number);
+    fields.requireValid();
     return new OrderQuery(
         wantedStatus,
         requireNonNullElse(before, NEWEST),
         requireNonNullElse(wantedLimit, DEFAULT_LIMIT),
-        customer);
+        customer,
+        number);
   }
 
-  /**
-   * @param customer whose orders are asked for; null for everybody's
-   */
-  OrderPage answer(Orders orders, @Nullable EmailAddress customer) {
-    // One more tells whether there is a next page.
-    List<Order> found = orders.newest(customer, status, before, limit + 1);
-    List<Order> page = found.subList(0, Math.min(limit, found.size()));
+  /** Runs the query for one customer, or for all if that is null. */
+  OrderPage run(Orders orders, @Nullable EmailAddress owner) {
+    List<Order> found = find(orders, owner, limit + 1); // one more shows whether a next page exists
+    List<OrderView> page = found.stream().limit(limit).map(OrderView::of).toList();
     return new OrderPage(page, found.size() > limit ? cursor(page.getLast().id()) : null);
+  }
+
+  private List<Order> find(Orders orders, @Nullable EmailAddress owner, int rows) {
+    if (orderNumber != null) {
+      return orders.findByOrderNumberAndIdLessThan(orderNumber, before).stream()
+          .filter(order -> status == null || order.status() == status)
+          .filter(order -> owner == null || owner.isSameMailbox(order.customerEmail()))
+          .toList();
+    }
+    if (owner != null) {
+      return orders.findByCustomer(
+          owner.spellings(), owner.pattern(), status == null ? null : status.name(), before, rows);
+    }
+    return status == null
+        ? orders.findByIdLessThanOrderByIdDesc(before, Limit.of(rows))
+        : orders.findByStatusAndIdLessThanOrderByIdDesc(status, before, Limit.of(rows));
+  }
+
+  private static String number(String text) {
+    String number = TypedText.trimmed(text);
+    if (number.isEmpty() || number.indexOf(0) >= 0) {
+      throw new InvalidValue("must be an order number, such as INV/2026/0042");
+    }
+    return number;
   }
 
   private static OrderStatus status(String text) {

@@ -1,56 +1,37 @@
 package id.kabar.orders.order;
 
-/** Every statement on the orders; the erasure of a customer has its own. */
+import id.kabar.orders.customer.CustomerSql;
+
+/** The native queries of {@link Orders}. */
 final class OrderSql {
 
-  // version is for releases that compare it at each change.
-  static final String ADD =
+  // A unique violation would abort the transaction, which may still have to store its response.
+  static final String LOCK_NUMBER =
       """
-      insert into orders (id, version, customer_email, total_amount, currency, customer_locale, customer_name, status, created_at)
-      values (:id, 0, :customerEmail, :totalAmount, :currency, :customerLocale, :customerName, :status, :createdAt)
+      select true
+      from pg_advisory_xact_lock(hashtextextended('order_number ' || :orderNumber, 0))
       """;
 
-  static final String FIND =
+  static final String EVENT_ID_NAMESPACE =
       """
-      select *
-      from orders
-      where id = :id
+      select id
+      from event_id_namespace
       """;
 
-  // Of two changes at once the second waits for the first, and finds nothing to change.
-  static final String CHANGE =
-      """
-      update orders
-      set status = :status, paid_at = :paidAt, version = version + 1
-      where id = :id and status = 'PENDING'
-      returning *
-      """;
-
-  static final String NEWEST =
-      """
-      select *
-      from orders
-      where id < :before
-      order by id desc
-      limit :limit
-      """;
-
-  static final String NEWEST_OF_STATUS =
-      """
-      select *
-      from orders
-      where status = :status and id < :before
-      order by id desc
-      limit :limit
-      """;
-
+  // Materialized, so that the planner does not walk the primary key of all orders to avoid a sort.
   static final String NEWEST_OF_CUSTOMER =
       """
+      with of_customer as materialized (
+        select *
+        from orders
+        where
+      """
+          + CustomerSql.HAS_ADDRESS
+          + """
+      )
       select *
-      from orders
-      where lower(customer_email) in (:customer)
-        and (cast(:status as text) is null or status = cast(:status as text))
-        and id < :before
+      from of_customer
+      where status = coalesce(cast(:status as text), status) and id < :before
       order by id desc
       limit :limit
       """;

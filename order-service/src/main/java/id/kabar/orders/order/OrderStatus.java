@@ -1,6 +1,6 @@
 package id.kabar.orders.order;
 
-public enum OrderStatus {
+enum OrderStatus {
   PENDING,
   PAID,
   CANCELLED

@@ -1,112 +1,58 @@
 package id.kabar.orders.order;
 
-import static java.util.Objects.requireNonNull;
-
-import id.kabar.orders.customer.CustomerName;
-import id.kabar.orders.customer.EmailAddress;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import jakarta.persistence.LockModeType;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.NativeQuery;
+import org.springframework.data.repository.Repository;
+import org.springframework.transaction.annotation.Transactional;
 
-/** Holds the orders. Ids are time-ordered, so that descending ids are the newest orders first. */
-@Repository
-class Orders {
+/** The stored orders. Ids are time-ordered, so descending ids list the newest first. */
+interface Orders extends Repository<Order, UUID> {
 
-  private final JdbcClient jdbc;
-  private final MeterRegistry meters;
+  Order save(Order order);
 
-  Orders(JdbcClient jdbc, MeterRegistry meters) {
-    this.jdbc = jdbc;
-    this.meters = meters;
-  }
-
-  void add(Order order) {
-    CustomerName name = order.customerName();
-    JdbcClient.StatementSpec statement =
-        jdbc.sql(OrderSql.ADD)
-            .param("id", order.id())
-            .param("customerEmail", order.customerEmail().value())
-            .param("totalAmount", order.totalAmount())
-            .param("currency", order.currency())
-            .param("customerLocale", order.customerLocale())
-            .param("customerName", name == null ? null : name.value())
-            .param("status", order.status().name())
-            .param("createdAt", order.createdAt().atOffset(ZoneOffset.UTC));
-    timer("add").record((Runnable) statement::update);
-  }
+  Optional<Order> findById(UUID id);
 
   /**
-   * @throws OrderNotFound if there is none
+   * Locks the row before any event gets its outbox position, so an order's events are in commit
+   * order.
    */
-  Order find(UUID id) {
-    return query("find", jdbc.sql(OrderSql.FIND).param("id", id)).stream()
-        .findFirst()
-        .orElseThrow(() -> new OrderNotFound(id));
-  }
+  @Lock(LockModeType.PESSIMISTIC_WRITE)
+  Optional<Order> findLockedById(UUID id);
 
-  /**
-   * Pays or cancels a pending order, and locks it until the transaction ends. A refusal comes
-   * without any write: a transaction around this may go on, and keep the refusal as its answer.
-   *
-   * @param paidAt when it was paid, if it was
-   * @throws OrderNotPending if it is paid or cancelled already
-   */
-  Order change(UUID id, OrderStatus status, @Nullable Instant paidAt) {
-    JdbcClient.StatementSpec statement =
-        jdbc.sql(OrderSql.CHANGE)
-            .param("id", id)
-            .param("status", status.name())
-            .param("paidAt", paidAt == null ? null : paidAt.atOffset(ZoneOffset.UTC));
-    return query("change", statement).stream()
-        .findFirst()
-        .orElseThrow(() -> new OrderNotPending(find(id), status));
-  }
+  @Lock(LockModeType.PESSIMISTIC_WRITE)
+  Optional<Order> findLockedByOrderNumber(String orderNumber);
 
-  /** At most so many, the newest first. */
-  List<Order> newest(
-      @Nullable EmailAddress customer, @Nullable OrderStatus status, UUID before, int limit) {
-    JdbcClient.StatementSpec statement =
-        customer != null
-            ? jdbc.sql(OrderSql.NEWEST_OF_CUSTOMER).param("customer", customer.spellings())
-            : jdbc.sql(status == null ? OrderSql.NEWEST : OrderSql.NEWEST_OF_STATUS);
-    statement
-        .param("status", status == null ? null : status.name())
-        .param("before", before)
-        .param("limit", limit);
-    return query("newest", statement);
-  }
+  /** Serializes the transactions that may create the order of this number. */
+  @NativeQuery(OrderSql.LOCK_NUMBER)
+  boolean lockNumber(String orderNumber);
 
-  private List<Order> query(String method, JdbcClient.StatementSpec statement) {
-    return requireNonNull(timer(method).record(() -> statement.query(Orders::order).list()));
-  }
+  @NativeQuery(OrderSql.EVENT_ID_NAMESPACE)
+  UUID eventIdNamespace();
 
-  /** The name that the metric had when Spring Data ran these statements. */
-  private Timer timer(String method) {
-    return meters.timer(
-        "spring.data.repository.invocations", "repository", "Orders", "method", method);
-  }
+  boolean existsByOrderNumber(String orderNumber);
 
-  private static Order order(ResultSet row, int number) throws SQLException {
-    String name = row.getString("customer_name");
-    OffsetDateTime paidAt = row.getObject("paid_at", OffsetDateTime.class);
-    return new Order(
-        row.getObject("id", UUID.class),
-        new EmailAddress(row.getString("customer_email")),
-        row.getLong("total_amount"),
-        row.getString("currency"),
-        row.getString("customer_locale"),
-        name == null ? null : new CustomerName(name),
-        OrderStatus.valueOf(row.getString("status")),
-        row.getObject("created_at", OffsetDateTime.class).toInstant(),
-        paidAt == null ? null : paidAt.toInstant());
-  }
+  @Transactional(readOnly = true)
+  List<Order> findByOrderNumberAndIdLessThan(String orderNumber, UUID before);
+
+  @Transactional(readOnly = true)
+  List<Order> findByIdLessThanOrderByIdDesc(UUID before, Limit limit);
+
+  @Transactional(readOnly = true)
+  List<Order> findByStatusAndIdLessThanOrderByIdDesc(OrderStatus status, UUID before, Limit limit);
+
+  @Transactional(readOnly = true)
+  @NativeQuery(OrderSql.NEWEST_OF_CUSTOMER)
+  List<Order> findByCustomer(
+      Collection<String> spellings,
+      String pattern,
+      @Nullable String status,
+      UUID before,
+      int limit);
 }

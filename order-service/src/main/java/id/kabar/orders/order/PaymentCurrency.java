@@ -1,30 +1,39 @@
 package id.kabar.orders.order;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
 import java.util.Arrays;
 import java.util.Currency;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Reads the currency of an order: the code of one that people pay in today. */
-final class PaymentCurrency {
+/** The ISO 4217 code of a currency that is in use today. */
+record PaymentCurrency(@JsonValue String code) {
 
   // In force, though no country's first currency, by which the JDK tells those in force.
   private static final Set<String> BESIDE_ANOTHER =
       Set.of("BOV", "CHE", "CHW", "CLF", "COU", "MXV", "USN", "UYI", "VED", "XAD");
 
-  private PaymentCurrency() {}
+  private static final Set<Currency> IN_USE =
+      Arrays.stream(Locale.getISOCountries())
+          .map(country -> Currency.getInstance(Locale.of("", country)))
+          .filter(Objects::nonNull)
+          .collect(Collectors.toUnmodifiableSet());
 
-  static String read(String typed) {
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static PaymentCurrency read(String typed) {
     Currency currency = known(TypedText.trimmed(typed).toUpperCase(Locale.ROOT));
     String code = currency.getCurrencyCode();
-    if (!BESIDE_ANOTHER.contains(code) && !isInForce(currency)) {
+    if (!BESIDE_ANOTHER.contains(code) && !IN_USE.contains(currency)) {
       throw new InvalidValue(
-          "must be a currency of today; %s (%s) no longer exists"
+          "must be a current currency; %s (%s) no longer exists"
               .formatted(code, currency.getDisplayName(Locale.ENGLISH)));
     }
-    return code;
+    return new PaymentCurrency(code);
   }
 
   /** Gold, the test code and their like have no minor unit to count in. */
@@ -35,18 +44,12 @@ final class PaymentCurrency {
         return currency;
       }
     } catch (IllegalArgumentException unknown) {
-      throw refusal();
+      throw unknownCode();
     }
-    throw refusal();
+    throw unknownCode();
   }
 
-  private static boolean isInForce(Currency currency) {
-    return Arrays.stream(Locale.getISOCountries())
-        .map(country -> Currency.getInstance(Locale.of("", country)))
-        .anyMatch(currency::equals);
-  }
-
-  private static InvalidValue refusal() {
+  private static InvalidValue unknownCode() {
     return new InvalidValue("must be the code of a currency in ISO 4217, such as IDR");
   }
 }

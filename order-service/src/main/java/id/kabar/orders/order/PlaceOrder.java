@@ -1,110 +1,117 @@
 package id.kabar.orders.order;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import id.kabar.orders.api.DocumentFields;
-import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.CrossChecked;
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.PlainText;
 import id.kabar.orders.customer.CustomerLocale;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.receipt.Item;
+import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.receipt.TemplateData;
 import io.swagger.v3.oas.annotations.media.Schema;
-import java.math.BigDecimal;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/**
- * What a client asks for when it places an order. Read by hand, so that one answer names every
- * field at fault, those of a wrong type or an unknown name included.
- */
+/** The body of {@code POST /orders} and {@code POST /payments}. */
 record PlaceOrder(
-    @Schema(type = "string", example = "ani@example.com", maxLength = 254)
+    @Schema(type = "string", example = "ani@example.com", maxLength = 254) @NotNull
         EmailAddress customerEmail,
     @Schema(
-            description = "In the currency's minor unit",
-            example = "15000000",
-            minimum = "1",
-            maximum = "9007199254740991")
-        long totalAmount,
-    @Schema(
-            description = "ISO 4217",
-            example = "IDR",
-            defaultValue = "IDR",
-            requiredMode = Schema.RequiredMode.NOT_REQUIRED)
-        String currency,
-    @Schema(
-            description = "The language to write to the customer in, BCP 47",
-            example = "id",
-            maxLength = CustomerLocale.MAX_LENGTH,
-            requiredMode = Schema.RequiredMode.NOT_REQUIRED)
-        @Nullable String customerLocale,
+            description = "In the currency's minor unit: Rp 150.000 is 15000000",
+            example = "15000000")
+        @NotNull
+        @Min(1)
+        @Max(Receipt.MAX_AMOUNT)
+        Long totalAmount,
+    @Schema(type = "string", description = "ISO 4217; IDR if omitted", example = "IDR")
+        @Nullable PaymentCurrency currency,
     @Schema(
             type = "string",
-            description = "What the customer is called",
-            example = "Ani Wijaya",
-            maxLength = CustomerName.MAX_LENGTH,
-            requiredMode = Schema.RequiredMode.NOT_REQUIRED)
-        @Nullable CustomerName customerName) {
+            description = "The language of the emails (BCP 47); ignored if not recognized",
+            example = "id")
+        @Nullable CustomerLocale customerLocale,
+    @Schema(type = "string", example = "Ani Wijaya", maxLength = CustomerName.MAX_LENGTH)
+        @Nullable CustomerName customerName,
+    @Schema(
+            description = "The shop's own number; unique and case-sensitive",
+            example = "INV/2026/0042",
+            maxLength = 100)
+        @PlainText(max = 100)
+        @Nullable String orderNumber,
+    @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
+    @Schema(example = "1500000") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long shippingAmount,
+    @Schema(example = "1337800") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long taxAmount,
+    @Schema(
+            description = "Whether the prices include taxAmount; inferred from the sum if omitted",
+            example = "true")
+        @Nullable Boolean taxIncluded,
+    @Schema(example = "500000") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long discountAmount,
+    @Schema(description = "Free JSON for templates, at most 32 KB and 10 levels") @TemplateData
+        @Nullable ObjectNode data)
+    implements CrossChecked {
 
-  /** Beyond this, readers that keep numbers as doubles would see another amount. */
-  static final long MAX_AMOUNT = (1L << 53) - 1;
+  private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\u201c-\u201f]");
 
-  private static final Pattern TYPED_QUOTE = Pattern.compile("[\u201c-\u201f]");
-  private static final String DEFAULT_CURRENCY = "IDR";
-  private static final String NOT_AN_AMOUNT =
-      "must be a whole number without quotes, in the currency's minor unit";
-
-  // Thousands of digits after the point would take long to tell from none.
-  private static final int MAX_SCALE = 100;
-
-  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  static PlaceOrder from(JsonNode document) {
-    DocumentFields fields = new DocumentFields(document);
-    EmailAddress email =
-        fields.require("customerEmail", value -> customer(DocumentFields.text(value)));
-    Long amount = fields.require("totalAmount", PlaceOrder::amount);
-    String currency = fields.readText("currency", PaymentCurrency::read);
-    String locale = fields.readText("customerLocale", CustomerLocale::read);
-    CustomerName name = fields.readText("customerName", CustomerName::read);
-    fields.refuseFaults();
-    return new PlaceOrder(
-        requireNonNull(email),
-        requireNonNull(amount),
-        requireNonNullElse(currency, DEFAULT_CURRENCY),
-        locale,
-        name);
+  String currencyCode() {
+    return currency == null ? "IDR" : currency.code();
   }
 
-  private static EmailAddress customer(String typed) {
-    EmailAddress address = EmailAddress.read(typed);
-    if (TYPED_QUOTE.matcher(typed).find()) { // older orders may have them
-      throw new InvalidValue("must be without quotes, such as ani@example.com");
-    }
-    if (address.value().toLowerCase(Locale.ROOT).endsWith("@kabar.invalid")) {
-      throw new InvalidValue("must be the customer's own: this one stands for erased ones");
-    }
-    return address;
+  Receipt receipt() {
+    return parts().addingUpTo(totalAmount);
   }
 
-  /** However the number is written: 150000, 150000.0 and 1.5e5 are one amount. */
-  private static Long amount(JsonNode amount) {
-    if (!amount.isNumber()) {
-      throw new InvalidValue(NOT_AN_AMOUNT);
+  private Receipt parts() {
+    return new Receipt(items, shippingAmount, taxAmount, taxIncluded, discountAmount, data);
+  }
+
+  @Override
+  public void crossCheck(Fields fields) {
+    if (fields.areValid("customerEmail")) {
+      checkNewAddress(fields);
     }
-    BigDecimal value = amount.decimalValue();
-    if (value.signum() <= 0 || value.compareTo(BigDecimal.valueOf(MAX_AMOUNT)) > 0) {
-      throw new InvalidValue("must be between 1 and " + MAX_AMOUNT);
+    if (fields.areValid("totalAmount", "taxAmount")
+        && !Boolean.FALSE.equals(taxIncluded)
+        && taxAmount != null
+        && taxAmount > totalAmount + requireNonNullElse(discountAmount, 0L)) {
+      fields.reject("taxAmount", "must not exceed totalAmount before the discount");
     }
-    if (value.scale() > MAX_SCALE) {
-      throw new InvalidValue(NOT_AN_AMOUNT);
+    if (fields.areValid(
+        "totalAmount", "items", "shippingAmount", "taxAmount", "taxIncluded", "discountAmount")) {
+      fields.read("totalAmount", totalAmount, parts()::addingUpTo);
     }
-    try {
-      return value.longValueExact();
-    } catch (ArithmeticException fraction) {
-      throw new InvalidValue(NOT_AN_AMOUNT);
+    if (fields.areValid("items", "data") && parts().bytes() > Receipt.MAX_BYTES) {
+      fields.reject(
+          "items",
+          "and data have %s bytes as JSON; the limit is %s"
+              .formatted(parts().bytes(), Receipt.MAX_BYTES));
     }
+  }
+
+  /** Search and erasure accept these addresses, because stored orders may have them. */
+  private void checkNewAddress(Fields fields) {
+    if (TYPOGRAPHIC_QUOTE.matcher(customerEmail.value()).find()) {
+      fields.reject("customerEmail", "must be without quotes, such as ani@example.com");
+    }
+    if (customerEmail.value().toLowerCase(Locale.ROOT).endsWith("@kabar.invalid")) {
+      fields.reject(
+          "customerEmail",
+          "must be the customer's address; kabar.invalid is reserved for placeholders");
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "PlaceOrder[orderNumber=" + orderNumber + "]";
   }
 }

@@ -4,17 +4,15 @@ import java.util.Locale;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The event would be refused by its topic, so it is refused here, together with the change it tells
- * of.
+ * Kafka would reject the event, so it is rejected here, together with the change that caused it.
  */
 public final class EventTooLarge extends RuntimeException {
 
-  EventTooLarge(Outbox.Event event, long bytes, DataSize limit) {
+  EventTooLarge(long bytes, DataSize limit) {
     super(
         String.format(
             Locale.ROOT,
-            "%s has %d bytes with its headers, and the limit is %d.",
-            event,
+            "The event needs %d bytes with its headers, and the limit is %d. Send less data or raise outbox.max-payload.",
             bytes,
             limit.toBytes()));
   }

@@ -89,10 +89,7 @@ public class Outbox {
   @Transactional(propagation = Propagation.MANDATORY)
   public void append(Event event) {
     String headers = json.writeValueAsString(withTrace(event.headers()));
-    long bytes = (long) event.payload().getBytes(UTF_8).length + headers.getBytes(UTF_8).length;
-    if (bytes > settings.maxPayload().toBytes()) {
-      throw new EventTooLarge(event, bytes, settings.maxPayload());
-    }
+    requireRoomFor((long) event.payload().getBytes(UTF_8).length + headers.getBytes(UTF_8).length);
     jdbc.sql(OutboxSql.APPEND)
         .param("id", event.id())
         .param("aggregateType", event.aggregateType())
@@ -118,6 +115,13 @@ public class Outbox {
           }
         });
     doorbell.expect();
+  }
+
+  /** Throws {@link EventTooLarge} if an event of this size, with its headers, would be rejected. */
+  public void requireRoomFor(long bytes) {
+    if (bytes > settings.maxPayload().toBytes()) {
+      throw new EventTooLarge(bytes, settings.maxPayload());
+    }
   }
 
   private Map<String, String> withTrace(Map<String, String> headers) {

@@ -19,7 +19,7 @@ final class OutboxSql {
   /** What holds an event back, the strongest reason first. */
   static final String WAITING =
       """
-      select
+      select e.id, e.event_type as type,
         case
           when e.parked_at is not null then 'an operator, as it cannot be published: ' || e.last_error
           when b.paused_at is not null then coalesce(
@@ -34,7 +34,6 @@ final class OutboxSql {
       join outbox_bucket b on b.bucket = e.bucket
       where e.bucket = (hashtextextended(:aggregate, 0) & 63)::smallint and e.aggregate_id = :aggregate
       order by e.position
-      limit 1
       """;
 
   private OutboxSql() {}

@@ -1,12 +1,13 @@
 package id.kabar.orders.outbox;
 
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Tells why an event is still in the outbox. */
+/** Reports why an event is still in the outbox. */
 @Repository
 public class WaitingEvents {
 
@@ -16,7 +17,7 @@ public class WaitingEvents {
    * @param waitsFor completes the sentence "It waits for …"
    * @param until when it is tried again; null if that is not known
    */
-  public record Event(String waitsFor, @Nullable Instant until) {}
+  public record Event(UUID id, String type, String waitsFor, @Nullable Instant until) {}
 
   private final JdbcClient jdbc;
 
@@ -24,11 +25,8 @@ public class WaitingEvents {
     this.jdbc = jdbc;
   }
 
-  /** The first event of the aggregate that is not published; empty if all are. */
-  public Optional<Event> find(String aggregateId) {
-    return jdbc.sql(OutboxSql.WAITING)
-        .param("aggregate", aggregateId)
-        .query(Event.class)
-        .optional();
+  /** The aggregate's unpublished events, oldest first. */
+  public List<Event> find(String aggregateId) {
+    return jdbc.sql(OutboxSql.WAITING).param("aggregate", aggregateId).query(Event.class).list();
   }
 }

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -89,7 +94,7 @@ class ErasureIT {
       shop.awaitLockWait("insert into idempotent_answer");
       String address = "{\"address\": \"late.payer@example.com\"}";
       erasure = soon(() -> shop.post("/erasures", address, OPERATOR));
-      shop.awaitLockWait("update orders");
+      shop.awaitLockWait("select");
     }
 
     assertThat(payment.get(30, SECONDS).text("customerEmail")).isEqualTo("late.payer@example.com");
@@ -144,5 +149,71 @@ class ErasureIT {
     assertThat(shop.manage("/actuator/health").json().at("/components/access/status"))
         .hasToString("\"OPEN\"");
     assertThat(shop.get("/orders?limit=1").status()).isEqualTo(200);
+  }
+
+  /** The stored name, the name that the operator types, and another customer's. */
+  @ParameterizedTest
+  @CsvSource({
+    "İpek, İpek, ipek",
+    "İLKAY, İlkay, ılkay",
+    "ΟΔΥΣ, οδυσ, οδυ",
+    "Zoe\u0308, ZO\u00cb, zoe",
+    "ren\u00e9, RENE\u0301, rene",
+    "STRAẞE, straße, strasse",
+    "ИВАН, иван, иванa",
+    "😀A+b.c, 😀a+B.c, 😀ab.c",
+    "\u212aim, kim, akim",
+    "\"Q.\", q., qq"
+  })
+  void searchAndErasureIgnoreCaseAndCompositionOnly(String stored, String typed, String other) {
+    String id = shop.pay(shop.placeOrder(stored + "@fold.example")).text("id");
+    shop.placeOrder(other + "@fold.example");
+    String address = typed + "@FOLD.example";
+
+    assertThat(
+            shop.get("/orders?customerEmail=" + URLEncoder.encode(address, UTF_8))
+                .json()
+                .findValuesAsString("id"))
+        .containsExactly(id);
+    assertThat(erase(address).json().get("orderIds")).hasToString("[\"" + id + "\"]");
+    assertThat(shop.payloadOf(id)).doesNotContain("fold.example");
+    assertThat(erase(address).text("message")).startsWith("No order has this address");
+  }
+
+  @Test
+  void erasesReceiptsRefundsAndShipmentsAndKeepsThemIdempotent() {
+    List<Map.Entry<String, String>> requests =
+        List.of(
+            Map.entry(
+                "/payments",
+                """
+            {"orderNumber": "E-1", "customerEmail": "rahasia@example.com", "totalAmount": 9, "data": {"street": "rahasia"},
+             "items": [{"name": "rahasia", "quantity": 1, "unitAmount": 9}]}
+            """),
+            Map.entry(
+                "/refunds",
+                """
+            {"orderNumber": "E-1", "reference": "first", "amount": 1, "reason": "rahasia"}
+            """),
+            Map.entry(
+                "/shipments",
+                """
+            {"orderNumber": "E-1", "reference": "first", "carrier": "rahasia", "trackingNumber": "rahasia",
+             "trackingUrl": "https://example.com/rahasia"}
+            """));
+    requests.forEach(it -> shop.post(it.getKey(), it.getValue(), "Idempotency-Key", it.getKey()));
+
+    assertThat(erase("rahasia@example.com").text("answers")).isEqualTo("3");
+
+    for (var request : requests) {
+      assertThat(shop.post(request.getKey(), request.getValue()).status()).isEqualTo(200);
+      assertThat(shop.post(request.getKey(), request.getValue().replace("first", "later")).status())
+          .isIn(200, 201);
+    }
+    assertThat(shop.database().columnsWith("rahasia")).isEmpty();
+  }
+
+  private Shop.Answer erase(String address) {
+    return shop.post("/erasures", "{\"address\": \"" + address + "\"}", OPERATOR);
   }
 }

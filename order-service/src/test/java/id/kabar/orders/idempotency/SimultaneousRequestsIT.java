@@ -64,7 +64,7 @@ class SimultaneousRequestsIT {
               """
               select pg_terminate_backend(pid)
               from pg_stat_activity
-              where wait_event_type = 'Lock' and query like 'update orders%'
+              where wait_event_type = 'Lock' and query like 'select%from orders%'
               """);
       assertThat(first.get(30, SECONDS).status()).isEqualTo(503);
     }
@@ -128,7 +128,7 @@ class SimultaneousRequestsIT {
   /** Returns when the payment waits for the order's row. */
   private CompletableFuture<Answer> payingBehindARow(String id) {
     CompletableFuture<Answer> payment = CompletableFuture.supplyAsync(() -> shop.pay(id, keyed));
-    shop.awaitLockWait("update orders");
+    shop.awaitLockWait("select");
     return payment;
   }
 }

@@ -8,7 +8,10 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.outbox.Outbox;
+import id.kabar.orders.receipt.Receipt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,16 +37,16 @@ class OrderPaidTest {
         "2026-01-01T00:00:00.000001Z"
       })
   void isWhatItsSchemaSays(String paidAt) throws IOException {
-    Outbox.Event event = paid("ani@example.com", Instant.parse(paidAt)).toOutboxEvent(json);
+    Outbox.Event event = paid("ani@example.com", Instant.parse(paidAt)).toOutboxEvent(json, true);
 
     assertThat(schema().validate(event.payload(), InputFormat.JSON)).isEmpty();
   }
 
   @Test
   void withoutItsCustomerItSaysWhomToAskForHim() throws IOException {
-    OrderPaid paid = paid("ani@example.com", Instant.EPOCH).withoutCustomer();
+    OrderPaid paid = paid("ani@example.com", Instant.EPOCH);
 
-    String payload = paid.toOutboxEvent(json).payload();
+    String payload = paid.toOutboxEvent(json, false).payload();
 
     assertThat(payload)
         .contains("\"customerEmail\":\"ask-order-service@kabar.invalid\"")
@@ -56,15 +59,18 @@ class OrderPaidTest {
     OrderPaid paid =
         new OrderPaid(
             UUID.randomUUID(),
-            UUID.randomUUID(),
-            new EmailAddress("ani@example.com"),
-            15_000,
-            "IDR",
-            Instant.EPOCH,
-            "zh-Hant-TW",
-            new CustomerName("山田 太郎"));
+            new OrderSnapshot(
+                UUID.randomUUID(),
+                new EmailAddress("ani@example.com"),
+                15_000,
+                "IDR",
+                Instant.EPOCH,
+                "zh-Hant-TW",
+                new CustomerName("山田 太郎"),
+                null,
+                Receipt.EMPTY));
 
-    String payload = paid.toOutboxEvent(json).payload();
+    String payload = paid.toOutboxEvent(json, true).payload();
 
     assertThat(payload).contains("\"customerLocale\":\"zh-Hant-TW\"", "\"customerName\":\"山田 太郎\"");
     assertThat(schema().validate(payload, InputFormat.JSON)).isEmpty();
@@ -77,17 +83,17 @@ class OrderPaidTest {
   void travelsAsACloudEvent() {
     OrderPaid paid = paid("ani@example.com", Instant.parse("2026-11-30T12:00:00Z"));
 
-    Outbox.Event event = paid.toOutboxEvent(json);
+    Outbox.Event event = paid.toOutboxEvent(json, true);
 
     assertThat(event.id()).isEqualTo(paid.eventId());
-    assertThat(event.aggregateId()).isEqualTo(paid.orderId().toString());
+    assertThat(event.aggregateId()).isEqualTo(paid.order().orderId().toString());
     assertThat(event.type()).isEqualTo("OrderPaid");
     assertThat(event.headers())
         .containsEntry("ce_specversion", "1.0")
         .containsEntry("ce_id", paid.eventId().toString())
         .containsEntry("ce_type", "id.kabar.OrderPaid.v1")
         .containsEntry("ce_source", "/order-service")
-        .containsEntry("ce_subject", paid.orderId().toString())
+        .containsEntry("ce_subject", paid.order().orderId().toString())
         .containsEntry("ce_time", "2026-11-30T12:00:00Z")
         .containsEntry("content-type", "application/json")
         .hasSize(7);
@@ -96,13 +102,16 @@ class OrderPaidTest {
   private static OrderPaid paid(String email, Instant paidAt) {
     return new OrderPaid(
         UUID.randomUUID(),
-        UUID.randomUUID(),
-        new EmailAddress(email),
-        15_000,
-        "IDR",
-        paidAt,
-        null,
-        null);
+        new OrderSnapshot(
+            UUID.randomUUID(),
+            new EmailAddress(email),
+            15_000,
+            "IDR",
+            paidAt,
+            null,
+            null,
+            null,
+            Receipt.EMPTY));
   }
 
   private static Schema schema() throws IOException {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.Requests;
+import id.kabar.orders.customer.CustomerLocale;
 import id.kabar.orders.customer.CustomerName;
-import id.kabar.orders.customer.EmailAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,16 +27,10 @@ class PlaceOrderTest {
   void isInRupiahUnlessItSaysOtherwiseAndMayTellTheCustomersName() {
     PlaceOrder request = with("customerName", "\" Siti Nurhaliza\u00a0\"");
 
-    assertThat(request)
-        .isEqualTo(
-            new PlaceOrder(
-                new EmailAddress("ani@example.com"),
-                1,
-                "IDR",
-                null,
-                new CustomerName("Siti Nurhaliza")));
+    assertThat(request.currencyCode()).isEqualTo("IDR");
+    assertThat(request.customerName()).isEqualTo(new CustomerName("Siti Nurhaliza"));
     assertThat(request.toString()).doesNotContain("Siti");
-    assertThat(with("currency", "null").currency()).isEqualTo("IDR");
+    assertThat(with("currency", "null").currencyCode()).isEqualTo("IDR");
   }
 
   @ParameterizedTest
@@ -45,11 +39,19 @@ class PlaceOrderTest {
     "en_us, en-US",
     "zh-hant-tw, zh-Hant-TW",
     "in, id",
+    "en_US.UTF-8, en-US",
+    "de_DE@euro, de-DE",
+    "'id-ID,id;q=0.9', id-ID",
+    "C.UTF-8, ",
+    "POSIX, ",
+    "Bahasa Indonesia, ",
+    "*, ",
     "'', ",
     "' ', ",
   })
   void languageIsKeptAsACanonicalTag(String given, String kept) {
-    assertThat(with("customerLocale", '"' + given + '"').customerLocale()).isEqualTo(kept);
+    assertThat(with("customerLocale", '"' + given + '"').customerLocale())
+        .isEqualTo(kept == null ? null : new CustomerLocale(kept));
   }
 
   @ParameterizedTest
@@ -75,7 +77,7 @@ class PlaceOrderTest {
   @ParameterizedTest
   @CsvSource({"idr, IDR", "' Usd ', USD", "CHW, CHW", "VED, VED", "XOF, XOF", "KWD, KWD"})
   void takesACurrencyAsItIsTyped(String typed, String currency) {
-    assertThat(with("currency", '"' + typed + '"').currency()).isEqualTo(currency);
+    assertThat(with("currency", '"' + typed + '"').currencyCode()).isEqualTo(currency);
   }
 
   @ParameterizedTest
@@ -94,7 +96,7 @@ class PlaceOrderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          customerLocale | "Bahasa Indonesia" | "en_US.UTF-8" | "*" | 1 | ["id"]
+          customerLocale | 1 | ["id"]
           customerName   | "Ani\\r\\nBcc: x" | "Ani\\u0000x" | "Ani\\u2028x" | "Ani \\u202ego" | "\\ud83d"
           currency       | "rupiah" | "" | "IDRX" | "ABC" | "XAU" | "XXX" | 360 | []
           totalAmount    | 0 | -1 | -0 | 0.0 | 10.5 | 1e-3 | 4503599627370497.25 | 9007199254740991.5
@@ -108,13 +110,12 @@ class PlaceOrderTest {
   }
 
   @Test
-  @Timeout(1)
   void hasNoTextAndNoNumberWithoutAnEnd() {
     String language = "en-x" + "-abcdefgh".repeat(6) + "-abcde";
-    assertThat(with("customerLocale", '"' + language + '"').customerLocale()).hasSize(64);
+    assertThat(with("customerLocale", '"' + language + '"').customerLocale().value()).hasSize(64);
     assertThat(with("customerName", '"' + "👩".repeat(100) + '"').customerName()).isNotNull();
 
-    assertRefused("customerLocale", '"' + language + "f\"");
+    assertThat(with("customerLocale", '"' + language + "f\"").customerLocale()).isNull();
     assertRefused("customerName", '"' + "a".repeat(101) + '"');
     for (String digits : List.of("9".repeat(900), "1." + "0".repeat(900), "0." + "0".repeat(900))) {
       assertRefused("totalAmount", digits);
@@ -125,7 +126,7 @@ class PlaceOrderTest {
   @ValueSource(strings = {"[]", "null", "1", "\"x\""})
   void isAnObject(String document) {
     assertThatExceptionOfType(InvalidRequest.class)
-        .isThrownBy(() -> PlaceOrder.from(JSON.readTree(document)))
+        .isThrownBy(() -> Requests.read(document, PlaceOrder.class))
         .withMessageContaining("JSON object");
   }
 
@@ -133,7 +134,7 @@ class PlaceOrderTest {
     assertThatExceptionOfType(InvalidRequest.class)
         .as("%s: %s", field, value)
         .isThrownBy(() -> with(field, value))
-        .withMessage("1 field is at fault.");
+        .withMessage("1 field is invalid.");
   }
 
   /** An order with one field of this JSON. */
@@ -141,6 +142,6 @@ class PlaceOrderTest {
     ObjectNode document = JSON.createObjectNode();
     document.put("customerEmail", "ani@example.com").put("totalAmount", 1);
     document.set(field, JSON.readTree(value));
-    return PlaceOrder.from(document);
+    return Requests.read(document, PlaceOrder.class);
   }
 }

@@ -1,0 +1,16 @@
+package id.kabar.orders.api;
+
+import java.util.List;
+
+/** The paths of the order API, to which the request limit and idempotency keys apply. */
+public final class OrderPaths {
+
+  private static final List<String> PREFIXES =
+      List.of("/orders", "/payments", "/refunds", "/shipments");
+
+  private OrderPaths() {}
+
+  public static boolean include(String path) {
+    return PREFIXES.stream().anyMatch(path::startsWith);
+  }
+}

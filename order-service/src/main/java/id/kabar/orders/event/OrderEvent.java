@@ -1,0 +1,65 @@
+package id.kabar.orders.event;
+
+import id.kabar.orders.customer.PersonalFields;
+import id.kabar.orders.outbox.Outbox;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Something that happened to an order. Each event carries all that its email needs. */
+public sealed interface OrderEvent permits OrderPaid, OrderRefunded, OrderShipped, OrderCancelled {
+
+  UUID eventId();
+
+  OrderSnapshot order();
+
+  Instant occurredAt();
+
+  /** The outbox event type, which selects the topic. */
+  default String type() {
+    return getClass().getSimpleName();
+  }
+
+  default String cloudEventType() {
+    return "id.kabar." + type() + ".v1";
+  }
+
+  /**
+   * Serializes the event. The headers follow the CloudEvents Kafka binding in binary mode.
+   *
+   * @param personalFields false omits them; the consumer then requests them from this service
+   */
+  default Outbox.Event toOutboxEvent(JsonMapper json, boolean personalFields) {
+    String orderId = order().orderId().toString();
+    return new Outbox.Event(
+        eventId(),
+        "Order",
+        orderId,
+        type(),
+        json.writeValueAsString(personalFields ? this : withoutPersonalFields(json)),
+        Map.of(
+            "ce_specversion",
+            "1.0",
+            "ce_id",
+            eventId().toString(),
+            "ce_type",
+            cloudEventType(),
+            "ce_source",
+            "/order-service",
+            "ce_subject",
+            orderId,
+            "ce_time",
+            occurredAt().toString(),
+            "content-type",
+            "application/json"));
+  }
+
+  private ObjectNode withoutPersonalFields(JsonMapper json) {
+    ObjectNode payload = json.valueToTree(this);
+    return payload
+        .remove(PersonalFields.OPTIONAL)
+        .put(PersonalFields.ADDRESS, "ask-order-service@kabar.invalid");
+  }
+}

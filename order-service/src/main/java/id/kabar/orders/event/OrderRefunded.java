@@ -1,0 +1,24 @@
+package id.kabar.orders.event;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All or part of a payment was refunded.
+ *
+ * @param refundedAmount the order's refunds up to and including this one
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record OrderRefunded(
+    UUID eventId,
+    @JsonUnwrapped OrderSnapshot order,
+    Instant occurredAt,
+    @JsonUnwrapped EventPosition position,
+    String reference,
+    long amount,
+    long refundedAmount,
+    @Nullable String reason)
+    implements OrderEvent {}

@@ -1,0 +1,23 @@
+package id.kabar.orders.event;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.orders.customer.CustomerName;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.receipt.Receipt;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of an order that all its events carry. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record OrderSnapshot(
+    UUID orderId,
+    EmailAddress customerEmail,
+    long totalAmount,
+    String currency,
+    @Nullable Instant paidAt,
+    @Nullable String customerLocale,
+    @Nullable CustomerName customerName,
+    @Nullable String orderNumber,
+    @JsonUnwrapped Receipt receipt) {}

@@ -1,0 +1,56 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.event.EventPosition;
+import id.kabar.orders.event.OrderEvent;
+import jakarta.persistence.Id;
+import jakarta.persistence.MappedSuperclass;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Persistable;
+
+/**
+ * The stored form of an event that follows a payment. It detects repeated requests, and the event
+ * can be rebuilt from it.
+ */
+@MappedSuperclass
+abstract class FollowUp implements Persistable<UUID> {
+
+  @Id UUID eventId;
+  UUID orderId;
+  String reference;
+  Instant createdAt;
+  int sequence;
+  private @Nullable UUID previousEventId;
+  private Instant previousEventAt;
+
+  @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
+  protected FollowUp() {}
+
+  FollowUp(OrderEvent event, EventPosition position, String reference) {
+    this.eventId = event.eventId();
+    this.orderId = event.order().orderId();
+    this.reference = reference;
+    this.createdAt = event.occurredAt();
+    this.sequence = position.sequence();
+    this.previousEventId = position.previousEventId();
+    this.previousEventAt = position.previousEventAt();
+  }
+
+  abstract OrderEvent toEvent(Order order);
+
+  EventPosition positionIn(Order order) {
+    return new EventPosition(sequence, order.paymentEventId(), previousEventId, previousEventAt);
+  }
+
+  @Override
+  public UUID getId() {
+    return eventId;
+  }
+
+  /** Rows are only inserted, so saving needs no select. */
+  @Override
+  public boolean isNew() {
+    return true;
+  }
+}

@@ -1,0 +1,175 @@
+package id.kabar.orders.order;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.orders.customer.CustomerName;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.event.OrderRefunded;
+import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.outbox.WaitingEvents;
+import id.kabar.orders.receipt.Item;
+import id.kabar.orders.security.Caller;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Shows an order's events, their publication state and their personal fields. */
+@Tag(name = "orders")
+@RestController
+@RequestMapping(path = "/orders/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
+class OrderEventController {
+
+  enum State {
+    NONE,
+    WAITING,
+    PUBLISHED
+  }
+
+  record PaymentEvent(
+      State state,
+      @Schema(description = "What the event is waiting for", example = "a relay")
+          @Nullable String waitsFor,
+      @Schema(description = "The time of the next attempt") @Nullable Instant until) {}
+
+  record EventView(
+      @Schema(description = "Null for a payment recorded by version 0.1.0") @Nullable UUID eventId,
+      @Schema(example = "id.kabar.OrderPaid.v1") String type,
+      Instant occurredAt,
+      State state,
+      @Nullable String waitsFor,
+      @Nullable Instant until,
+      @Schema(description = "The event, including its personal fields") ObjectNode data) {}
+
+  record EventList(List<EventView> events) {}
+
+  /** The address is in the form that mail servers accept. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Customer(
+      @Schema(type = "string", example = "ani@example.com") EmailAddress customerEmail,
+      @Schema(type = "string", example = "Ani Wijaya") @JsonInclude
+          @Nullable CustomerName customerName,
+      @Nullable List<Item> items,
+      @Nullable ObjectNode data,
+      @Nullable String reason,
+      @Nullable String carrier,
+      @Nullable String trackingNumber,
+      @Nullable String trackingUrl) {
+
+    static Customer of(OrderSnapshot order, @Nullable OrderEvent event) {
+      return new Customer(
+          order.customerEmail(),
+          order.customerName(),
+          order.receipt().items(),
+          order.receipt().data(),
+          event instanceof OrderRefunded refund ? refund.reason() : null,
+          event instanceof OrderShipped shipment ? shipment.carrier() : null,
+          event instanceof OrderShipped shipment ? shipment.trackingNumber() : null,
+          event instanceof OrderShipped shipment ? shipment.trackingUrl() : null);
+    }
+  }
+
+  private final VisibleOrders orders;
+  private final OrderEvents events;
+  private final WaitingEvents waiting;
+  private final Caller caller;
+  private final JsonMapper json;
+
+  OrderEventController(
+      VisibleOrders orders,
+      OrderEvents events,
+      WaitingEvents waiting,
+      Caller caller,
+      JsonMapper json) {
+    this.orders = orders;
+    this.events = events;
+    this.waiting = waiting;
+    this.caller = caller;
+    this.json = json;
+  }
+
+  @Operation(summary = "Get the personal fields of an order's events")
+  @ApiResponse(
+      responseCode = "200",
+      description = "The fields that orders.events.addresses=false omits from events")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @GetMapping("/customer")
+  Customer customer(
+      @PathVariable UUID id,
+      @Parameter(description = "Adds the fields of this refund or shipment")
+          @RequestParam(required = false)
+          @Nullable UUID eventId) {
+    Order order = orders.find(id);
+    OrderEvent event =
+        events.of(order).stream()
+            .filter(it -> it.eventId().equals(eventId))
+            .findFirst()
+            .orElse(null);
+    return Customer.of(order.snapshot(), event);
+  }
+
+  @Operation(summary = "Get the publication state of an order's payment event")
+  @ApiResponse(
+      responseCode = "200",
+      description =
+          "NONE: the order is not paid. WAITING: the event is in the outbox. PUBLISHED: it is in Kafka, unless an operator discarded it")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @GetMapping("/event")
+  PaymentEvent event(@PathVariable UUID id) {
+    caller.requireWholeShop();
+    if (orders.find(id).status() != OrderStatus.PAID) {
+      return new PaymentEvent(State.NONE, null, null);
+    }
+    return waiting.find(id.toString()).stream()
+        .filter(it -> it.type().equals(OrderPaid.TYPE))
+        .findFirst()
+        .map(it -> new PaymentEvent(State.WAITING, it.waitsFor(), it.until()))
+        .orElse(new PaymentEvent(State.PUBLISHED, null, null));
+  }
+
+  @Operation(summary = "List an order's payment, refunds, shipments and cancellation")
+  @ApiResponse(responseCode = "200", description = "The events, oldest first")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @GetMapping("/events")
+  EventList listOrderEvents(@PathVariable UUID id) {
+    caller.requireWholeShop();
+    Order order = orders.find(id);
+    List<OrderEvent> all = events.of(order);
+    // Read second: otherwise an event committed in between would appear as published.
+    List<WaitingEvents.Event> unpublished = waiting.find(id.toString());
+    return new EventList(all.stream().map(event -> view(order, event, unpublished)).toList());
+  }
+
+  private EventView view(Order order, OrderEvent event, List<WaitingEvents.Event> unpublished) {
+    UUID eventId = event instanceof OrderPaid ? order.paymentEventId() : event.eventId();
+    Optional<WaitingEvents.Event> row =
+        unpublished.stream()
+            .filter(
+                it -> eventId == null ? it.type().equals(event.type()) : it.id().equals(eventId))
+            .findFirst();
+    return new EventView(
+        eventId,
+        event.cloudEventType(),
+        event.occurredAt(),
+        row.isPresent() ? State.WAITING : State.PUBLISHED,
+        row.map(WaitingEvents.Event::waitsFor).orElse(null),
+        row.map(WaitingEvents.Event::until).orElse(null),
+        json.valueToTree(event));
+  }
+}

@@ -1,0 +1,57 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.customer.CustomerName;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.receipt.Item;
+import id.kabar.orders.receipt.Receipt;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** An order as the API returns it. */
+record OrderView(
+    UUID id,
+    @Schema(type = "string", example = "ani@example.com") EmailAddress customerEmail,
+    @Schema(description = "In the currency's minor unit", example = "15000000") long totalAmount,
+    @Schema(description = "ISO 4217", example = "IDR") String currency,
+    @Schema(description = "BCP 47", example = "id") @Nullable String customerLocale,
+    @Schema(type = "string", example = "Ani Wijaya") @Nullable CustomerName customerName,
+    OrderStatus status,
+    Instant createdAt,
+    @Nullable Instant paidAt,
+    @Nullable String orderNumber,
+    @Nullable List<Item> items,
+    @Nullable Long shippingAmount,
+    @Nullable Long taxAmount,
+    @Nullable Boolean taxIncluded,
+    @Nullable Long discountAmount,
+    @Schema(description = "The sum of all refunds") long refundedAmount,
+    @Nullable ObjectNode data) {
+
+  static OrderView of(Order order) {
+    OrderSnapshot details = order.snapshot();
+    Receipt receipt = details.receipt();
+    return new OrderView(
+        order.id(),
+        order.customerEmail(),
+        details.totalAmount(),
+        details.currency(),
+        details.customerLocale(),
+        details.customerName(),
+        order.status(),
+        order.createdAt(),
+        order.paidAt(),
+        order.orderNumber(),
+        receipt.items(),
+        receipt.shippingAmount(),
+        receipt.taxAmount(),
+        receipt.taxIncluded(),
+        receipt.discountAmount(),
+        order.refundedAmount(),
+        receipt.data());
+  }
+}

@@ -1,0 +1,68 @@
+package id.kabar.orders.order;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.security.Caller;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Loads orders for the caller. To a customer, the orders of others do not exist. */
+@Component
+class VisibleOrders {
+
+  private final Orders orders;
+  private final Caller caller;
+
+  VisibleOrders(Orders orders, Caller caller) {
+    this.orders = orders;
+    this.caller = caller;
+  }
+
+  Order find(UUID id) {
+    return orders.findById(id).filter(this::isVisible).orElseThrow(() -> new OrderNotFound(id));
+  }
+
+  Order lock(UUID id) {
+    return orders
+        .findLockedById(id)
+        .filter(this::isVisible)
+        .orElseThrow(() -> new OrderNotFound(id));
+  }
+
+  /** Locks an order by its id, its number or both. */
+  Order lock(@Nullable UUID id, @Nullable String number) {
+    if (id == null) {
+      return orders
+          .findLockedByOrderNumber(requireNonNull(number))
+          .filter(this::isVisible)
+          .orElseThrow(
+              () ->
+                  Problem.ORDER_NOT_FOUND.exception(
+                      "No order has this orderNumber. Report its payment first, with POST /payments."));
+    }
+    Order order = lock(id);
+    if (number != null && !number.equals(order.orderNumber())) {
+      throw new InvalidRequest(
+          List.of(new InvalidField("orderNumber", "is not the number of order " + id)));
+    }
+    return order;
+  }
+
+  OrderPage list(OrderQuery query) {
+    EmailAddress requested = query.customer();
+    if (requested != null) {
+      caller.requireOwn(requested);
+    }
+    return query.run(orders, requested == null ? caller.customer() : requested);
+  }
+
+  private boolean isVisible(Order order) {
+    return caller.covers(order.customerEmail());
+  }
+}

@@ -1,0 +1,155 @@
+package id.kabar.orders.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.WholeService;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+@WholeService
+class OrderFollowUpsIT {
+
+  @Autowired Shop shop;
+  @Autowired OrderEvents events;
+
+  private final String number = UUID.randomUUID().toString();
+  private String id;
+
+  @BeforeEach
+  void payAnOrder() {
+    id =
+        post(
+                "/payments",
+                "{'orderNumber': '%s', 'customerEmail': 'ani@example.com', 'totalAmount': 100, 'data': {'z': 1.50, 'a': 2}}"
+                    .formatted(number))
+            .text("id");
+  }
+
+  @Test
+  void concurrentRefundsNeverExceedThePaymentAndStayInOrder() throws Exception {
+    List<Answer> responses = Shop.atOnce(10, () -> refund(UUID.randomUUID().toString(), 30));
+
+    assertThat(responses)
+        .filteredOn(it -> it.status() != 201)
+        .hasSize(7)
+        .extracting(Answer::type)
+        .containsOnly("refund-exceeds-payment");
+    assertThat(refund("rest", 11).text("refundableAmount")).isEqualTo("10");
+    assertThat(refund("rest", 10).status()).isEqualTo(201);
+    assertThat(inOutbox("sequence")).containsExactly(null, "2", "3", "4", "5");
+    assertThat(inOutbox("previousEventId").subList(1, 5))
+        .isEqualTo(inOutbox("eventId").subList(0, 4));
+    assertThat(shop.get("/orders/" + id).text("refundedAmount")).isEqualTo("100");
+    assertThat(shop.statusOf(id)).isEqualTo("PAID");
+  }
+
+  @Test
+  void refundIsRecordedOncePerReference() throws Exception {
+    List<Answer> responses = Shop.atOnce(10, () -> refund("RF-1", 100));
+
+    assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(responses.stream().map(Answer::body).distinct()).hasSize(1);
+    assertThat(refund("RF-1", 99).type()).isEqualTo("reference-reused");
+    assertThat(shop.eventsOf(id)).isEqualTo(2);
+  }
+
+  @Test
+  void shipmentIsRecordedOnceByIdOrByNumber() {
+    String body = "{'orderNumber': '%s', 'reference': 'PKG-1', 'carrier': 'JNE'}".formatted(number);
+
+    assertThat(post("/shipments", body).status()).isEqualTo(201);
+    assertThat(post("/orders/" + id + "/shipments", body).status()).isEqualTo(200);
+    assertThat(post("/shipments", body.replace("JNE", "DHL")).fieldsAtFault())
+        .containsExactly("carrier");
+    assertThat(post("/shipments", body.replace(number, "other")).type())
+        .isEqualTo("order-not-found");
+    assertThat(post("/orders/" + id + "/shipments", body.replace(number, "other")).fieldsAtFault())
+        .containsExactly("orderNumber");
+    assertThat(shop.eventsOf(id)).isEqualTo(2);
+  }
+
+  @Test
+  void requiresAPaidOrder() {
+    id = shop.placeOrder();
+
+    assertThat(List.of(refund("1", 1), ship()))
+        .extracting(Answer::type)
+        .containsOnly("order-not-paid");
+    assertThat(shop.eventsOf(id)).isZero();
+  }
+
+  @Test
+  void eventsAreRebuiltByteForByte() {
+    ship();
+    refund("1", 10);
+
+    assertThat(
+            shop.sql()
+                .queryForList(
+                    "select id, event_type, payload::text from outbox_event where aggregate_id = ?",
+                    id))
+        .hasSize(3)
+        .allSatisfy(
+            row ->
+                assertThat(
+                        events
+                            .rebuild(
+                                UUID.fromString(id),
+                                (UUID) row.get("id"),
+                                (String) row.get("event_type"))
+                            .orElseThrow()
+                            .payload())
+                    .isEqualTo(row.get("payload")));
+  }
+
+  @Test
+  void eachEventHasItsOwnPublicationState() {
+    shop.sql().update("delete from outbox_event where aggregate_id = ?", id);
+    ship();
+
+    assertThat(shop.get("/orders/" + id + "/events").json().findValuesAsString("state"))
+        .containsExactly("PUBLISHED", "WAITING");
+    assertThat(shop.get("/orders/" + id + "/event").text("state")).isEqualTo("PUBLISHED");
+  }
+
+  @Test
+  void refundsAPaymentWhoseEventIdWasNotStored() {
+    shop.sql().update("update orders set payment_event_id = null where id = ?::uuid", id);
+    UUID original = UUID.randomUUID();
+
+    assertThat(refund("1", 10).status()).isEqualTo(201);
+    assertThat(inOutbox("previousEventId")).containsExactly(null, null);
+    assertThat(events.rebuild(UUID.fromString(id), original, "OrderPaid").orElseThrow().payload())
+        .contains(original.toString());
+  }
+
+  private List<String> inOutbox(String field) {
+    return shop.sql()
+        .queryForList(
+            "select payload ->> ? from outbox_event where aggregate_id = ? order by position",
+            String.class,
+            field,
+            id);
+  }
+
+  private Answer refund(String reference, long amount) {
+    return post(
+        "/orders/" + id + "/refunds",
+        "{'reference': '%s', 'amount': %s, 'reason': 'Two\\nlines'}".formatted(reference, amount));
+  }
+
+  private Answer ship() {
+    return post(
+        "/orders/" + id + "/shipments",
+        "{'reference': '1', 'trackingUrl': 'https://tracking.example/1'}");
+  }
+
+  private Answer post(String path, String body) {
+    return shop.post(path, body.replace('\'', '"'));
+  }
+}

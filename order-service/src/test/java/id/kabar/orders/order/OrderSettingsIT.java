@@ -1,0 +1,72 @@
+package id.kabar.orders.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.WholeService;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.TestPropertySource;
+
+/** Behavior that is off by default. */
+@WholeService
+@TestPropertySource(
+    properties = {
+      "orders.events.addresses=false",
+      "orders.events.cancellations=true",
+      "orders.compatibility.order-not-pending=true"
+    })
+class OrderSettingsIT {
+
+  @Autowired Shop shop;
+
+  @Test
+  void cancellationPublishesOneEvent() {
+    String id = shop.placeOrder();
+    shop.cancel(id);
+    shop.cancel(id);
+
+    Answer listed = shop.get("/orders/" + id + "/events");
+    assertThat(listed.text("events/0/type")).isEqualTo("id.kabar.OrderCancelled.v1");
+    assertThat(shop.payloadOf(id)).contains(listed.text("events/0/eventId"));
+  }
+
+  @Test
+  void secondPaymentHasTheOlderProblemType() {
+    Answer second = shop.pay(shop.pay(shop.placeOrder()).text("id"));
+
+    assertThat(second.status()).isEqualTo(409);
+    assertThat(second.header("Content-Type")).contains("application/problem+json");
+    assertThat(second.type()).isEqualTo("order-not-pending");
+  }
+
+  @Test
+  void personalFieldsAreServedInsteadOfPublished() {
+    String id =
+        shop.post(
+                "/payments",
+                """
+        {"orderNumber": "S-1", "customerEmail": "private@example.com", "totalAmount": 9, "data": {"street": "private"},
+         "items": [{"name": "private", "quantity": 1, "unitAmount": 9}]}
+        """)
+            .text("id");
+    String refund =
+        shop.post(
+                "/refunds",
+                """
+        {"orderNumber": "S-1", "reference": "1", "amount": 1, "reason": "private"}
+        """)
+            .text("eventId");
+
+    assertThat(
+            shop.database()
+                .texts("select payload::text from outbox_event where aggregate_id = '" + id + "'"))
+        .hasSize(2)
+        .noneMatch(payload -> payload.contains("private"));
+    Answer fields = shop.get("/orders/" + id + "/customer?eventId=" + refund);
+    assertThat(Stream.of("items/0/name", "data/street", "reason").map(fields::text))
+        .containsOnly("private");
+  }
+}
