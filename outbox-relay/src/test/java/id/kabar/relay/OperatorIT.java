@@ -69,16 +69,16 @@ class OperatorIT {
 
   @Test
   void parkedEventsAreRetriedAndDiscardedAndEachActionIsWrittenDown() {
-    UUID lost = outbox.append("OrderShipped", "a", "{}");
+    UUID lost = outbox.append("OrderMoved", "a", "{}");
     UUID behind = outbox.append("a");
-    UUID late = outbox.append("OrderShipped", "b", "{}");
-    UUID single = outbox.append("OrderShipped", "c", "{}");
+    UUID late = outbox.append("OrderMoved", "b", "{}");
+    UUID single = outbox.append("OrderMoved", "c", "{}");
     await().until(() -> outbox.parked() == 3);
 
     JsonNode listed = get(PARKED + "?aggregateId=a", JsonNode.class).path("parked");
     assertThat(listed).hasSize(1);
     assertThat(listed.path(0).path("id").asString()).isEqualTo(lost.toString());
-    assertThat(listed.path(0).path("error").asString()).contains("relay.routes.OrderShipped");
+    assertThat(listed.path(0).path("error").asString()).contains("relay.routes.OrderMoved");
     assertThat(listed.path(0).path("attempts").asInt()).isEqualTo(1);
 
     assertThat(refusal(PARKED + "/retry", "{}")).isEqualTo("nothing-selected");
