@@ -1,14 +1,19 @@
 package id.kabar.orders;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop.Answer;
+import id.kabar.testservers.OpenApiTools;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -89,5 +94,18 @@ class ApiDescriptionIT {
         .filter(property -> property.getValue().has("example"))
         .collect(
             Collectors.toMap(Map.Entry::getKey, property -> property.getValue().get("example")));
+  }
+
+  @Test
+  void passesRedoclyAndGeneratesAWorkingTypeScriptClient(@TempDir Path folder) throws Exception {
+    OpenApiTools tools = new OpenApiTools(folder, description().toString());
+    String client =
+        new ClassPathResource("client.ts")
+            .getContentAsString(UTF_8)
+            .replace("BASE_URL", "http://127.0.0.1:" + shop.port());
+
+    assertThat(tools.lint()).contains("is valid");
+    assertThat(tools.runClient(client).lines())
+        .containsExactly("pending null", "201 KOPI", "40 null 1", "orderNumber");
   }
 }

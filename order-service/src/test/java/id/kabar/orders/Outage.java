@@ -5,7 +5,7 @@ import id.kabar.testservers.TestPostgres;
 
 /**
  * PostgreSQL is away as long as this is open. The service's requests wait for it a quarter of a
- * second meanwhile, instead of two.
+ * second meanwhile.
  */
 final class Outage implements AutoCloseable {
 

@@ -76,7 +76,7 @@ class ReleasedApiIT {
         addFields(offers, prefix, part.get(inner), description);
       }
     }
-    for (String several : new String[] {"content", "allOf", "oneOf"}) {
+    for (String several : new String[] {"content", "allOf", "anyOf", "oneOf"}) {
       part.path(several).forEach(it -> addFields(offers, prefix, it, description));
     }
   }

@@ -14,6 +14,11 @@ import org.springframework.context.annotation.Import;
 @SpringBootTest(
     classes = OrderServiceApplication.class,
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-    properties = {"management.server.port=0", "operator.password=secret"})
+    properties = {
+      "management.server.port=0",
+      "operator.password=secret",
+      // Concurrency tests must not get a 503 because the machine is busy.
+      "spring.datasource.hikari.connection-timeout=30000"
+    })
 @Import({OrdersDatabase.class, Shop.class})
 public @interface WholeService {}

@@ -1,87 +1,84 @@
 package id.kabar.orders.api;
 
-import io.swagger.v3.core.converter.AnnotatedType;
-import io.swagger.v3.core.converter.ModelConverters;
-import io.swagger.v3.core.converter.ResolvedSchema;
-import io.swagger.v3.oas.annotations.OpenAPIDefinition;
-import io.swagger.v3.oas.annotations.info.Info;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.models.Operation;
-import io.swagger.v3.oas.models.media.Content;
+import id.kabar.operators.openapi.OpenApiConventions;
 import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.parameters.HeaderParameter;
-import io.swagger.v3.oas.models.parameters.Parameter;
-import io.swagger.v3.oas.models.responses.ApiResponse;
-import io.swagger.v3.oas.models.responses.ApiResponses;
+import io.swagger.v3.oas.models.security.SecurityRequirement;
+import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.util.List;
 import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springdoc.core.customizers.OperationCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.MethodParameter;
 
-/**
- * What all operations of the API have in common: their problems, and the key of the three POSTs.
- */
-@OpenAPIDefinition(
-    info =
-        @Info(
-            title = "order-service",
-            version = "v1",
-            description =
-                "Orders are placed, and paid or cancelled. A paid order's customer gets one email."))
+/** Adds this service's tokens and idempotency keys to the shared OpenAPI conventions. */
 @Configuration(proxyBeanMethods = false)
+@Import(OpenApiConventions.class)
 class ApiDescription {
 
-  /** Every refusal, for the description alone. */
-  @Schema(name = "Problem", description = "RFC 9457")
-  private record Refusal(
-      @Schema(format = "uri") String type,
-      String title,
-      int status,
-      String detail,
-      String instance,
-      List<InvalidField> errors) {}
-
   @Bean
-  OpenApiCustomizer conventions() {
+  OpenApiCustomizer tokensAndIdempotencyKeys() {
     return api -> {
-      ResolvedSchema problem =
-          ModelConverters.getInstance(true)
-              .resolveAsResolvedSchema(new AnnotatedType(Refusal.class).resolveAsRef(true));
-      // Here and not before: springdoc drops a schema that its own operations do not refer to.
-      problem.referencedSchemas.forEach(api.getComponents()::addSchemas);
-      Content content =
-          new Content()
-              .addMediaType("application/problem+json", new MediaType().schema(problem.schema));
+      api.getInfo()
+          .description(
+              "Records payments, refunds and shipments. The customer gets one email for each.");
+      api.schemaRequirement(
+          "token",
+          new SecurityScheme()
+              .type(SecurityScheme.Type.HTTP)
+              .scheme("bearer")
+              .bearerFormat("JWT")
+              .description(
+                  "Required if an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:write, orders:all."));
       api.getPaths()
           .forEach(
-              (address, path) -> {
-                path.readOperations().forEach(operation -> describeProblems(operation, content));
-                if (path.getPost() != null && address.startsWith("/orders")) {
-                  path.getPost().addParametersItem(idempotencyKey());
+              (path, item) -> {
+                if (OrderPaths.include(path) || path.startsWith("/events")) {
+                  item.readOperations()
+                      .forEach(
+                          operation ->
+                              operation.addSecurityItem(
+                                  new SecurityRequirement().addList("token")));
+                }
+                if (OrderPaths.include(path) && item.getPost() != null) {
+                  item.getPost()
+                      .addParametersItem(
+                          new HeaderParameter()
+                              .name("Idempotency-Key")
+                              .description(
+                                  "A request repeated with the same key takes effect once and gets the same response")
+                              .schema(new StringSchema().minLength(1).maxLength(255)));
                 }
               });
     };
   }
 
-  private static void describeProblems(Operation operation, Content content) {
-    ApiResponses responses = operation.getResponses();
-    responses.addApiResponse(
-        "default", new ApiResponse().description("Refused, for the reason it says"));
-    responses.forEach(
-        (status, response) -> {
-          if (!status.startsWith("2")) {
-            response.setContent(content);
-          }
-        });
+  @Bean
+  OperationCustomizer fieldsRequiredByEndpoint() {
+    return (operation, handler) -> {
+      for (MethodParameter parameter : handler.getMethodParameters()) {
+        ValidBody rules = parameter.getParameterAnnotation(ValidBody.class);
+        if (rules != null && rules.require().length > 0) {
+          operation
+              .getRequestBody()
+              .getContent()
+              .values()
+              .forEach(body -> require(body, List.of(rules.require())));
+        }
+      }
+      return operation;
+    };
   }
 
-  private static Parameter idempotencyKey() {
-    return new HeaderParameter()
-        .name("Idempotency-Key")
-        .description(
-            "Your own name for this request: sent again under it, it takes effect once and is answered alike")
-        .required(false)
-        .schema(new StringSchema().minLength(1).maxLength(255));
+  private static void require(MediaType body, List<String> fields) {
+    ObjectSchema extra = new ObjectSchema();
+    fields.forEach(field -> extra.addProperty(field, new StringSchema()));
+    extra.setRequired(fields);
+    body.setSchema(new Schema<>().addAllOfItem(body.getSchema()).addAllOfItem(extra));
   }
 }

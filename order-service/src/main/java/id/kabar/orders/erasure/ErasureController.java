@@ -23,6 +23,7 @@ class ErasureController {
 
   private static final Logger log = LoggerFactory.getLogger(ErasureController.class);
 
+  @Schema(name = "Forget")
   record Forget(@Schema(example = "ani@example.com") String address) {}
 
   private final Erasures erasures;

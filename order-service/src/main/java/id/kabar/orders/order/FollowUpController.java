@@ -31,6 +31,7 @@ import org.springframework.web.bind.annotation.RestController;
     produces = MediaType.APPLICATION_JSON_VALUE)
 class FollowUpController {
 
+  @Schema(name = "RefundView")
   record RefundView(
       UUID orderId,
       UUID eventId,
@@ -54,6 +55,7 @@ class FollowUpController {
     }
   }
 
+  @Schema(name = "ShipmentView")
   record ShipmentView(
       UUID orderId,
       UUID eventId,

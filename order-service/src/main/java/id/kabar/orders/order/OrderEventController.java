@@ -42,12 +42,14 @@ class OrderEventController {
     PUBLISHED
   }
 
+  @Schema(name = "PaymentEvent")
   record PaymentEvent(
       State state,
       @Schema(description = "What the event is waiting for", example = "a relay")
           @Nullable String waitsFor,
       @Schema(description = "The time of the next attempt") @Nullable Instant until) {}
 
+  @Schema(name = "EventView")
   record EventView(
       @Schema(description = "Null for a payment recorded by version 0.1.0") @Nullable UUID eventId,
       @Schema(example = "id.kabar.OrderPaid.v1") String type,
@@ -57,10 +59,12 @@ class OrderEventController {
       @Nullable Instant until,
       @Schema(description = "The event, including its personal fields") ObjectNode data) {}
 
+  @Schema(name = "EventList")
   record EventList(List<EventView> events) {}
 
   /** The address is in the form that mail servers accept. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @Schema(name = "Customer")
   record Customer(
       @Schema(type = "string", example = "ani@example.com") EmailAddress customerEmail,
       @Schema(type = "string", example = "Ani Wijaya") @JsonInclude

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.NativeQuery;
+import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -24,9 +25,11 @@ interface Orders extends Repository<Order, UUID> {
    * order.
    */
   @Lock(LockModeType.PESSIMISTIC_WRITE)
+  @Query("from ShopOrder o where o.id = :id")
   Optional<Order> findLockedById(UUID id);
 
   @Lock(LockModeType.PESSIMISTIC_WRITE)
+  @Query("from ShopOrder o where o.orderNumber = :orderNumber") // declared, so parsed at startup
   Optional<Order> findLockedByOrderNumber(String orderNumber);
 
   /** Serializes the transactions that may create the order of this number. */
