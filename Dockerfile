@@ -147,6 +147,7 @@ RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options"
 COPY --from=build-info /build-info.properties ./
 ARG COMMIT
 LABEL org.opencontainers.image.revision="$COMMIT"
+# Custom providers are loaded from /app/plugins: docs/guides/custom-provider.md
 ENV HEALTH=9082/actuator/health/readiness
 EXPOSE 9082
 USER 10001:10001

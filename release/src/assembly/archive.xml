@@ -19,6 +19,12 @@
 			<filtered>true</filtered>
 			<fileMode>0644</fileMode>
 		</file>
+		<file>
+			<source>src/archive/plugins.txt</source>
+			<outputDirectory>plugins</outputDirectory>
+			<destName>README.txt</destName>
+			<fileMode>0644</fileMode>
+		</file>
 	</files>
 
 	<!-- Where they are in a checkout: they name each other -->

@@ -10,6 +10,7 @@ import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.localstack.servers.ServiceClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -134,6 +135,10 @@ final class Blueprint {
         serve(environment, name, ports, "notifications");
         environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", stack.bootstrapServers());
         environment.putAll(provider());
+        Path plugins = checkout.root().resolve("plugins");
+        if (Files.isDirectory(plugins) && System.getenv("EMAIL_PLUGINS_DIRECTORY") == null) {
+          environment.put("EMAIL_PLUGINS_DIRECTORY", plugins.toString());
+        }
         environment.put("NOTIFICATION_ORDERS_URL", stack.orders().toString());
         TestIssuer issuer = stack.folder().issuer();
         if (issuer != null) {
