@@ -84,7 +84,7 @@ final class OrderPaidRecords {
             "dead-letter-cause", "PROVIDER_UNAVAILABLE"));
   }
 
-  private void send(Integer partition, String key, String value, Map<String, String> headers) {
+  void send(Integer partition, String key, String value, Map<String, String> headers) {
     byte[] bytes = value == null ? null : value.getBytes(UTF_8);
     var record = new ProducerRecord<>(topic, partition, key.getBytes(UTF_8), bytes);
     headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));

@@ -135,16 +135,5 @@ final class ClaimSql {
       where claimed or status <> 'READY'
       """;
 
-  static final String MARK_MAY_BE_SENT =
-      """
-      update processed_event
-      set unsent_claim = null,
-          unknown_since = coalesce(unknown_since, now()),
-          unknown_provider = case when unknown_since is null then :provider else unknown_provider end
-      where event_id = :event
-        and owner = :claim
-        and claim_expires_at > now()
-      """;
-
   private ClaimSql() {}
 }

@@ -48,17 +48,20 @@ public class Claims {
   private final QueueStatements statements;
   private final Results results;
   private final QueueMetrics metrics;
+  private final LedgerCheckpoints checkpoints;
   private final Map<String, Object> orderingRules;
 
   Claims(
       QueueStatements statements,
       Results results,
       QueueMetrics metrics,
+      LedgerCheckpoints checkpoints,
       OrderingSettings ordering,
       NotificationSettings settings) {
     this.statements = statements;
     this.results = results;
     this.metrics = metrics;
+    this.checkpoints = checkpoints;
     this.orderingRules =
         Map.of(
             "maxWait",
@@ -89,12 +92,11 @@ public class Claims {
    * Records that the provider is about to receive the email. From here on a crash leaves an unknown
    * outcome.
    *
-   * @return false if the claim was lost or has expired: the email must not be sent
+   * @return false if the claim was lost or has expired, or the ledger is not verified: the email
+   *     must not be sent
    */
   public boolean markMayBeSent(ClaimedEmail email, String provider) {
-    Map<String, Object> parameters =
-        Map.of("event", email.eventId(), "claim", email.claim(), "provider", provider);
-    return statements.update(ClaimSql.MARK_MAY_BE_SENT, parameters) == 1;
+    return checkpoints.markMayBeSent(email, provider);
   }
 
   private List<ClaimedEmail> claimDue(ClaimRequest request, Mode mode, String fallback) {
@@ -124,6 +126,7 @@ public class Claims {
       }
       window = Math.max(request.limit(), Math.min(4 * window, WIDE_WINDOW));
     }
+    checkpoints.noteClaimed(request, claimed);
     return claimed;
   }
 

@@ -29,7 +29,7 @@ public class Inbox {
   private static final String ENQUEUE =
       """
       with fresh as materialized (
-          select n.*
+          select n.*, coalesce(n.occurred_at <= (select lost_until from ledger_checkpoint), false) as in_doubt
           from json_to_recordset(cast(:emails as json)) as n (
               place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz,
               sequence integer, follows uuid, copy_of uuid, claimable boolean, replayed boolean,
@@ -44,6 +44,14 @@ public class Inbox {
                          where event_id = n.event_id and state in ('OPEN', 'DISCARDED') offset 0)
                      else p.state = 'SENDING'
                 end
+      ), doubted as ( -- redelivered after the ledger lost the period in which it may have been sent
+          insert into processed_event
+              (event_id, order_id, state, attempts, unknown_since, unknown_provider, type, sequence, copy_of)
+          select event_id, order_id, 'UNSENT', 0, least(occurred_at, now()),
+                 (select doubt_provider from ledger_checkpoint), type, sequence, copy_of
+          from fresh
+          where in_doubt
+          on conflict do nothing
       ), claimed as (
           insert into processed_event
               (event_id, order_id, state, owner, claim_expires_at, attempts,
@@ -54,7 +62,7 @@ public class Inbox {
                  type, sequence, copy_of, occurred_at, now(), cast(origin ->> 'partition' as integer),
                  cast(origin ->> 'offset' as bigint), cast(origin ->> 'at' as timestamptz)
           from fresh n
-          where claimable
+          where claimable and not in_doubt
             and not exists (select from inbox where order_id = n.order_id offset 0)
             and (select active from claim_permission)
           order by place
@@ -105,10 +113,12 @@ public class Inbox {
 
   private final QueueStatements statements;
   private final QueueMetrics metrics;
+  private final LedgerCheckpoints checkpoints;
 
-  Inbox(QueueStatements statements, QueueMetrics metrics) {
+  Inbox(QueueStatements statements, QueueMetrics metrics, LedgerCheckpoints checkpoints) {
     this.statements = statements;
     this.metrics = metrics;
+    this.checkpoints = checkpoints;
   }
 
   /** Adds emails without claiming any, in the caller's transaction. Returns how many were new. */
@@ -127,6 +137,7 @@ public class Inbox {
             .query(ENQUEUE, parameters, (row, _) -> enqueued(row, batch, token, now))
             .getFirst();
     metrics.duplicates((long) batch.emails().size() - enqueued.added());
+    checkpoints.noteClaimed(request, enqueued.claimed());
     return enqueued;
   }
 

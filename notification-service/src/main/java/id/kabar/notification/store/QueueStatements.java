@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
  * an update whatever the join order. Such a plan suits any table size, so it is made only once.
  */
 @Component
-class QueueStatements {
+public class QueueStatements {
 
   /**
    * Sent in the same round trip and transaction as the statement, and reverted when that
@@ -40,7 +40,7 @@ class QueueStatements {
     this.jdbc = new NamedParameterJdbcTemplate(connections);
   }
 
-  <T> List<T> query(String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
+  public <T> List<T> query(String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
     return jdbc.execute(
         SETTINGS + sql,
         parameters,
@@ -54,7 +54,7 @@ class QueueStatements {
   }
 
   /** Returns the number of affected rows. */
-  int update(String sql, Map<String, ?> parameters) {
+  public int update(String sql, Map<String, ?> parameters) {
     return jdbc.execute(
         SETTINGS + sql,
         parameters,

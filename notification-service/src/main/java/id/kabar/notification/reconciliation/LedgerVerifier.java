@@ -1,0 +1,105 @@
+package id.kabar.notification.reconciliation;
+
+import id.kabar.notification.store.Checkpoint;
+import id.kabar.notification.store.LedgerCheckpoints;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Compares the ledger's checkpoint with its copies in memory and in Kafka. After a database
+ * restart, failover or restore, no email is claimed until this class has verified the ledger.
+ */
+@Component
+class LedgerVerifier {
+
+  private static final Logger log = LoggerFactory.getLogger(LedgerVerifier.class);
+
+  /** Lets the other instances copy their last checkpoint to Kafka before it is compared. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final LedgerCheckpoints ledger;
+  private final KafkaOffsets kafka;
+  private final Duration maxClockSkew;
+  private final Counter rewinds;
+  private volatile long inKafka;
+  private String observedServer = "";
+  private long observedAt;
+
+  LedgerVerifier(
+      LedgerCheckpoints ledger,
+      KafkaOffsets kafka,
+      ReconciliationSettings settings,
+      MeterRegistry meters) {
+    this.ledger = ledger;
+    this.kafka = kafka;
+    this.maxClockSkew = settings.maxClockSkew();
+    this.rewinds =
+        Counter.builder("notification.ledger.rewinds")
+            .description("Times that the database was found to have lost records of sent emails")
+            .register(meters);
+  }
+
+  /** Copies the checkpoint to Kafka. Needs no database, so it also completes after losing one. */
+  void copyCheckpoint() {
+    long position = ledger.highestSeen();
+    if (position > inKafka) {
+      if (position > kafka.readCheckpoint()) {
+        kafka.writeCheckpoint(position);
+      }
+      inKafka = position;
+    }
+  }
+
+  void verify() {
+    ledger.advanceIfPending();
+    boolean graceOver = System.nanoTime() - observedAt >= GRACE.toNanos();
+    // The copies are read first: a checkpoint that advances meanwhile is then never behind them.
+    long copy = Math.max(readCopy(), ledger.highestSeen());
+    Checkpoint stored = ledger.read();
+    if (!stored.server().equals(observedServer)) {
+      observedServer = stored.server();
+      observedAt = System.nanoTime();
+      graceOver = false;
+    }
+    if (stored.isVerified() ? copy <= stored.position() : !graceOver && !stored.isFirstCheck()) {
+      return;
+    }
+    if (stored.isDeclaredRestored()
+        || (copy == 0 && stored.position() > 0 && !stored.isFirstCheck())) {
+      rewind(stored, copy, false);
+    } else if (copy > stored.position()) {
+      rewind(stored, copy, true);
+    } else if (ledger.confirm(stored, maxClockSkew)) {
+      log.info("Verified the ledger against its checkpoint in Kafka; no sent email was lost");
+    }
+  }
+
+  private void rewind(Checkpoint stored, long copy, boolean copyIsReliable) {
+    ledger
+        .recordRewind(stored, copy, copyIsReliable, maxClockSkew)
+        .ifPresent(
+            emails -> {
+              rewinds.increment();
+              log.warn(
+                  "{}. {} unsent emails may have been sent: they are repeated only under a valid idempotency key, and otherwise become OUTCOME_UNKNOWN dead letters",
+                  copyIsReliable
+                      ? "The notifications database went back in time"
+                      : "The notifications database was restarted or restored, and Kafka has no reliable checkpoint to compare it with",
+                  emails);
+            });
+  }
+
+  private long readCopy() {
+    try {
+      inKafka = kafka.readCheckpoint();
+    } catch (AuthorizationException reportedByCopyCheckpoint) {
+      inKafka = 0; // a missing right must not suspend sending permanently
+    }
+    return inKafka;
+  }
+}

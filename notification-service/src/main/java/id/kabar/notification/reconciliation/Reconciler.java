@@ -1,0 +1,166 @@
+package id.kabar.notification.reconciliation;
+
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.orderservice.OrderServiceException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.stereotype.Component;
+
+/**
+ * Compares order-service's event feed with the ledger, by event id, and recovers what is missing
+ * (K-7). One instance at a time holds the lease; every step is safe to repeat or to run twice.
+ */
+@Component
+class Reconciler {
+
+  /** Per step and run, so that a large backlog in one step does not starve the others. */
+  private static final Duration STEP_BUDGET = Duration.ofSeconds(4);
+
+  private final ReconciliationState state;
+  private final ExpectedEvents expected;
+  private final FeedClient feed;
+  private final KafkaOffsets kafka;
+  private final Recovery recovery;
+  private final EmailKinds kinds;
+
+  /** The last event reviewed per status. A large backlog is reviewed over several runs. */
+  private final Map<EventStatus, ExpectedEvent> reviewed = new EnumMap<>(EventStatus.class);
+
+  private @Nullable ReadBarrier barrier;
+
+  Reconciler(
+      ReconciliationState state,
+      ExpectedEvents expected,
+      FeedClient feed,
+      KafkaOffsets kafka,
+      Recovery recovery,
+      EmailKinds kinds) {
+    this.state = state;
+    this.expected = expected;
+    this.feed = feed;
+    this.kafka = kafka;
+    this.recovery = recovery;
+    this.kinds = kinds;
+  }
+
+  synchronized void run() {
+    try {
+      Instant started = state.acquireLease().orElse(null);
+      if (started == null) {
+        barrier = null;
+        return;
+      }
+      for (EventStatus status :
+          List.of(
+              EventStatus.UNREAD,
+              EventStatus.MISSING,
+              EventStatus.QUEUED,
+              EventStatus.DEAD_LETTER,
+              EventStatus.UNPUBLISHED)) {
+        repeat(() -> review(status));
+      }
+      repeat(this::followFeed);
+      detectMissing(started);
+      repeat(() -> recovery.recoverBatch(started));
+      repeat(expected::prune);
+      state.recordSuccess();
+    } catch (OrderServiceException | KafkaException e) {
+      barrier = null;
+      state.recordFailure("Failed to reconcile events: " + causeOf(e)); // for the other instances
+      throw e;
+    } catch (RuntimeException e) {
+      barrier = null; // consumers without a database are stalled, not idle
+      throw e;
+    }
+  }
+
+  void releaseLease() {
+    state.releaseLease();
+  }
+
+  /** Updates the next batch of events in a status; continues only while that finds changes. */
+  private boolean review(EventStatus status) {
+    ExpectedEvent last = reviewed.remove(status);
+    List<ExpectedEvent> batch = expected.withStatus(status, last, ExpectedEvents.BATCH);
+    if (batch.isEmpty()) {
+      return last != null;
+    }
+    EventStatus otherwise =
+        switch (status) {
+          case QUEUED, DEAD_LETTER -> EventStatus.DISCARDED; // it was received, and deleted by hand
+          case UNPUBLISHED -> EventStatus.UNREAD; // unless the feed says otherwise
+          default -> status;
+        };
+    Map<UUID, EventStatus> ifNotInLedger = new HashMap<>();
+    batch.forEach(event -> ifNotInLedger.put(event.eventId(), otherwise));
+    if (status == EventStatus.UNPUBLISHED) {
+      feed.find(List.copyOf(ifNotInLedger.keySet()))
+          .forEach(event -> ifNotInLedger.put(event.eventId(), event.statusIfNotReceived()));
+    }
+    boolean changed = expected.update(status, ifNotInLedger) > 0;
+    if (batch.size() < ExpectedEvents.BATCH) {
+      return last != null && changed;
+    }
+    reviewed.put(status, batch.getLast());
+    return changed;
+  }
+
+  private boolean followFeed() {
+    long cursor = state.cursor();
+    FeedPage page = feed.page(cursor);
+    if (!page.events().isEmpty()) {
+      expected.add(cursor, page.next(), page.events().stream().filter(this::causesEmail).toList());
+    }
+    return page.hasMore();
+  }
+
+  private boolean causesEmail(FeedEvent event) {
+    return kinds.typeOf(kinds.nameOf(event.type())).isPresent();
+  }
+
+  private void detectMissing(Instant started) {
+    if (expected.unreadBefore(started).isEmpty()) {
+      barrier = null;
+      return;
+    }
+    Map<TopicPartition, PartitionProgress> progress = kafka.progress();
+    ReadBarrier current = barrier == null ? new ReadBarrier(started, progress) : barrier;
+    barrier = current;
+    if (current.advance(started, progress)) {
+      barrier = null;
+      repeat(() -> markMissing(expected.unreadBefore(current.takenAt())));
+    }
+  }
+
+  private boolean markMissing(List<UUID> unread) {
+    expected.update(
+        EventStatus.UNREAD, unread.stream().collect(toMap(id -> id, _ -> EventStatus.MISSING)));
+    return unread.size() == ExpectedEvents.BATCH;
+  }
+
+  private static void repeat(BooleanSupplier step) {
+    long started = System.nanoTime();
+    while (step.getAsBoolean() && System.nanoTime() - started < STEP_BUDGET.toNanos()) {}
+  }
+
+  /** Only the first line: the details of an SQL error can quote a row. */
+  static String causeOf(RuntimeException e) {
+    String cause =
+        e instanceof OrderServiceException known
+            ? known.getMessage()
+            : NestedExceptionUtils.getMostSpecificCause(e).toString();
+    return cause.lines().findFirst().orElse("");
+  }
+}

@@ -1,0 +1,53 @@
+package id.kabar.notification.reconciliation;
+
+import id.kabar.notification.operator.Problems;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves the balance to operators. */
+@RestController
+class ReconciliationController {
+
+  private final ReconciliationReports reports;
+
+  ReconciliationController(ReconciliationReports reports) {
+    this.reports = reports;
+  }
+
+  @GetMapping("/reconciliation")
+  ReconciliationReport getReconciliation(
+      @RequestParam(required = false) @Nullable String from,
+      @RequestParam(required = false) @Nullable String to) {
+    Instant start = parse("from", from);
+    Instant end = parse("to", to);
+    if (start != null && end != null && end.isBefore(start)) {
+      throw Problems.badRequest("to: must not be earlier than from");
+    }
+    return reports.of(start, end);
+  }
+
+  private static @Nullable Instant parse(String parameter, @Nullable String text) {
+    if (text == null || text.isBlank()) {
+      return null;
+    }
+    String rule =
+        parameter
+            + ": must be a time from 1970 to 9999 with an offset, such as 2026-12-24T00:00:00Z";
+    try {
+      // An unencoded plus sign in the offset arrives as a space.
+      OffsetDateTime time = OffsetDateTime.parse(text.strip().replace(' ', '+'));
+      if (time.getYear() < 1970 || time.getYear() > 9999) {
+        throw Problems.badRequest(rule);
+      }
+      return time.toInstant().truncatedTo(ChronoUnit.MICROS);
+    } catch (DateTimeParseException e) {
+      throw Problems.badRequest(rule);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package id.kabar.notification.reconciliation;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of reconciliation and the balance of a period.
+ *
+ * @param problem why it is failing or disabled
+ * @param lastRunAt the end of the last successful run; the balance is as of that time
+ * @param coveredFrom earlier events are not reconciled
+ * @param missingEvents the oldest 100 events that await recovery, of any period
+ */
+record ReconciliationReport(
+    State state,
+    @Nullable String problem,
+    @Nullable Instant lastRunAt,
+    @Nullable Instant lastRecoveryAt,
+    Instant coveredFrom,
+    Ledger ledger,
+    Balance balance,
+    List<ExpectedEvent> missingEvents) {
+
+  enum State {
+    OK,
+    STARTING,
+    FAILING,
+    DISABLED
+  }
+
+  /**
+   * The result of ledger verification.
+   *
+   * @param verified false while sending is suspended after a database restart, failover or restore
+   */
+  record Ledger(boolean verified, @Nullable Instant lastRewindAt) {}
+}

@@ -1,0 +1,83 @@
+package id.kabar.notification.reconciliation;
+
+import id.kabar.notification.reconciliation.ReconciliationReport.Ledger;
+import id.kabar.notification.reconciliation.ReconciliationReport.State;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Builds the report that the API, the metrics and the diagnostic show. */
+@Component
+class ReconciliationReports {
+
+  private static final int MAX_LISTED = 100;
+
+  private static final String STATUS =
+      """
+      select r.covered_from, r.succeeded_at, r.recovered_at, r.problem, s.verified, c.rewound_at,
+        coalesce(r.succeeded_at, r.covered_from) < now() - interval '2 minutes' as stale
+      from reconciliation r, ledger_state s, ledger_checkpoint c
+      where r.only_row and c.only_row
+      """;
+
+  private record Status(
+      Instant coveredFrom,
+      @Nullable Instant succeededAt,
+      @Nullable Instant recoveredAt,
+      @Nullable String problem,
+      boolean verified,
+      @Nullable Instant rewoundAt,
+      boolean stale) {}
+
+  private final JdbcClient jdbc;
+  private final ExpectedEvents expected;
+  private final ReconciliationTasks tasks;
+  private final ReconciliationSettings settings;
+
+  ReconciliationReports(
+      JdbcClient jdbc,
+      ExpectedEvents expected,
+      ReconciliationTasks tasks,
+      ReconciliationSettings settings) {
+    this.jdbc = jdbc;
+    this.expected = expected;
+    this.tasks = tasks;
+    this.settings = settings;
+  }
+
+  ReconciliationReport of(@Nullable Instant from, @Nullable Instant to) {
+    Status status = jdbc.sql(STATUS).query(Status.class).single();
+    String problem = problem(status);
+    return new ReconciliationReport(
+        state(status, problem),
+        problem,
+        status.succeededAt(),
+        status.recoveredAt(),
+        status.coveredFrom(),
+        new Ledger(status.verified(), status.rewoundAt()),
+        expected.balance(from, to),
+        expected.withStatus(EventStatus.MISSING, null, MAX_LISTED));
+  }
+
+  private @Nullable String problem(Status status) {
+    if (!settings.enabled()) {
+      return "Reconciliation is off, so lost events are not detected; set notification.reconciliation.enabled=true";
+    }
+    return tasks
+        .failure()
+        .or(() -> Optional.ofNullable(status.problem()))
+        .orElse(
+            status.stale()
+                ? "No run has completed for two minutes; check the logs of all notification-service instances"
+                : null);
+  }
+
+  private State state(Status status, @Nullable String problem) {
+    if (problem != null) {
+      return settings.enabled() ? State.FAILING : State.DISABLED;
+    }
+    return status.succeededAt() == null ? State.STARTING : State.OK;
+  }
+}

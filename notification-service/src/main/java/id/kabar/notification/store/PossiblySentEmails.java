@@ -1,0 +1,142 @@
+package id.kabar.notification.store;
+
+import id.kabar.notification.event.DeadLetterHeaders;
+import id.kabar.notification.event.Envelope;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.common.header.Headers;
+import org.springframework.stereotype.Component;
+
+/**
+ * Gives an unknown outcome to emails whose ledger records may have been lost. Delivery then repeats
+ * them under a valid idempotency key or dead-letters them.
+ */
+@Component
+public class PossiblySentEmails {
+
+  private static final String NEXT_UNSENT =
+      """
+      (select event_id from inbox where event_id > :after order by event_id limit 1000)
+      union
+      (select event_id from dead_letter where event_id > :after order by event_id limit 1000)
+      order by 1
+      limit 1000
+      """;
+
+  /** The key window starts at the earliest time at which the email can have been sent. */
+  private static final String MARK_WAITING =
+      """
+      insert into processed_event as e
+        (event_id, order_id, state, attempts, unknown_since, unknown_provider, type, sequence, follows, copy_of, paid_at, received_at)
+      select event_id, order_id, 'UNSENT', 0, least(now(), greatest(occurred_at, cast(:intactUntil as timestamptz))),
+        (select doubt_provider from ledger_checkpoint), type, sequence, follows, copy_of, occurred_at, since
+      from inbox
+      where event_id = any(:events)
+        and least(since, coalesce(occurred_at, origin_at))
+          <= (select case when :recovered then restarted_at else lost_until end from ledger_checkpoint)
+      on conflict (event_id) do update
+      set unknown_since = excluded.unknown_since, unknown_provider = excluded.unknown_provider
+      where e.state in ('UNSENT', 'SENDING') and e.unknown_since is null
+      """;
+
+  /** They may have been replayed in the period that was lost. */
+  private static final String MARK_DEAD_LETTERS =
+      """
+      update processed_event e
+      set unknown_since = least(now(), greatest(last_failed_at, cast(:intactUntil as timestamptz))),
+          unknown_provider = (select doubt_provider from ledger_checkpoint)
+      where event_id = any(:events) and state not in ('SENT', 'ERASED') and unknown_since is null
+        and exists (select from dead_letter where event_id = e.event_id and state in ('OPEN', 'REPLAYED') offset 0)
+      """;
+
+  private static final String DEAD_LETTER =
+      """
+      with withheld as (
+        insert into processed_event as e
+          (event_id, order_id, state, attempts, unknown_since, unknown_provider, first_failed_at, last_failed_at, type, paid_at)
+        values (:event, :order, 'UNSENT', 0, cast(:occurredAt as timestamptz), 'unknown', now(), now(), :type, cast(:occurredAt as timestamptz))
+        on conflict (event_id) do update
+        set unknown_since = excluded.unknown_since, unknown_provider = excluded.unknown_provider
+        where e.state = 'UNSENT'
+        returning event_id, order_id
+      )
+      insert into dead_letter
+        (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at, record_key, payload, headers)
+      select 'event:' || event_id, event_id, order_id, 'OUTCOME_UNKNOWN', :detail, 'OPEN', 0, now(), now(),
+        convert_to(order_id::text, 'UTF8'), :payload, cast(:headers as json)
+      from withheld
+      on conflict (reference) do nothing
+      """;
+
+  private final QueueStatements statements;
+  private final QueueMetrics metrics;
+
+  PossiblySentEmails(QueueStatements statements, QueueMetrics metrics) {
+    this.statements = statements;
+    this.metrics = metrics;
+  }
+
+  /**
+   * Marks recovered emails whose events precede the last database restart. Call it in the
+   * transaction that enqueues them.
+   */
+  public void markRecovered(List<NewEmail> emails) {
+    UUID[] ids = emails.stream().map(email -> email.envelope().eventId()).toArray(UUID[]::new);
+    statements.update(
+        MARK_WAITING,
+        Map.of("events", ids, "intactUntil", Instant.EPOCH.toString(), "recovered", true));
+  }
+
+  /** Opens an OUTCOME_UNKNOWN dead letter for an event that must not be sent automatically. */
+  public void deadLetter(Envelope event, Headers headers, Instant occurredAt, String detail) {
+    int opened =
+        statements.update(
+            DEAD_LETTER,
+            Map.of(
+                "event",
+                event.eventId(),
+                "order",
+                event.orderId(),
+                "type",
+                event.type(),
+                "payload",
+                event.data(),
+                "headers",
+                DeadLetterHeaders.original(headers),
+                "occurredAt",
+                occurredAt.toString(),
+                "detail",
+                detail));
+    metrics.deadLettered(Cause.OUTCOME_UNKNOWN, opened);
+  }
+
+  /**
+   * Marks waiting emails and open dead letters, in batches that stay within the statement timeout.
+   */
+  int markAllUnsent(Instant intactUntil) {
+    int marked = 0;
+    for (List<UUID> ids = unsentAfter(new UUID(0, 0));
+        !ids.isEmpty();
+        ids = unsentAfter(ids.getLast())) {
+      Map<String, Object> parameters =
+          Map.of(
+              "events",
+              ids.toArray(UUID[]::new),
+              "intactUntil",
+              intactUntil.toString(),
+              "recovered",
+              false);
+      marked +=
+          statements.update(MARK_WAITING, parameters)
+              + statements.update(MARK_DEAD_LETTERS, parameters);
+    }
+    return marked;
+  }
+
+  private List<UUID> unsentAfter(UUID event) {
+    return statements.query(
+        NEXT_UNSENT, Map.of("after", event), (row, _) -> row.getObject(1, UUID.class));
+  }
+}

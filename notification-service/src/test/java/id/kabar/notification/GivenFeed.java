@@ -1,0 +1,95 @@
+package id.kabar.notification;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An event feed with pages of three events, whose entries and failures the test sets. */
+final class GivenFeed implements AutoCloseable {
+
+  private static final String TYPE = "id.kabar.OrderPaid.v1";
+  private static final long FIRST_POSITION = Long.MAX_VALUE / 2;
+
+  private final HttpServer server;
+  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  volatile boolean forbidden;
+
+  /** An event. Its payload is null if the order no longer exists. */
+  static final class Entry {
+    final UUID id = UUID.randomUUID();
+    final UUID order = UUID.randomUUID();
+    volatile Instant occurredAt = Instant.now();
+    volatile String state = "PUBLISHED";
+    volatile String payload = OrderPaidRecords.json(id, order);
+
+    Map<String, String> headers() {
+      return Map.of("ce_type", TYPE, "ce_time", occurredAt.toString());
+    }
+
+    private Map<String, Object> json() {
+      return Map.of(
+          "eventId", id, "orderId", order, "type", TYPE, "occurredAt", occurredAt, "state", state);
+    }
+  }
+
+  GivenFeed() throws IOException {
+    server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0,
+            "/events",
+            this::respond);
+    server.start();
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  Entry add(Consumer<Entry> setUp) {
+    Entry entry = new Entry();
+    setUp.accept(entry);
+    entries.add(entry);
+    return entry;
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+
+  private void respond(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Map<String, ?> body = body(exchange.getRequestURI().toString());
+      exchange.getResponseHeaders().add("Content-Type", "application/json");
+      exchange.sendResponseHeaders(forbidden ? 403 : body.isEmpty() ? 404 : 200, 0);
+      exchange.getResponseBody().write(JsonMapper.shared().writeValueAsBytes(body));
+    }
+  }
+
+  private Map<String, ?> body(String uri) {
+    if (uri.contains("after=")) {
+      long read = Math.max(0, Long.parseLong(uri.replaceFirst(".*after=", "")) - FIRST_POSITION);
+      List<?> page = entries.stream().skip(read).limit(3).map(Entry::json).toList();
+      return Map.of(
+          "events", page, "next", FIRST_POSITION + read + page.size(), "hasMore", page.size() == 3);
+    }
+    List<Entry> named = entries.stream().filter(each -> uri.contains(each.id.toString())).toList();
+    if (uri.contains("/states")) {
+      return Map.of("events", named.stream().map(Entry::json).toList());
+    }
+    Entry entry = named.getFirst();
+    return entry.payload == null
+        ? Map.of()
+        : Map.of("value", entry.payload, "headers", entry.headers());
+  }
+}
