@@ -31,7 +31,7 @@ enum CommandGroup {
   List<CommandLine> commands(CommandLine root) {
     return Stream.of(names.split(" ", -1))
         .map(root.getSubcommands()::get)
-        .filter(Objects::nonNull)
+        .map(Objects::requireNonNull)
         .toList();
   }
 

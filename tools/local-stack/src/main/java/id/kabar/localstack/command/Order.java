@@ -3,11 +3,17 @@ package id.kabar.localstack.command;
 import static id.kabar.localstack.command.Table.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,73 +24,147 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "order",
     description = {
-      "Where the email of an order is, from the payment to the customer's mailbox, and what it"
-          + " waits for.",
-      "With --resend the customer gets another one."
+      "Show the status and history of an order's emails, or resend one.",
+      "With an email address, lists that customer's orders."
     })
 final class Order implements Runnable {
 
+  private static final Pattern ID =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
           .withZone(ZoneId.systemDefault());
 
   @Mixin private OperatorCall call = new OperatorCall();
 
-  @Parameters(paramLabel = "ID|ADDRESS", description = "The order's id, or its customer's address.")
-  private String wanted = "";
+  @Parameters(
+      paramLabel = "NUMBER|ID|ADDRESS",
+      description = "The shop's order number, Kabar's order id, or the customer's address.")
+  private String query = "";
 
-  @Option(names = "--full", description = "Shows the customer's address, which is noted.")
+  @Option(
+      names = "--number",
+      description = "Treat the argument as an order number even if it looks like an id or address.")
+  private boolean byNumber;
+
+  @Option(names = "--full", description = "Show the customer's address. This is audited.")
   private boolean full;
 
-  /** As the service is asked. */
-  static final class SendAgain extends OperatorCall.Request {
-    @Option(names = "--to", description = "With --resend: to another address than the order's.")
+  @Option(names = "--resend", description = "Send an email of the order again; requires --reason.")
+  private boolean resend;
+
+  @Mixin private ResendRequest request = new ResendRequest();
+
+  static final class ResendRequest extends OperatorCall.Request {
+    @Option(
+        names = "--email-id",
+        paramLabel = "ID",
+        description = "With --resend: the email to resend (default: the receipt).")
+    @Nullable UUID email;
+
+    @Option(
+        names = "--to",
+        paramLabel = "ADDRESS",
+        description = "With --resend: the recipient (default: the order's address).")
     @Nullable String to;
 
-    @Option(names = "--reason", description = "With --resend: why, for the record.")
+    @Option(names = "--reason", description = "With --resend: reason for the audit log.")
     @Nullable String reason;
   }
 
-  @Option(names = "--resend", description = "Sends the email again.")
-  private boolean resend;
-
-  @Mixin private SendAgain again = new SendAgain();
-
   @Override
   public void run() {
-    String path = "/orders/" + URLEncoder.encode(wanted, UTF_8);
+    query = query.strip();
+    boolean byAddress = !byNumber && query.contains("@");
     if (resend) {
-      if (again.reason == null) {
-        throw new IllegalArgumentException("--resend needs a --reason");
+      if (request.reason == null || byAddress) {
+        throw new IllegalArgumentException(
+            "--resend requires an order number or id, and --reason.");
       }
-      call.post(path + "/emails", again, Order::print);
-    } else if (again.to != null || again.reason != null) {
-      throw new IllegalArgumentException("Nothing was sent: --to and --reason need --resend");
-    } else if (wanted.contains("@")) {
+      call.ask(
+          "/orders", service -> service.post(path(service) + "/emails", request), Order::print);
+    } else if (request.to != null || request.reason != null || request.email != null) {
+      throw new IllegalArgumentException(
+          "Nothing was sent: --to, --email-id and --reason require --resend.");
+    } else if (byAddress) {
       call.get(
-          "/orders?customer=" + URLEncoder.encode(wanted, UTF_8),
+          "/orders?customer=" + URLEncoder.encode(query, UTF_8),
           found -> Table.of(found.path("orders")).print());
     } else {
-      call.get(path + (full ? "?full=true" : ""), Order::print);
+      call.ask(
+          "/orders",
+          service -> service.get(path(service) + (full ? "?full=true" : "")),
+          Order::print);
     }
   }
 
+  private String path(ServiceClient service) {
+    if (!byNumber && ID.matcher(query).matches()) {
+      return "/orders/" + query;
+    }
+    JsonNode orders =
+        service.get("/orders?orderNumber=" + URLEncoder.encode(query, UTF_8)).path("orders");
+    if (orders.isEmpty()) {
+      throw new ServerFailed(
+          "No order has the number '%s'. Order numbers are case-sensitive.".formatted(query));
+    }
+    return "/orders/" + text(orders.get(0), "id");
+  }
+
   private static void print(JsonNode order) {
-    Terminal.title("Order %s of %s", text(order, "orderId"), text(order, "customer"));
+    Terminal.title(
+        Table.sentence(
+            order,
+            order.hasNonNull("orderNumber")
+                ? "Order {orderNumber} ({orderId}) of {customer}"
+                : "Order {orderId} of {customer}"));
+    if (order.hasNonNull("verdict")) {
+      Terminal.say("%s%n", text(order, "verdict"));
+    }
+    Map<String, String> labels = printEmails(order.path("emails"));
     for (JsonNode step : order.path("steps")) {
-      Terminal.say("%s  %s", time(step, "at"), text(step, "text"));
+      Terminal.say(
+          "%s  %s%s%s",
+          time(step, "at"),
+          labels.getOrDefault(text(step, "email"), ""),
+          text(step, "text"),
+          step.hasNonNull("detail") ? " (" + text(step, "detail") + ")" : "");
     }
-    for (JsonNode waits : order.path("waits")) {
-      boolean known = waits.path("until").isString();
+    for (JsonNode wait : order.path("waits")) {
       Terminal.caution(
-          "It waits for %s%s", text(waits, "why"), known ? ", until " + time(waits, "until") : "");
+          "%sWaiting for %s%s",
+          labels.getOrDefault(text(wait, "email"), ""),
+          text(wait, "why"),
+          wait.hasNonNull("until") ? ", until " + time(wait, "until") : "");
     }
-    if (order.path("note").isString()) {
+    if (order.hasNonNull("note")) {
       Terminal.caution("%s", text(order, "note"));
     }
   }
 
-  /** On this machine's clock. */
+  /** Returns, by email id, the label that links a step to its row if there are several. */
+  private static Map<String, String> printEmails(JsonNode emails) {
+    Map<String, String> labels = new HashMap<>();
+    Table table = new Table("#", "KIND", "STATE", "SINCE", "EMAIL ID");
+    for (int number = 1; number <= emails.size(); number++) {
+      JsonNode email = emails.get(number - 1);
+      String kind =
+          text(email, "kind")
+              + (email.hasNonNull("copyOf") ? ", shop's copy" : "")
+              + (email.hasNonNull("resendOf") ? ", resent" : "");
+      table.row(number, kind, text(email, "state"), time(email, "at"), text(email, "id"));
+      if (emails.size() > 1 && email.hasNonNull("id")) {
+        labels.put(text(email, "id"), "#" + number + " ");
+      }
+    }
+    if (!emails.isEmpty()) {
+      table.print();
+      Terminal.say("");
+    }
+    return labels;
+  }
+
+  /** In this machine's time zone. */
   private static String time(JsonNode node, String field) {
     return TIME.format(Instant.parse(text(node, field)));
   }

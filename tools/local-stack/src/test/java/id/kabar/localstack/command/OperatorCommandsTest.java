@@ -216,7 +216,7 @@ class OperatorCommandsTest {
          "waits":[{"why":"its payment","until":null}],"note":null}
         """;
     assertThat(told(answer, "order", ID))
-        .contains("Order o of a***@example.com", ":27:51  ordered", "It waits for its payment");
+        .contains("Order o of a***@example.com", ":27:51  ordered", "Waiting for its payment");
   }
 
   @Test
