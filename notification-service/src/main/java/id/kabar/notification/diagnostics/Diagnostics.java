@@ -39,10 +39,10 @@ class Diagnostics {
     connection.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, KAFKA_TIMEOUT_MILLIS);
     Map<String, Set<AclOperation>> topics = new HashMap<>();
     topics.put(settings.topics().orderPaid(), Set.of(READ, DESCRIBE_CONFIGS));
+    topics.put(settings.topics().orderEvents(), Set.of(READ, DESCRIBE_CONFIGS));
     topics.put(settings.topics().deadLetters(), Set.of(READ, WRITE));
+    String group = settings.listener().group();
     return new TopicDiagnostic(
-        () -> Admin.create(connection),
-        topics,
-        List.of(settings.listener().group(), deadLetterGroup));
+        () -> Admin.create(connection), topics, List.of(group, group + "-events", deadLetterGroup));
   }
 }
