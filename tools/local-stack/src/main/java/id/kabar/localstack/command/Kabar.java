@@ -60,10 +60,10 @@ import picocli.CommandLine.TypeConversionException;
       Email.class,
       Order.class,
       Reconcile.class,
-      Forget.class,
+      Erase.class,
       Outbox.class,
-      Provider.class,
-      Plant.class,
+      Stub.class,
+      Inject.class,
       Psql.class,
       Topic.class,
       Bench.class

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Erase a customer's personal data from both databases.",
       "The orders remain, anonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat."
     })
-final class Forget implements Callable<Integer> {
+final class Erase implements Callable<Integer> {
 
   private static final List<String> COUNTS =
       List.of(

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "stub",
     aliases = "provider",
     description = "Make email-stub fail, reset it, or list its deliveries.")
-final class Provider {
+final class Stub {
 
   private static final String FAULTS = "/__admin/faults";
 

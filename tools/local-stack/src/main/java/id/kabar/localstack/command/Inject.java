@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     name = "inject",
     aliases = "plant",
     description = "Inject duplicate or malformed records, or data loss, into a test stack.")
-final class Plant {
+final class Inject {
 
   @Command(
       aliases = "repeats",
@@ -71,7 +71,7 @@ final class Plant {
               description = "Number of records (default: ${DEFAULT-VALUE}).")
           int count) {
     try (Site site = on.site()) {
-      write(site.sources().kafka(), IntStream.range(0, count).mapToObj(Plant::unreadable));
+      write(site.sources().kafka(), IntStream.range(0, count).mapToObj(Inject::unreadable));
       Terminal.say("Published %s malformed records.", count);
     }
   }
