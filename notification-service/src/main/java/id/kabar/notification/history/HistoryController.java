@@ -55,6 +55,7 @@ class HistoryController {
   private final Histories histories;
   private final HistoryQueries queries;
   private final Resends resends;
+  private final Previews previews;
   private final OrderService orders;
   private final AuditLog audit;
 
@@ -62,11 +63,13 @@ class HistoryController {
       Histories histories,
       HistoryQueries queries,
       Resends resends,
+      Previews previews,
       OrderService orders,
       AuditLog audit) {
     this.histories = histories;
     this.queries = queries;
     this.resends = resends;
+    this.previews = previews;
     this.orders = orders;
     this.audit = audit;
   }
@@ -117,6 +120,18 @@ class HistoryController {
       @PathVariable UUID order, @RequestBody ResendRequest request, Principal operator) {
     resends.send(order, request, operator.getName());
     return histories.find(order, false).orElseThrow();
+  }
+
+  @GetMapping("/orders/{order}/emails/{email}/preview")
+  EmailPreview previewEmail(
+      @PathVariable UUID order,
+      @PathVariable UUID email,
+      Principal operator,
+      HttpServletRequest request) {
+    Problems.requireSightOfAddresses(request);
+    EmailPreview preview = previews.of(order, email);
+    audit.addressShown(operator.getName(), null, "email " + email + " of order " + order);
+    return preview;
   }
 
   @GetMapping("/sent")
