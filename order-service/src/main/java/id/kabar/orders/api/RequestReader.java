@@ -18,7 +18,6 @@ import org.springframework.beans.BeanUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Binds a JSON object to a record one field at a time, then applies Jakarta Validation. Text is
@@ -110,7 +109,7 @@ final class RequestReader {
     if (type == List.class) {
       return list(node, component, path, fields);
     }
-    return type == ObjectNode.class ? object(node) : valueType(node, type);
+    return type == JsonNode.class ? object(node) : valueType(node, type);
   }
 
   /** Order numbers, SKUs and references are integers in many shops. */

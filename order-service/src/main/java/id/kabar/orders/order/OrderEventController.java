@@ -27,8 +27,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Shows an order's events, their publication state and their personal fields. */
 @Tag(name = "orders")
@@ -57,7 +57,7 @@ class OrderEventController {
       State state,
       @Nullable String waitsFor,
       @Nullable Instant until,
-      @Schema(description = "The event, including its personal fields") ObjectNode data) {}
+      @Schema(description = "The event, including its personal fields") JsonNode data) {}
 
   @Schema(name = "EventList")
   record EventList(List<EventView> events) {}
@@ -70,7 +70,7 @@ class OrderEventController {
       @Schema(type = "string", example = "Ani Wijaya") @JsonInclude
           @Nullable CustomerName customerName,
       @Nullable List<Item> items,
-      @Nullable ObjectNode data,
+      @Nullable JsonNode data,
       @Nullable String reason,
       @Nullable String carrier,
       @Nullable String trackingNumber,

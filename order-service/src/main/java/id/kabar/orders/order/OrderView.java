@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /** An order as the API returns it. */
 record OrderView(
@@ -30,7 +30,7 @@ record OrderView(
     @Nullable Boolean taxIncluded,
     @Nullable Long discountAmount,
     @Schema(description = "The sum of all refunds") long refundedAmount,
-    @Nullable ObjectNode data) {
+    @Nullable JsonNode data) {
 
   static OrderView of(Order order) {
     OrderSnapshot details = order.snapshot();

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /** The body of {@code POST /orders} and {@code POST /payments}. */
 record PlaceOrder(
@@ -58,7 +58,7 @@ record PlaceOrder(
         @Nullable Boolean taxIncluded,
     @Schema(example = "500000") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long discountAmount,
     @Schema(description = "Free JSON for templates, at most 32 KB and 10 levels") @TemplateData
-        @Nullable ObjectNode data)
+        @Nullable JsonNode data)
     implements CrossChecked {
 
   private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\u201c-\u201f]");

@@ -8,8 +8,8 @@ import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Maps a value to a json column. The converters are immutable, so Hibernate makes no copies for
@@ -48,7 +48,7 @@ abstract class JsonColumn<T> implements AttributeConverter<T, String> {
   }
 
   @Immutable
-  static class Data extends JsonColumn<ObjectNode> {
+  static class Data extends JsonColumn<JsonNode> {
     Data() {
       super(new TypeReference<>() {});
     }

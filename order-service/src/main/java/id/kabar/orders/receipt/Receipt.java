@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The parts of an order's total, in the currency's minor unit, and the shop's data for templates.
@@ -23,7 +23,7 @@ public record Receipt(
     @Nullable Boolean taxIncluded,
     @Nullable Long discountAmount,
     @Convert(converter = JsonColumn.Data.class) @ColumnTransformer(write = "cast(? as json)")
-        @Nullable ObjectNode data) {
+        @Nullable JsonNode data) {
 
   /** Beyond this, a reader that parses numbers as doubles would see another amount. */
   public static final long MAX_AMOUNT = (1L << 53) - 1;
