@@ -17,12 +17,12 @@ class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)\\)");
 
   @Test
-  void theReadmeNamesEveryProblem() throws IOException {
-    String readme = Files.readString(Path.of("README.md"));
+  void theReferenceNamesEveryProblem() throws IOException {
+    String reference = Files.readString(Path.of("../docs/reference/order-api.md"));
 
     for (Problem problem : Problem.values()) {
       String name = problem.type().getPath().replace("/problems/", "");
-      assertThat(readme).contains("`" + name + "`");
+      assertThat(reference).contains("`" + name + "`");
     }
   }
 
