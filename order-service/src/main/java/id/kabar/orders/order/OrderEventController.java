@@ -39,7 +39,8 @@ class OrderEventController {
   enum State {
     NONE,
     WAITING,
-    PUBLISHED
+    PUBLISHED,
+    DISCARDED
   }
 
   @Schema(name = "PaymentEvent")
@@ -157,21 +158,34 @@ class OrderEventController {
     List<OrderEvent> all = events.of(order);
     // Read second: otherwise an event committed in between would appear as published.
     List<WaitingEvents.Event> unpublished = waiting.find(id.toString());
-    return new EventList(all.stream().map(event -> view(order, event, unpublished)).toList());
+    List<WaitingEvents.Discarded> discarded = waiting.discarded(id);
+    return new EventList(
+        all.stream().map(event -> view(order, event, unpublished, discarded)).toList());
   }
 
-  private EventView view(Order order, OrderEvent event, List<WaitingEvents.Event> unpublished) {
+  private EventView view(
+      Order order,
+      OrderEvent event,
+      List<WaitingEvents.Event> unpublished,
+      List<WaitingEvents.Discarded> discarded) {
     UUID eventId = event instanceof OrderPaid ? order.paymentEventId() : event.eventId();
     Optional<WaitingEvents.Event> row =
         unpublished.stream()
             .filter(
                 it -> eventId == null ? it.type().equals(event.type()) : it.id().equals(eventId))
             .findFirst();
+    State settled =
+        discarded.stream()
+                .anyMatch(
+                    it ->
+                        eventId == null ? it.type().equals(event.type()) : it.id().equals(eventId))
+            ? State.DISCARDED
+            : State.PUBLISHED;
     return new EventView(
         eventId,
         event.cloudEventType(),
         event.occurredAt(),
-        row.isPresent() ? State.WAITING : State.PUBLISHED,
+        row.isPresent() ? State.WAITING : settled,
         row.map(WaitingEvents.Event::waitsFor).orElse(null),
         row.map(WaitingEvents.Event::until).orElse(null),
         json.valueToTree(event));

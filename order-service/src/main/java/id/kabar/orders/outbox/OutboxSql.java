@@ -36,5 +36,8 @@ final class OutboxSql {
       order by e.position
       """;
 
+  static final String DISCARDED =
+      "select id, event_type as type from event_feed where order_id = ? and discarded";
+
   private OutboxSql() {}
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Reports why an event is still in the outbox. */
+/** Reports why an event is still in the outbox, or that it was discarded there. */
 @Repository
 public class WaitingEvents {
 
@@ -19,10 +19,17 @@ public class WaitingEvents {
    */
   public record Event(UUID id, String type, String waitsFor, @Nullable Instant until) {}
 
+  /** An event that an operator removed from the outbox before it was published. */
+  public record Discarded(UUID id, String type) {}
+
   private final JdbcClient jdbc;
 
   WaitingEvents(JdbcClient jdbc) {
     this.jdbc = jdbc;
+  }
+
+  public List<Discarded> discarded(UUID aggregateId) {
+    return jdbc.sql(OutboxSql.DISCARDED).param(aggregateId).query(Discarded.class).list();
   }
 
   /** The aggregate's unpublished events, oldest first. */
