@@ -1,6 +1,6 @@
 package id.kabar.notification;
 
-import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.delivery.SendingMode;
 import java.util.UUID;
 import org.springframework.test.context.TestPropertySource;
 
@@ -23,7 +23,7 @@ abstract class Impatient extends RunningService {
 
   /** As if the provider had been away for longer than emails wait. */
   void endTheHold() {
-    eventually().until(() -> gate.status().position() != Gate.Position.OPEN);
+    eventually().until(() -> sending.status().mode() != SendingMode.ACTIVE);
     jdbc.sql("update provider set outage_since = now() - interval '1 hour'").update();
   }
 

@@ -3,7 +3,7 @@ package id.kabar.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.delivery.SendingMode;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -70,11 +70,11 @@ class ProviderOutageIT extends Impatient {
     eventually().until(() -> paused("refused") == 1);
     var health = operator().call("GET", "/actuator/health", null);
     assertThat(health.status()).isEqualTo(503);
-    assertThat(health.text()).contains("credentials refused with 401", "email.http.credentials");
+    assertThat(health.text()).contains("HTTP 401", "email.http.credentials");
     assertThat(health("readiness")).isEqualTo(200);
     // however long it lasts, nobody has to see to each email
     endTheHold();
-    eventually().until(() -> gate.status().outage().toMinutes() > 0);
+    eventually().until(() -> sending.status().outage().toMinutes() > 0);
     await().during(Duration.ofSeconds(1)).until(() -> PROVIDER.calls() < 60); // it is looked twice
     assertThat(events).allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("NONE"));
     assertThat(PROVIDER.calls()).isLessThan(60);
@@ -107,6 +107,7 @@ class ProviderOutageIT extends Impatient {
     endTheHold();
     events.forEach(event -> eventually().until(() -> letterOf(event).contains("UNAVAILABLE")));
     assertThat(meters.get("notification.giving_up").gauge().value()).isEqualTo(1);
+    assertThat(paused("outage")).isEqualTo(1);
     int calls = PROVIDER.calls();
     // the provider is tested again and again, with a letter that comes back each time
     eventually().until(() -> PROVIDER.calls() > calls + 2);
@@ -207,7 +208,7 @@ class ProviderOutageIT extends Impatient {
     PROVIDER.accepts();
     post("/provider/resume", "{\"reason\":\"it does\"}");
     awaitSent(records().paid());
-    eventually().until(() -> gate.status().position() == Gate.Position.OPEN);
+    eventually().until(() -> sending.status().mode() == SendingMode.ACTIVE);
   }
 
   @Test
@@ -219,7 +220,8 @@ class ProviderOutageIT extends Impatient {
     assertThat(provider.propertyNames())
         .contains("gate", "reason", "since", "refusal", "manual", "manualBy", "manualReason")
         .contains("paused", "givingUp", "oldestMillis", "orders")
-        .hasSize(13);
+        .contains("provider", "quota", "lastFailure", "fallback", "orderServiceFailure")
+        .hasSize(18);
     assertThat(provider.get("waiting").asInt()).isEqualTo(1);
     assertThat(provider.get("throttledMillis").asLong()).isBetween(0L, 3_000L);
     PROVIDER.accepts();

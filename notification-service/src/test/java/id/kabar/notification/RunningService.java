@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.notification.delivery.SendingState;
 import id.kabar.notification.provider.FakeProvider;
-import id.kabar.notification.delivery.Gate;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;
@@ -67,7 +67,7 @@ abstract class RunningService {
   @Autowired NotificationSettings settings;
   @Autowired JdbcClient jdbc;
   @Autowired CircuitBreakerRegistry breakers;
-  @Autowired Gate gate;
+  @Autowired SendingState sending;
   @LocalServerPort int port;
 
   @DynamicPropertySource
@@ -103,7 +103,7 @@ abstract class RunningService {
 
   private void provider(String state) {
     jdbc.sql("update provider set " + state).update();
-    gate.look();
+    sending.refresh();
   }
 
   OrderPaidRecords records() {

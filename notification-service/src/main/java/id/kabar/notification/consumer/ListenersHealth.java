@@ -1,6 +1,7 @@
 package id.kabar.notification.consumer;
 
-import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.delivery.SendingState;
+import id.kabar.notification.delivery.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Backlog;
 import id.kabar.notification.store.Inbox;
@@ -34,7 +35,7 @@ class ListenersHealth implements HealthIndicator {
   private final Inbox inbox;
   private final QueueMetrics metrics;
   private final Topics topics;
-  private final Gate gate;
+  private final SendingState sending;
   private final Duration bound;
   private final Clock clock;
   private volatile @Nullable Backlog waiting;
@@ -47,7 +48,7 @@ class ListenersHealth implements HealthIndicator {
       Inbox inbox,
       QueueMetrics metrics,
       Topics topics,
-      Gate gate,
+      SendingState sending,
       NotificationSettings settings,
       Clock clock,
       MeterRegistry meters) {
@@ -55,7 +56,7 @@ class ListenersHealth implements HealthIndicator {
     this.inbox = inbox;
     this.metrics = metrics;
     this.topics = topics;
-    this.gate = gate;
+    this.sending = sending;
     this.bound = settings.listener().progressBound();
     this.clock = clock;
     Gauge.builder("notification.waiting", () -> waiting == null ? Double.NaN : waiting.emails())
@@ -83,7 +84,7 @@ class ListenersHealth implements HealthIndicator {
   /** Counts now and then, not at every request. */
   @Scheduled(fixedDelayString = "${notification.listener.look-every:10s}")
   void look() {
-    if (gate.status().reason() != null) {
+    if (sending.status().reason() != null) {
       held = clock.instant();
     }
     try {
@@ -101,7 +102,7 @@ class ListenersHealth implements HealthIndicator {
 
   private Duration stuckEmails() {
     Backlog known = waiting;
-    if (known == null || gate.status().reason() != null) {
+    if (known == null || sending.status().reason() != null) {
       return Duration.ZERO;
     }
     Instant finished = metrics.lastFinished();
@@ -118,7 +119,7 @@ class ListenersHealth implements HealthIndicator {
             .map(MessageListenerContainer::getListenerId)
             .toList();
     Backlog known = waiting;
-    Gate.Status now = gate.status();
+    SendingStatus now = sending.status();
     Duration stuck = stuck();
     boolean tooLong = stuck.compareTo(bound) >= 0;
     Health.Builder health = stopped.isEmpty() && !tooLong ? Health.up() : Health.down();

@@ -1,10 +1,10 @@
 package id.kabar.notification.delivery;
 
-import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Inbox;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,8 +12,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * When the database's clock is set back, the due times of waiting emails lie ahead. Emails that are
- * due later than after the longest delay are due at once.
+ * Keeps emails from waiting for a database clock that was set back: a due time beyond the maximum
+ * delay is reset to now.
  */
 @Component
 class ClockSetBack {
@@ -21,32 +21,26 @@ class ClockSetBack {
   private static final Logger log = LoggerFactory.getLogger(ClockSetBack.class);
 
   private final Inbox inbox;
-  private final Duration longestDelay;
-  private final boolean remembers;
+  private final Duration maxDelay;
+  private final boolean idempotent;
 
-  ClockSetBack(Inbox inbox, NotificationSettings settings, EmailSettings email) {
-    this.inbox = inbox;
-    this.longestDelay = longestDelay(settings, email);
-    this.remembers = email.remembers();
-  }
-
-  /** The sum of all delays that this service writes: none of them is longer. */
-  private static Duration longestDelay(NotificationSettings settings, EmailSettings email) {
-    int deferrals = Math.clamp(settings.listener().redeliveries(), 0, 20); // 20 take two years
+  ClockSetBack(
+      Inbox inbox, NotificationSettings settings, RetryPolicy policy, EmailProviders providers) {
     NotificationSettings.Redrive redrive = settings.redrive();
-    return Delivery.FIRST_DEFERRAL
-        .multipliedBy(1L << deferrals)
-        .plus(settings.listener().backoff())
-        .plus(settings.ledger().claimLifetime())
-        .plus(Objects.requireNonNullElse(email.repeatUnknownAfter(), Duration.ZERO))
-        .plus(Duration.ofSeconds(redrive.batch()).dividedBy(Math.max(1, redrive.rate())));
+    this.inbox = inbox;
+    this.maxDelay =
+        policy
+            .maxDelay()
+            .plus(providers.claimLifetime())
+            .plus(Duration.ofSeconds(redrive.batch()).dividedBy(Math.max(1, redrive.rate())));
+    this.idempotent = providers.all().stream().allMatch(SelectedProvider::supportsIdempotencyKeys);
   }
 
   @Scheduled(fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
-  void dueAtOnce() {
-    int emails = inbox.resetDueTimes(longestDelay, remembers);
+  void resetDueTimes() {
+    int emails = inbox.resetDueTimes(maxDelay, idempotent);
     if (emails > 0) {
-      log.warn("The database's clock was set back: {} emails are due at once", emails);
+      log.warn("The database clock was set back; reset the due time of {} emails", emails);
     }
   }
 }

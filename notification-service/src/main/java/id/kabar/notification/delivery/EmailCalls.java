@@ -1,113 +1,149 @@
 package id.kabar.notification.delivery;
 
-import id.kabar.notification.provider.Deadline;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailNotSent.Failure;
-import id.kabar.notification.provider.EmailProvider;
-import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.store.ClaimedEmail;
 import io.github.resilience4j.common.retry.configuration.RetryConfigCustomizer;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryRegistry;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.UUID;
-import java.util.function.Supplier;
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /**
- * Sends one email: a few calls under the same idempotency key, so that the provider delivers once
- * however often it is asked. The gate hears how each call went.
+ * Makes the calls of one attempt. Resilience4j repeats a call only if the provider certainly did
+ * not accept the email; an unknown outcome is stored first, so that its repeats can be limited.
  */
 @Component
-public class EmailCalls {
+class EmailCalls {
 
-  private final EmailProvider provider;
-  private final Gate gate;
+  private static final Logger log = LoggerFactory.getLogger(EmailCalls.class);
+
+  /** For recording the result before the claim expires. */
+  private static final Duration WRITE_MARGIN = Duration.ofSeconds(2);
+
+  private final Routes routes;
+  private final Handovers handovers;
+  private final RateLimit rateLimit;
   private final Retry retry;
-  private final Duration deadline;
+  private final Duration claimLifetime;
 
-  EmailCalls(ListableBeanFactory ways, EmailSettings settings, Gate gate, RetryRegistry retries) {
-    this.provider = chosen(ways, settings.provider());
-    this.gate = gate;
+  EmailCalls(
+      Routes routes,
+      Handovers handovers,
+      RateLimit rateLimit,
+      RetryRegistry retries,
+      EmailProviders providers) {
+    this.routes = routes;
+    this.handovers = handovers;
+    this.rateLimit = rateLimit;
     this.retry = retries.retry("email");
-    this.deadline = settings.deadline();
+    this.claimLifetime = providers.claimLifetime();
   }
 
-  /**
-   * The numbers are settings. What may have been accepted is asked for again only where that makes
-   * no second email.
-   */
+  /** Counts and waits are settings; what may be retried is not. */
   @Bean
-  @SuppressWarnings("unchecked") // the customizer hands out a raw builder
-  static RetryConfigCustomizer emailRetry(EmailSettings settings) {
+  @SuppressWarnings("unchecked") // the customizer passes a raw builder
+  static RetryConfigCustomizer emailRetry() {
     return RetryConfigCustomizer.of(
         "email",
         retry ->
             retry.retryOnException(
-                thrown ->
-                    thrown instanceof EmailNotSent notSent
-                        && notSent.failure().worthAnotherCall()
-                        && (settings.remembers() || !notSent.failure().outcomeUnknown())));
+                thrown -> thrown instanceof CallFailed failed && failed.retryable));
   }
 
-  private static EmailProvider chosen(ListableBeanFactory ways, String name) {
-    String[] names = ways.getBeanNamesForType(EmailProvider.class, true, false);
-    if (!List.of(names).contains(name)) {
-      throw new InvalidConfigurationPropertyValueException(
-          "email.provider", name, "It must be one of " + String.join(", ", names) + ".");
+  CallOutcome send(ClaimedEmail claimed, Email email, Route route) {
+    if (!mayCall(claimed, route)) {
+      return new CallOutcome.NotCalled();
     }
-    return ways.getBean(name, EmailProvider.class);
-  }
-
-  /** Sends an email at once, whatever the gate says: a person wants to see the answer. */
-  public String test(Email email) {
-    return Deadline.within(deadline, () -> provider.send(UUID.randomUUID(), email));
-  }
-
-  /**
-   * Calls the provider until it has an answer worth keeping; takes a bounded time, always.
-   *
-   * @param probe whether this tests if the provider has recovered, which takes one call
-   * @return the provider's id of the email
-   * @throws EmailNotSent unless the provider said that it accepted the email
-   */
-  public String send(UUID key, Email email, boolean probe) {
-    List<Failure> failures = new ArrayList<>();
-    Supplier<String> next =
-        () -> {
-          if (!failures.isEmpty()) {
-            if (gate.places() == 0) {
-              throw new EmailNotSent(Failure.notCalled());
-            }
-            gate.takeTurns(1); // it does not wait: its claim runs out; later calls do
-          }
-          return call(key, email, probe, failures);
-        };
+    Attempt attempt = new Attempt(claimed, email, route);
     try {
-      return probe ? next.get() : retry.executeSupplier(next);
-    } catch (EmailNotSent e) {
-      // one call that may have been accepted outweighs all clear refusals after it; that a further
-      // call was not made says less than how the one before it ended
-      boolean unknown = failures.stream().anyMatch(Failure::outcomeUnknown);
-      throw new EmailNotSent(failures.getLast().withOutcomeUnknown(unknown));
+      return new CallOutcome.Accepted(retry.executeSupplier(attempt::call));
+    } catch (CallFailed e) {
+      return new CallOutcome.NotAccepted(e.failure);
+    } catch (HandoverDenied e) {
+      log.warn("Did not send event {}: {}", claimed.eventId(), e.getMessage());
+      return new CallOutcome.NotCalled();
+    } catch (RuntimeException e) {
+      return new CallOutcome.AdapterError(e, attempt.handedOver);
     }
   }
 
-  private String call(UUID key, Email email, boolean probe, List<Failure> failures) {
-    long started = System.nanoTime();
-    try {
-      String id = Deadline.within(deadline, () -> provider.send(key, email));
-      gate.accepted(Duration.ofNanos(System.nanoTime() - started), probe);
-      return id;
-    } catch (EmailNotSent e) {
-      failures.add(e.failure());
-      gate.failed(e, Duration.ofNanos(System.nanoTime() - started), probe);
-      throw e;
+  /** A call starts only if it will end while the claim is valid. */
+  private boolean mayCall(ClaimedEmail claimed, Route route) {
+    Duration needed =
+        Durations.since(claimed.claimedAt())
+            .plus(route.provider().maxCallTime())
+            .plus(WRITE_MARGIN);
+    return needed.compareTo(claimLifetime) <= 0 && routes.mayCall(route, claimed);
+  }
+
+  private final class Attempt implements Handover {
+
+    private final ClaimedEmail claimed;
+    private final Email email;
+    private final Route route;
+    private @Nullable Assessment lastFailure;
+    private boolean handedOver;
+
+    Attempt(ClaimedEmail claimed, Email email, Route route) {
+      this.claimed = claimed;
+      this.email = email;
+      this.route = route;
+    }
+
+    String call() {
+      handedOver = false;
+      if (lastFailure != null) {
+        prepareRetry(lastFailure);
+      }
+      Call call = Call.start(claimed.eventId(), email.to(), routes.isProbe(route, claimed));
+      try {
+        String messageId = route.provider().send(claimed.eventId(), email, this);
+        route.state().onSuccess(call);
+        return messageId;
+      } catch (EmailNotSent e) {
+        Assessment failure = route.state().onFailure(call, e.report());
+        lastFailure = failure;
+        throw new CallFailed(
+            failure, failure.kind() == FailureKind.UNAVAILABLE && !failure.affectsAll());
+      }
+    }
+
+    private void prepareRetry(Assessment previous) {
+      if (route.equals(routes.primary())) {
+        rateLimit.reserve(1); // later calls wait instead of this one, whose claim is running out
+      }
+      if (!mayCall(claimed, route)) {
+        throw new CallFailed(previous, false);
+      }
+    }
+
+    @Override
+    public void begin() {
+      if (!handedOver) {
+        handovers.record(claimed, route.provider().name());
+        handedOver = true;
+      }
+    }
+  }
+
+  private static final class CallFailed extends RuntimeException {
+
+    private final transient Assessment failure;
+    private final boolean retryable;
+
+    CallFailed(Assessment failure, boolean retryable) {
+      super(null, null, false, false);
+      this.failure = failure;
+      this.retryable = retryable;
     }
   }
 }

@@ -2,8 +2,9 @@ package id.kabar.notification.delivery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import id.kabar.notification.delivery.Gate.Manual;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.Backlog;
 import id.kabar.notification.store.Inbox;
 import java.security.Principal;
@@ -15,60 +16,105 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The operators' view of the provider, and their last word on whether it is called. */
+/** Shows the sending state, and lets operators override it and check the providers' logins. */
 @RestController
 @RequestMapping("/provider")
-record ProviderController(GateTable table, Gate gate, Inbox inbox) {
+class ProviderController {
 
   /**
-   * How things stand for all instances.
+   * The sending state of all instances.
    *
-   * @param waiting emails that are not sent yet
-   * @param oldestMillis how long the oldest of them should have gone
+   * @param waiting emails in the inbox
+   * @param oldestMillis how long the oldest of them has waited
+   * @param orderServiceFailure why this instance's latest request to order-service failed
    */
-  record View(
-      @JsonUnwrapped Gate.Status status,
+  record ProviderStatus(
+      String provider,
+      @JsonUnwrapped SendingStatus status,
       boolean paused,
       boolean givingUp,
       long throttledMillis,
       long waiting,
       long oldestMillis,
-      @JsonProperty("orders") List<GateTable.Command> commands) {}
+      @Nullable FallbackStatus fallback,
+      @Nullable String orderServiceFailure,
+      @JsonProperty("orders") List<ProviderCommand> commands) {}
 
-  /** An operator's command, and why. */
-  record Command(@Nullable String reason) {}
+  /** The fallback provider as this instance sees it. */
+  record FallbackStatus(String name, boolean active, @Nullable String lastFailure) {}
+
+  record CommandRequest(@Nullable String reason) {}
+
+  record LoginChecks(List<LoginCheck> providers) {}
+
+  private final ProviderTable table;
+  private final SendingState sending;
+  private final Routes routes;
+  private final EmailProviders providers;
+  private final Inbox inbox;
+  private final OrderServiceClient orderService;
+
+  ProviderController(
+      ProviderTable table,
+      SendingState sending,
+      Routes routes,
+      EmailProviders providers,
+      Inbox inbox,
+      OrderServiceClient orderService) {
+    this.table = table;
+    this.sending = sending;
+    this.routes = routes;
+    this.providers = providers;
+    this.inbox = inbox;
+    this.orderService = orderService;
+  }
 
   @GetMapping
-  View view() {
-    Gate.Status now = gate.look();
-    Backlog waiting = inbox.backlog();
-    return new View(
-        now,
-        now.reason() != null && !gate.givingUp(),
-        gate.givingUp(),
-        now.throttled().toMillis(),
-        waiting.emails(),
-        waiting.oldest().toMillis(),
+  ProviderStatus status() {
+    SendingStatus status = sending.refresh();
+    Backlog backlog = inbox.backlog();
+    boolean givingUp = routes.isGivingUp();
+    return new ProviderStatus(
+        providers.primary().name(),
+        status,
+        status.reason() != null && !givingUp,
+        givingUp,
+        status.throttled().toMillis(),
+        backlog.emails(),
+        backlog.oldest().toMillis(),
+        providers
+            .fallback()
+            .map(
+                each ->
+                    new FallbackStatus(
+                        each.name(), routes.isFallbackActive(), routes.fallbackFailure()))
+            .orElse(null),
+        orderService.failure().orElse(null),
         table.commands());
   }
 
+  @PostMapping("/check")
+  LoginChecks checkLogins() {
+    return new LoginChecks(LoginCheck.runAll(providers));
+  }
+
   @PostMapping("/pause")
-  View pause(@RequestBody Command command, Principal operator) {
-    return give(Manual.PAUSED, command, operator);
+  ProviderStatus pause(@RequestBody CommandRequest request, Principal operator) {
+    return apply(ManualControl.PAUSED, request, operator);
   }
 
   @PostMapping("/resume")
-  View resume(@RequestBody Command command, Principal operator) {
-    return give(Manual.AUTOMATIC, command, operator);
+  ProviderStatus resume(@RequestBody CommandRequest request, Principal operator) {
+    return apply(ManualControl.AUTOMATIC, request, operator);
   }
 
   @PostMapping("/force")
-  View force(@RequestBody Command command, Principal operator) {
-    return give(Manual.FORCED, command, operator);
+  ProviderStatus force(@RequestBody CommandRequest request, Principal operator) {
+    return apply(ManualControl.FORCED, request, operator);
   }
 
-  private View give(Manual manual, Command command, Principal operator) {
-    table.command(manual, operator.getName(), Problems.reason(command.reason()));
-    return view();
+  private ProviderStatus apply(ManualControl manual, CommandRequest request, Principal operator) {
+    table.command(manual, operator.getName(), Problems.reason(request.reason()));
+    return status();
   }
 }

@@ -5,20 +5,35 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Down while the provider refuses us, which only somebody who mends a setting can end. An outage of
- * the provider's own is no fault of this service.
+ * Down while the provider rejects the account, which an operator must fix. An outage or a spent
+ * quota ends without intervention and leaves this service healthy.
  */
 @Component("provider")
-record ProviderHealth(Gate gate) implements HealthIndicator {
+class ProviderHealth implements HealthIndicator {
+
+  private final SendingState sending;
+  private final Routes routes;
+
+  ProviderHealth(SendingState sending, Routes routes) {
+    this.sending = sending;
+    this.routes = routes;
+  }
 
   @Override
   public Health health() {
-    Gate.Status now = gate.status();
-    Health.Builder health = now.refusal() == null ? Health.up() : Health.down();
-    health.withDetail("emails", now.reason() == null ? "are sent" : "wait: " + now.reason());
-    if (now.refusal() != null) {
-      health.withDetail("refusal", now.refusal());
+    SendingStatus status = sending.status();
+    Health.Builder health =
+        status.refusal() == null
+            ? Health.up()
+            : Health.down().withDetail("refusal", status.refusal());
+    boolean sent = status.reason() == null || routes.isFallbackActive();
+    health.withDetail("emails", sent ? "are sent" : "wait: " + status.reason());
+    if (status.reason() != null) {
+      health.withDetail("cause", status.describe());
     }
+    routes
+        .activeFallback()
+        .ifPresent(route -> health.withDetail("fallback", route.provider().name()));
     return health.build();
   }
 }

@@ -26,7 +26,15 @@ public class EmailProviders {
 
   EmailProviders(ListableBeanFactory beans, EmailSettings email, NotificationSettings settings) {
     this.primary = select(beans, "email.provider", email.provider(), email.remembers(), email);
-    this.fallback = null;
+    String second = email.fallbackProvider();
+    this.fallback =
+        second == null || second.isBlank()
+            ? null
+            : select(beans, "email.fallback-provider", second, null, email);
+    if (fallback != null && fallback.name().equals(primary.name())) {
+      throw new InvalidConfigurationPropertyValueException(
+          "email.fallback-provider", second, "It must differ from email.provider.");
+    }
     this.claimLifetime =
         Stream.concat(
                 Stream.of(settings.ledger().claimLifetime()),

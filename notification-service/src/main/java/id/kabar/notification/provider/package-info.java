@@ -1,6 +1,6 @@
 /**
- * The email provider: the gate that decides whether it may be called, the call itself, and what its
- * answers mean. It knows emails, not orders.
+ * The interface of email providers, and one subpackage per protocol. A provider reports what
+ * happened; the package {@code delivery} decides what follows.
  */
 @NullMarked
 package id.kabar.notification.provider;

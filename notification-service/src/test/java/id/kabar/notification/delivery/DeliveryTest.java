@@ -1,133 +1,150 @@
 package id.kabar.notification.delivery;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.AdditionalAnswers.returnsFirstArg;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.PaymentEmails;
-import id.kabar.notification.customers.OrderService;
-import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.OrderPaid;
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailNotSent.Failure;
-import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
-import id.kabar.notification.settings.CallTimes;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.ClaimedEmail;
+import id.kabar.notification.store.Claims;
 import id.kabar.notification.store.Failed;
 import id.kabar.notification.store.Result;
 import id.kabar.notification.store.Retry;
-import id.kabar.notification.store.UnknownAttempts;
+import id.kabar.notification.store.Sent;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.github.resilience4j.retry.RetryConfig;
+import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.Map;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.mock.env.MockEnvironment;
 
-/** What follows where the provider would send an email again for each call, as mail servers do. */
+/** When an email counts as "may be sent" with a provider that has no idempotency keys. */
 class DeliveryTest {
 
-  private static final Duration REPEAT = Duration.ofMinutes(30);
+  private final Claims claims = mock();
+  private final EmailComposer composer = mock();
+  private final EmailProviders providers = mock();
+  private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
+  private final SendingState sending =
+      new SendingState(mock(), breakers, GivenSettings.notification());
+  private final AtomicInteger calls = new AtomicInteger();
+  private final EmailProvider accepting = (_, _) -> "id-" + calls.incrementAndGet();
 
-  private final EmailCalls calls = mock();
-
-  @Test
-  void whatMayHaveBeenAcceptedIsLeftToAPerson() {
-    answers(Kind.UNAVAILABLE, true);
-    Failed result = (Failed) deliver(null);
-
-    assertThat(result.attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
-    assertThat(result.attempt().detail()).endsWith("it may have been accepted");
+  @BeforeEach
+  void everythingWorks() {
+    when(composer.compose(any()))
+        .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
+    when(claims.markMayBeSent(any(), any())).thenReturn(true);
+    when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
   }
 
   @Test
-  void whatWasCertainlyNotAcceptedIsSentAgain() {
-    answers(Kind.DEFERRED, false);
-    Retry result = (Retry) deliver(null);
-    assertThat(result.delay()).isEqualTo(Duration.ofMinutes(1));
+  void claimRecordsMayBeSentOnlyWithIdempotencyKeys() {
+    assertThat(routes("http", accepting).markedAtClaim()).isEqualTo("http");
+    assertThat(routes("http", accepting).primary().limit()).isEqualTo(64);
+    assertThat(routes("ses", accepting).markedAtClaim()).isNull();
+    assertThat(routes("ses", accepting).primary().limit()).isEqualTo(10);
   }
 
   @Test
-  void whatADeadInstanceWasAtIsNotSentBlindly() {
-    Failed result = (Failed) deliver(unknown(1, Duration.ofSeconds(20)));
-
-    assertThat(result.attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
-    verifyNoInteractions(calls);
+  void sendsNothingUnlessMayBeSentWasRecorded() {
+    when(claims.markMayBeSent(any(), any()))
+        .thenReturn(false)
+        .thenThrow(new DataAccessResourceFailureException("down"))
+        .thenReturn(true);
+    assertThat(((Retry) deliver(accepting)).attempt()).isNull();
+    assertThat(((Retry) deliver(accepting)).attempt()).isNull();
+    assertThat(((Sent) deliver(accepting)).messageId()).isEqualTo("id-1");
   }
 
   @Test
-  void aShopThatPrefersTwoEmailsToNoneSendsItOnceMoreAfterATime() {
-    String[] repeat = {"repeat-unknown-after", REPEAT.toString()};
-    answers(Kind.UNAVAILABLE, true);
-    assertThat(((Retry) deliver(null, repeat)).delay()).isEqualTo(REPEAT);
-
-    Retry early = (Retry) deliver(unknown(1, Duration.ofMinutes(29)), repeat);
-    assertThat(early.attempt()).isNull();
-    assertThat(early.delay()).isEqualTo(Duration.ofMinutes(1));
-
-    Failed once = (Failed) deliver(unknown(1, REPEAT), repeat);
-    assertThat(once.attempt().detail()).endsWith("it may have been accepted");
-    assertThat(deliver(unknown(2, REPEAT), repeat)).isInstanceOf(Failed.class);
+  void startsNoCallThatCouldOutlastTheClaim() {
+    when(providers.claimLifetime()).thenReturn(Duration.ofSeconds(61));
+    assertThat(deliver(accepting)).isInstanceOf(Retry.class);
+    assertThat(calls).hasValue(0);
   }
 
   @Test
-  void anEmailIsClaimedOnlyShortlyBeforeItsTurn() {
-    assertThat(delivery().longestWait()).isEqualTo(Duration.ofSeconds(1));
-    assertThat(delivery("remembers-keys", "true").longestWait())
-        .isGreaterThan(Duration.ofSeconds(2));
+  void renderErrorIsNoUnknownOutcome() {
+    when(composer.compose(any())).thenThrow(new IllegalStateException("broken template"));
+    assertThat(((Retry) deliver(accepting)).attempt().outcomeUnknown()).isFalse();
+    verify(claims, never()).markMayBeSent(any(), any());
   }
 
-  private void answers(Kind kind, boolean unknown) {
-    when(calls.send(any(), any(), anyBoolean()))
-        .thenThrow(new EmailNotSent(new Failure(kind, "no answer", null, unknown, Duration.ZERO)));
+  @Test
+  void adapterErrorAfterTheHandoverIsAnUnknownOutcome() {
+    Result result =
+        deliver(
+            (_, _) -> {
+              calls.incrementAndGet();
+              throw new IllegalStateException("unparsable response");
+            });
+    assertThat(((Failed) result).attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+    assertThat(calls).hasValue(1);
   }
 
-  private static UnknownAttempts unknown(int count, Duration ago) {
-    return new UnknownAttempts(OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, "smtp");
+  @Test
+  void reply421IsRetriedAndIsNoUnknownOutcome() {
+    Result result =
+        deliver(
+            (_, _) -> {
+              calls.incrementAndGet();
+              throw new EmailNotSent(FailureReport.smtp(Stage.END_OF_DATA, 421, "Closing"));
+            });
+    assertThat(((Retry) result).attempt().outcomeUnknown()).isFalse();
+    assertThat(calls).hasValue(3);
   }
 
-  private Delivery delivery(String... settings) {
-    var provider =
-        GivenSettings.email(
-            Stream.concat(Stream.of("provider", "smtp"), Stream.of(settings))
-                .toArray(String[]::new));
-    PaymentEmails emails = mock();
-    OrderService orders = mock();
-    when(orders.withCustomer(any())).then(returnsFirstArg());
-    CallTimes times = mock();
-    when(times.longest()).thenReturn(Duration.ofSeconds(9));
-    return new Delivery(
-        orders,
-        emails,
-        calls,
-        mock(Gate.class),
+  private Routes routes(String name, EmailProvider provider) {
+    when(providers.primary()).thenReturn(GivenEmails.provider(name, provider));
+    return new Routes(
+        providers,
+        sending,
+        breakers,
         GivenSettings.notification(),
-        provider,
-        times,
-        ObservationRegistry.NOOP,
-        new SimpleMeterRegistry());
+        new MockEnvironment(),
+        Clock.systemUTC());
   }
 
-  private Result deliver(UnknownAttempts before, String... settings) {
-    UUID id = UUID.randomUUID();
-    String json =
-        """
-        {"eventId":"%s","orderId":"%s","customerEmail":"budi@example.com","totalAmount":1,
-         "currency":"IDR","paidAt":"2026-11-30T10:15:30Z"}"""
-            .formatted(id, id);
-    var paid = new Envelope(id, id, OrderPaid.TYPE, json.getBytes(UTF_8));
-    return delivery(settings)
-        .deliver(
-            new ClaimedEmail(paid, "claim", Map.of(), 0, before, false, false, System.nanoTime()));
+  private Result deliver(EmailProvider provider) {
+    Routes routes = routes("ses", provider);
+    var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
+    EmailCalls.emailRetry().customize(retry);
+    var emailCalls =
+        new EmailCalls(
+            routes,
+            new Handovers(claims, routes),
+            mock(),
+            RetryRegistry.of(retry.build()),
+            providers);
+    var policy =
+        new RetryPolicy(
+            GivenSettings.notification(), GivenSettings.email(), new UnknownOutcomeSettings(8));
+    return new Delivery(
+            composer,
+            emailCalls,
+            policy,
+            sending,
+            providers,
+            ObservationRegistry.NOOP,
+            new SimpleMeterRegistry())
+        .deliver(GivenEmails.claimed(0, null), routes.primary());
   }
 }

@@ -3,9 +3,11 @@ package id.kabar.localstack.command;
 import static id.kabar.localstack.command.Table.sentence;
 import static id.kabar.localstack.command.Table.text;
 
+import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 @Command(
@@ -36,6 +38,40 @@ final class Notifications {
     command(call, "force", reason);
   }
 
+  @Command(description = "List the waiting emails, oldest first.")
+  void waiting(
+      @Mixin OperatorCall call,
+      @Option(
+              names = "--limit",
+              defaultValue = "100",
+              paramLabel = "N",
+              description = "Maximum number of emails to list.")
+          int limit) {
+    call.get(
+        "/waiting-emails?limit=" + limit,
+        response -> {
+          if (response.path("emails").isEmpty()) {
+            Terminal.say("No emails are waiting.");
+          } else {
+            Table.print(response.path("emails"));
+          }
+        });
+  }
+
+  @Command(description = "Discard a waiting email so that it is never sent.")
+  void discard(
+      @Mixin OperatorCall call,
+      @Parameters(
+              paramLabel = "EVENT_ID",
+              description = "Event id, as listed by 'notifications waiting'.")
+          UUID event,
+      @Mixin Reason reason) {
+    call.post(
+        "/waiting-emails/" + event + "/discard",
+        reason,
+        _ -> Terminal.say("Discarded the email of event %s.", event));
+  }
+
   static final class Reason extends OperatorCall.Request {
     @Option(names = "--reason", required = true, description = "Reason for the audit log.")
     String reason = "";
@@ -47,6 +83,14 @@ final class Notifications {
 
   static void print(JsonNode provider) {
     Terminal.say("%s", state(provider));
+    if (provider.path("lastFailure").isString()
+        && !state(provider).contains(text(provider, "lastFailure"))) {
+      Terminal.say("Last failure: %s", text(provider, "lastFailure"));
+    }
+    if (provider.at("/fallback/lastFailure").isString()) {
+      Terminal.say(
+          "Last failure of the fallback provider: %s", text(provider, "fallback/lastFailure"));
+    }
     if (provider.path("waiting").asLong() > 0) {
       Terminal.say(
           "Waiting emails: %s; the oldest is %s s overdue.",
@@ -60,12 +104,15 @@ final class Notifications {
 
   /** Whether emails are sent, as a sentence. */
   static String state(JsonNode provider) {
-    boolean open = text(provider, "gate").equals("OPEN");
+    boolean active = text(provider, "gate").equals("OPEN");
     String words =
         switch (text(provider, "manual")) {
           case "PAUSED" -> "Sending is paused by {manualBy}: {manualReason}";
-          case "FORCED" -> "Sending is forced by {manualBy}: {manualReason}";
-          default -> open ? active(provider) : whyTheyWait(provider);
+          case "FORCED" ->
+              active
+                  ? "Sending is forced by {manualBy}: {manualReason}"
+                  : "Sending is forced by {manualBy}, and is backing off after: {lastFailure}";
+          default -> active ? active(provider) : whyTheyWait(provider);
         };
     return sentence(provider, words);
   }
@@ -77,20 +124,28 @@ final class Notifications {
   }
 
   private static String whyTheyWait(JsonNode provider) {
-    if (provider.path("givingUp").asBoolean()) {
+    if (provider.path("givingUp").asBoolean(false)) {
       return "The provider has been unavailable since {since}, longer than notification.outage.hold. Waiting emails become dead letters and are sent automatically when it recovers.";
     }
     String reason =
         switch (text(provider, "reason")) {
           case "REFUSED" -> "{refusal}. Sending resumes automatically once this is fixed.";
           case "THROTTLED" ->
-              "rate limited by the provider for another %s s."
-                  .formatted(Math.round(provider.path("throttledMillis").asLong() / 1_000.0));
+              "the provider's %s; the next call is in %s s."
+                  .formatted(
+                      provider.path("quota").asBoolean(false)
+                          ? "quota is spent"
+                          : "rate quota is exceeded",
+                      Math.round(provider.path("throttledMillis").asLong() / 1_000.0));
           default ->
               text(provider, "gate").equals("PROBE")
                   ? "probing the provider with one email."
                   : "the provider is unavailable.";
         };
+    if (provider.at("/fallback/active").asBoolean(false)) {
+      return "Emails go through {fallback/name}. Sending through {provider} is suspended since {since}: "
+          + reason;
+    }
     return "Sending is suspended since {since}: " + reason;
   }
 }

@@ -13,10 +13,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The row that all instances share. */
-class GateTableIT {
+class ProviderTableIT {
 
   @Test
-  void instanceThatFreezesInTheLineHoldsTheOthersUpForSecondsOnly() throws SQLException {
+  void frozenInstanceHoldsTheRateLimitLockForSecondsOnly() throws SQLException {
     Database database = TestPostgres.shared().freshDatabase("gate", "notification_service");
     Flyway.configure()
         .dataSource(database.jdbcUrl(), database.user(), database.password())
@@ -26,7 +26,7 @@ class GateTableIT {
       connection.setAutoCommit(false);
       JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
 
-      assertThat(new GateTable(jdbc).takeTurns(Duration.ZERO)).isZero();
+      assertThat(new ProviderTable(jdbc).reserveCallTime(Duration.ZERO)).isZero();
 
       assertThat(jdbc.sql("show idle_in_transaction_session_timeout").query(String.class).single())
           .isEqualTo("5s");

@@ -1,0 +1,56 @@
+package id.kabar.notification.delivery;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.store.Cause;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * A failure, judged together with the provider's other recent calls.
+ *
+ * @param affectsAll whether other emails would fail too, so that sending should be suspended
+ */
+record Assessment(FailureReport report, FailureKind kind, boolean affectsAll) {
+
+  /** For history, status and logs. */
+  String detail() {
+    return kind == FailureKind.ACCOUNT && report.settings() != null
+        ? report.masked() + "; check " + report.settings()
+        : report.masked();
+  }
+
+  /** The pause that the provider requested; zero if none. */
+  Duration retryAfter() {
+    return Objects.requireNonNullElse(report.retryAfter(), Duration.ZERO);
+  }
+
+  /** The released values of the tag {@code outcome} of the metric {@code notification.email}. */
+  String outcome() {
+    return switch (kind) {
+      case RECIPIENT, REJECTED -> "rejected";
+      case DEFERRED -> "deferred";
+      case ACCOUNT -> isWrongEndpoint() ? "notanapi" : "credentialsrefused";
+      case QUOTA, RATE_LIMIT -> "throttled";
+      case BUSY -> "notcalled";
+      case UNAVAILABLE, UNKNOWN -> "unavailable";
+      case KEY_IN_FLIGHT -> "keyinflight";
+      case KEY_CONFLICT -> "othertext";
+    };
+  }
+
+  Cause cause() {
+    return switch (kind) {
+      case RECIPIENT, REJECTED, DEFERRED -> Cause.REJECTED;
+      case ACCOUNT -> isWrongEndpoint() ? Cause.REJECTED : Cause.CREDENTIALS_REFUSED;
+      case KEY_CONFLICT -> Cause.OUTCOME_UNKNOWN;
+      case QUOTA, RATE_LIMIT, BUSY, UNAVAILABLE, UNKNOWN, KEY_IN_FLIGHT ->
+          Cause.PROVIDER_UNAVAILABLE;
+    };
+  }
+
+  private boolean isWrongEndpoint() {
+    Integer status = report.status();
+    return status != null && (status == 404 || status == 405 || status / 100 == 3);
+  }
+}

@@ -1,0 +1,17 @@
+package id.kabar.notification.delivery;
+
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * One call to a provider.
+ *
+ * @param recipient a hash that tells recipients apart without keeping their addresses in memory
+ * @param startedAt by {@link System#nanoTime()}
+ */
+record Call(UUID eventId, int recipient, boolean probe, long startedAt) {
+
+  static Call start(UUID eventId, String address, boolean probe) {
+    return new Call(eventId, address.toLowerCase(Locale.ROOT).hashCode(), probe, System.nanoTime());
+  }
+}

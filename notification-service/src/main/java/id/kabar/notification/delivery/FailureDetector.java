@@ -1,0 +1,150 @@
+package id.kabar.notification.delivery;
+
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a failing provider from a failing email by comparing one instance's recent calls. An email
+ * that fails repeatedly reaches the circuit breaker once, so it cannot open the breaker alone.
+ */
+final class FailureDetector {
+
+  /** This many recipients failing with no success in between indicate a common cause. */
+  static final int SEVERAL = 3;
+
+  private static final int MAX_TRACKED_EMAILS = 10_000;
+  private static final Pattern WORD_WITH_DIGIT = Pattern.compile("(?<!\\S)[^\\s\\d]*\\d[^\\s;]*");
+
+  /** Since when an email has been failing in the same way, by {@link System#nanoTime()}. */
+  private record History(FailureKind kind, long since) {}
+
+  private final CircuitBreaker breaker;
+  private final SequencedMap<UUID, History> failing = new LinkedHashMap<>();
+
+  // Evidence since the last success; each set stops growing at SEVERAL.
+  private final Set<Integer> unavailableRecipients = new HashSet<>();
+  private final Set<Integer> rejectedRecipients = new HashSet<>();
+  private final Set<UUID> refusedEmails = new HashSet<>();
+  private String rejection = "";
+
+  /** When the latest successful call started. */
+  private long workedAt = System.nanoTime();
+
+  FailureDetector(CircuitBreaker breaker) {
+    this.breaker = breaker;
+  }
+
+  synchronized void onSuccess(Call call) {
+    breaker.onSuccess(System.nanoTime() - call.startedAt(), TimeUnit.NANOSECONDS);
+    failing.remove(call.eventId());
+    worked(call.startedAt());
+  }
+
+  /** Sending has resumed, possibly after another instance's probe. */
+  synchronized void onRecovery() {
+    worked(System.nanoTime());
+    if (isBreakerTripped()) {
+      breaker.transitionToClosedState();
+    }
+  }
+
+  private void worked(long at) {
+    workedAt = at - workedAt > 0 ? at : workedAt;
+    unavailableRecipients.clear();
+    rejectedRecipients.clear();
+    refusedEmails.clear();
+  }
+
+  /**
+   * Assesses a failed call.
+   *
+   * @param refusal the account failure for which sending is suspended, if any
+   */
+  synchronized Assessment onFailure(Call call, FailureReport report, @Nullable String refusal) {
+    FailureKind kind = FailurePolicy.classify(report);
+    History before = track(call.eventId(), kind);
+    boolean othersSucceeded =
+        before != null && before.kind() == kind && workedAt - before.since() > 0;
+    boolean connection = FailurePolicy.concernsConnection(report);
+    return switch (kind) {
+      case RECIPIENT, DEFERRED, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT ->
+          new Assessment(report, kind, false);
+      case REJECTED ->
+          !othersSucceeded && isCommonRejection(call, report, refusal)
+              ? new Assessment(report, FailureKind.ACCOUNT, true)
+              : new Assessment(report, kind, false);
+      case ACCOUNT, QUOTA, RATE_LIMIT -> {
+        boolean several = addAndCheck(refusedEmails, call.eventId());
+        yield new Assessment(report, kind, connection || several || !othersSucceeded);
+      }
+      case UNAVAILABLE, UNKNOWN -> {
+        boolean several = !othersSucceeded && addAndCheck(unavailableRecipients, call.recipient());
+        if (connection || several || before == null) {
+          breaker.onError(
+              System.nanoTime() - call.startedAt(), TimeUnit.NANOSECONDS, new EmailNotSent(report));
+        }
+        yield new Assessment(report, kind, call.probe() || isBreakerTripped());
+      }
+    };
+  }
+
+  private @Nullable History track(UUID eventId, FailureKind kind) {
+    History before = failing.get(eventId);
+    failing.putLast(
+        eventId,
+        before != null && before.kind() == kind ? before : new History(kind, System.nanoTime()));
+    if (failing.size() > MAX_TRACKED_EMAILS) {
+      failing.pollFirstEntry();
+    }
+    return before;
+  }
+
+  private boolean isCommonRejection(Call call, FailureReport report, @Nullable String refusal) {
+    String text = withoutIds(report.masked());
+    String signature = report.status() + " " + report.enhancedStatus() + " " + text;
+    if (!signature.equals(rejection)) {
+      rejection = signature;
+      rejectedRecipients.clear();
+    }
+    // The shared state carries the conclusion across restarts and to other instances.
+    return addAndCheck(rejectedRecipients, call.recipient())
+        || (refusal != null
+            && refusal.contains(" " + report.status())
+            && withoutIds(refusal).startsWith(text));
+  }
+
+  /** Servers add queue ids, host names and times to otherwise identical replies. */
+  private static String withoutIds(String text) {
+    return WORD_WITH_DIGIT.matcher(text).replaceAll("#");
+  }
+
+  private static <T> boolean addAndCheck(Set<T> evidence, T value) {
+    if (evidence.size() < SEVERAL) {
+      evidence.add(value);
+    }
+    return evidence.size() >= SEVERAL;
+  }
+
+  /** Whether the provider was unavailable for this email and has accepted nothing since. */
+  synchronized boolean isUnavailableFor(UUID eventId) {
+    History history = failing.get(eventId);
+    return history != null
+        && history.kind() == FailureKind.UNAVAILABLE
+        && workedAt - history.since() < 0;
+  }
+
+  private boolean isBreakerTripped() {
+    CircuitBreaker.State state = breaker.getState();
+    return state == CircuitBreaker.State.OPEN || state == CircuitBreaker.State.HALF_OPEN;
+  }
+}

@@ -1,0 +1,166 @@
+package id.kabar.notification.delivery;
+
+import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.ClaimedEmail;
+import id.kabar.notification.store.Failed;
+import id.kabar.notification.store.FailedAttempt;
+import id.kabar.notification.store.Result;
+import id.kabar.notification.store.Retry;
+import id.kabar.notification.store.UnknownAttempts;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Decides whether an email is retried, when, and at what cost. Has no state and does no I/O. */
+@Component
+class RetryPolicy {
+
+  /** Greylisting expects the retry minutes later. */
+  private static final Duration FIRST_DEFERRAL = Duration.ofMinutes(1);
+
+  private static final int MAX_DOUBLINGS = 20;
+
+  private final Duration backoff;
+  private final int redeliveries;
+  private final @Nullable Duration repeatUnknownAfter;
+  private final int maxUnknownAttempts;
+
+  RetryPolicy(NotificationSettings settings, EmailSettings email, UnknownOutcomeSettings unknown) {
+    this.backoff = settings.listener().backoff();
+    this.redeliveries = settings.listener().redeliveries();
+    this.repeatUnknownAfter = email.repeatUnknownAfter();
+    this.maxUnknownAttempts = unknown.maxUnknownAttempts();
+  }
+
+  /**
+   * Withholds an email if sending it could make a duplicate.
+   *
+   * @param claimLifetime how much longer the idempotency key must stay valid
+   * @return empty if the email may be sent
+   */
+  Optional<Result> withhold(ClaimedEmail email, SelectedProvider provider, Duration claimLifetime) {
+    UnknownAttempts unknown = email.unknown();
+    if (unknown == null) {
+      return Optional.empty();
+    }
+    String earlier = Objects.requireNonNullElse(unknown.provider(), provider.name());
+    String obstacle;
+    if (!earlier.equals(provider.name())) {
+      obstacle = "that provider is no longer configured";
+    } else if (provider.supportsIdempotencyKeys()
+        && unknown.ago().plus(claimLifetime).compareTo(provider.keyWindow()) < 0) {
+      return Optional.empty();
+    } else if (repeatUnknownAfter != null && unknown.count() < 2) {
+      Duration left = repeatUnknownAfter.minus(unknown.ago());
+      return left.isPositive() ? Optional.of(notTried(email, left)) : Optional.empty();
+    } else {
+      obstacle =
+          provider.supportsIdempotencyKeys()
+              ? "its idempotency key has expired"
+              : "that provider does not support idempotency keys";
+    }
+    String detail =
+        "An attempt through "
+            + earlier
+            + " at "
+            + unknown.since()
+            + " may have been accepted; "
+            + obstacle;
+    return Optional.of(
+        new Failed(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, earlier, null, true)));
+  }
+
+  /**
+   * Decides on a failed attempt.
+   *
+   * @param active whether sending through the provider is still active. If it is suspended, the
+   *     email is not at fault and spends no attempt.
+   * @param forced whether an operator overrides pauses, so that retries would never end
+   */
+  Result afterFailure(
+      ClaimedEmail email,
+      SelectedProvider provider,
+      Assessment failure,
+      boolean active,
+      boolean forced) {
+    var attempt =
+        new FailedAttempt(
+            failure.cause(),
+            failure.detail(),
+            provider.name(),
+            failure.report().status(),
+            FailurePolicy.mayBeAccepted(failure.kind()));
+    return switch (failure.kind()) {
+      case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
+      case DEFERRED -> retry(email, attempt, true, doubled(FIRST_DEFERRAL, email.failures()));
+      case BUSY -> notTried(email, backoff);
+      case ACCOUNT -> retry(email, attempt, !failure.affectsAll(), backoff);
+      case QUOTA ->
+          retry(email, attempt, false, failure.affectsAll() ? Duration.ZERO : FIRST_DEFERRAL);
+      case RATE_LIMIT -> retry(email, attempt, forced, active ? backoff : Duration.ZERO);
+      case UNAVAILABLE -> retry(email, attempt, active, active ? backoff : Duration.ZERO);
+      case UNKNOWN, KEY_IN_FLIGHT -> afterUnknown(email, provider, attempt, active);
+    };
+  }
+
+  /** Decides on an error in Kabar or in a provider's adapter. */
+  Result afterError(
+      ClaimedEmail email, SelectedProvider provider, String detail, boolean mayBeSent) {
+    var attempt = new FailedAttempt(Cause.UNEXPECTED, detail, provider.name(), null, mayBeSent);
+    return mayBeSent
+        ? afterUnknown(email, provider, attempt, true)
+        : retry(email, attempt, true, backoff);
+  }
+
+  private Result afterUnknown(
+      ClaimedEmail email, SelectedProvider provider, FailedAttempt attempt, boolean spendsAttempt) {
+    int earlier = email.unknown() == null ? 0 : email.unknown().count();
+    if (provider.supportsIdempotencyKeys()) {
+      if (earlier + 1 < maxUnknownAttempts) {
+        return retry(
+            email,
+            attempt,
+            spendsAttempt,
+            Durations.min(doubled(backoff, earlier), ProviderTable.MAX_PAUSE));
+      }
+    } else if (repeatUnknownAfter != null && email.unknown() == null) {
+      return retry(email, attempt, false, repeatUnknownAfter);
+    }
+    String detail = attempt.detail() + "; it may have been accepted";
+    return new Failed(
+        email,
+        new FailedAttempt(
+            Cause.OUTCOME_UNKNOWN, detail, provider.name(), attempt.providerStatus(), true));
+  }
+
+  private Result retry(
+      ClaimedEmail email, FailedAttempt attempt, boolean spendsAttempt, Duration delay) {
+    if (!spendsAttempt) {
+      return new Retry(email, attempt, email.failures(), delay);
+    }
+    return email.failures() >= redeliveries
+        ? new Failed(email, attempt)
+        : new Retry(email, attempt, email.failures() + 1, delay);
+  }
+
+  /** Releases the claim and leaves the email as it was. */
+  static Retry notTried(ClaimedEmail email, Duration delay) {
+    return new Retry(email, null, email.failures(), delay);
+  }
+
+  /** An upper bound of every delay that this policy returns. */
+  Duration maxDelay() {
+    return Durations.max(doubled(FIRST_DEFERRAL, redeliveries), ProviderTable.MAX_PAUSE)
+        .plus(backoff)
+        .plus(Objects.requireNonNullElse(repeatUnknownAfter, Duration.ZERO));
+  }
+
+  private static Duration doubled(Duration first, int times) {
+    return first.multipliedBy(1L << Math.clamp(times, 0, MAX_DOUBLINGS));
+  }
+}

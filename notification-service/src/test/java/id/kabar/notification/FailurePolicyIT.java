@@ -1,0 +1,164 @@
+package id.kabar.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.delivery.SuspensionReason;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Failures of one email, of the account and of a quota, as an operator sees them. */
+class FailurePolicyIT extends Impatient {
+
+  private static final String REASON = "{\"reason\":\"test\"}";
+
+  @Test
+  void oneFailingEmailInAQuietShopNeitherSuspendsSendingNorRepeatsWithoutLimit() {
+    UUID bad = UUID.randomUUID();
+    PROVIDER.answersFor(bad, 500);
+    records().paid(bad, UUID.randomUUID());
+    eventually()
+        .until(
+            () -> {
+              // Skips the back-off, and renews the redrive rounds so that only the limit ends it.
+              jdbc.sql("update inbox set due_at = now() where event_id = ?").param(bad).update();
+              jdbc.sql("update dead_letter set redrives = 0 where event_id = ?")
+                  .param(bad)
+                  .update();
+              return letterOf(bad).equals("OPEN OUTCOME_UNKNOWN");
+            });
+
+    assertThat(PROVIDER.callsFor(bad)).isEqualTo(8);
+    assertThat(breakers.circuitBreaker("email").getMetrics().getNumberOfFailedCalls()).isEqualTo(1);
+    assertThat(get("/provider").get("gate").asString()).isEqualTo("OPEN");
+  }
+
+  @Test
+  void sameRejectionOfSeveralRecipientsHoldsAllEmailsUntilItEnds() {
+    PROVIDER.answers(400, "{\"message\":\"Policy 7 forbids mail for ani@example.com\"}");
+    List<UUID> events = Stream.of("a", "b", "c", "d", "e").map(this::paidBy).toList();
+
+    eventually().until(() -> sending.status().refusal() != null);
+    var health = operator().call("GET", "/actuator/health", null);
+    assertThat(health.status()).isEqualTo(503);
+    assertThat(health.text()).contains("Policy 7 forbids").doesNotContain("ani@");
+
+    PROVIDER.accepts();
+    events.forEach(this::awaitSent);
+  }
+
+  @Test
+  void spentQuotaCostsNoAttemptsAndOutlastsTheHold() {
+    PROVIDER.answers(429, "{\"message\":\"You have reached your daily quota\"}");
+    UUID event = records().paid();
+    endTheHold();
+    eventually().until(() -> PROVIDER.callsFor(event) >= 3);
+
+    JsonNode status = get("/provider");
+    assertThat(status.get("quota").asBoolean()).isTrue();
+    assertThat(status.get("lastFailure").asString()).contains("429", "daily quota");
+    PROVIDER.accepts();
+    awaitSent(event);
+    assertThat(letterOf(event)).isEqualTo("NONE");
+  }
+
+  @Test
+  void forcedSendingBacksOffAfterAFailedLogin() {
+    PROVIDER.asksForAPause(401, "300");
+    shutGate();
+    List<UUID> events = pay(10);
+    eventually().until(() -> get("/provider").get("waiting").asInt() >= 10);
+
+    post("/provider/force", REASON);
+    eventually().until(() -> sending.status().reason() == SuspensionReason.REFUSED);
+    eventually().until(() -> events.stream().map(this::stateOf).noneMatch("SENDING"::equals));
+    assertThat(PROVIDER.calls()).isEqualTo(1);
+
+    PROVIDER.accepts();
+    post("/provider/force", REASON);
+    events.forEach(this::awaitSent);
+    assertThat(sending.refresh().refusal()).isNull();
+  }
+
+  @Test
+  void probePrefersAnUntriedEmail() {
+    PROVIDER.asksForAPause(403, "300");
+    UUID bad = records().paid();
+    eventually().until(() -> stateOf(bad).equals("UNSENT"));
+    jdbc.sql("update inbox set due_at = now() - interval '1 hour' where event_id = ?")
+        .param(bad)
+        .update();
+    UUID untried = records().paid();
+    eventually().until(() -> get("/waiting-emails").toString().contains(untried.toString()));
+
+    jdbc.sql("update provider set shut_until = now()").update();
+    eventually().until(() -> stateOf(untried).equals("UNSENT"));
+    assertThat(PROVIDER.callsFor(bad)).isEqualTo(1);
+
+    PROVIDER.accepts();
+    openGate();
+    List.of(bad, untried).forEach(this::awaitSent);
+  }
+
+  @Test
+  void operatorDiscardsAWaitingEmail() {
+    shutGate();
+    UUID event = records().paid();
+    UUID other = records().paid();
+    eventually().until(() -> get("/waiting-emails").toString().contains(event.toString()));
+    String discard = "/waiting-emails/" + event + "/discard";
+
+    assertThat(anybody().call("POST", discard, REASON).status()).isEqualTo(401);
+    assertThat(post(discard, "{}").status()).isEqualTo(400);
+    assertThat(post(discard, REASON).status()).isEqualTo(200);
+    assertThat(post(discard, REASON).status()).isEqualTo(404);
+
+    openGate();
+    awaitSent(other);
+    assertThat(letterOf(event)).startsWith("DISCARDED");
+    assertThat(PROVIDER.callsFor(event)).isZero();
+  }
+
+  @Test
+  void claimThatKeepsFailingTurnsHealthDownWithItsSqlState() {
+    shutGate();
+    UUID event = records().paid();
+    eventually().until(() -> get("/waiting-emails").toString().contains(event.toString()));
+    jdbc.sql(
+            "alter table processed_event add constraint broken check (state <> 'SENDING') not valid")
+        .update();
+    try {
+      openGate();
+      eventually()
+          .until(
+              () ->
+                  operator()
+                      .call("GET", "/actuator/health", null)
+                      .text()
+                      .contains("\"sqlState\":\"23514\""));
+      assertThat(health("claims")).isEqualTo(503);
+    } finally {
+      jdbc.sql("alter table processed_event drop constraint broken").update();
+    }
+    awaitSent(event);
+    eventually().until(() -> health("claims") == 200);
+  }
+
+  @Test
+  void loginCheckSendsNoEmail() {
+    assertThat(post("/provider/check", "{}").text())
+        .contains("\"name\":\"http\"", "PRIMARY", "\"idempotencyKeys\":true");
+    assertThat(PROVIDER.calls()).isZero();
+  }
+
+  private UUID paidBy(String name) {
+    UUID event = UUID.randomUUID();
+    String json =
+        OrderPaidRecords.json(event, UUID.randomUUID())
+            .replace(OrderPaidRecords.ADDRESS, name + "@example.com");
+    records().value(name, json, "id.kabar.OrderPaid.v1");
+    return event;
+  }
+}

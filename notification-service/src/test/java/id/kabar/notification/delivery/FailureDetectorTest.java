@@ -1,0 +1,121 @@
+package id.kabar.notification.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FailureDetectorTest {
+
+  private static final FailureReport ERROR = FailureReport.http(500, null, "");
+
+  private final CircuitBreaker breaker =
+      CircuitBreaker.of(
+          "email",
+          CircuitBreakerConfig.custom().slidingWindowSize(20).minimumNumberOfCalls(10).build());
+  private final FailureDetector detector = new FailureDetector(breaker);
+
+  @Test
+  void emailsToOneFailingAddressDoNotOpenTheBreaker() {
+    for (int call = 0; call < 100; call++) {
+      assertThat(detector.onFailure(call(call % 4, "kovač"), ERROR, null).affectsAll()).isFalse();
+    }
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
+  }
+
+  @Test
+  void failuresOfSeveralRecipientsOpenTheBreaker() {
+    IntStream.range(0, 9).forEach(call -> fail(call % 3, ERROR));
+    assertThat(fail(0, ERROR).affectsAll()).isTrue();
+  }
+
+  @Test
+  void emailsThatFailedWhileOthersSucceededAreNoEvidenceOfAnOutage() {
+    for (int email = 0; email < 3; email++) {
+      fail(email, ERROR);
+      succeed();
+    }
+    IntStream.range(0, 100).forEach(call -> fail(call % 3, ERROR));
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
+  }
+
+  @Test
+  void connectionFailuresOfOneEmailOpenTheBreaker() {
+    FailureReport refused = FailureReport.noResponse(Stage.CONNECT, "Connection refused");
+    IntStream.range(0, 9).forEach(_ -> fail(1, refused));
+    assertThat(fail(1, refused).affectsAll()).isTrue();
+  }
+
+  @Test
+  void sameUnexplainedRejectionOfSeveralRecipientsConcernsTheAccount() {
+    assertThat(IntStream.range(0, 4).mapToObj(this::reject))
+        .containsExactly(
+            FailureKind.REJECTED, FailureKind.REJECTED, FailureKind.ACCOUNT, FailureKind.ACCOUNT);
+
+    succeed();
+
+    assertThat(IntStream.range(0, 4).mapToObj(this::reject)).containsOnly(FailureKind.REJECTED);
+  }
+
+  @Test
+  void successOrAnotherRejectionEndsTheSeries() {
+    reject(1);
+    reject(2);
+    succeed();
+    assertThat(reject(3)).isEqualTo(FailureKind.REJECTED);
+    fail(4, FailureReport.smtp(Stage.RECIPIENT, 554, "5.7.1 Spam"));
+    assertThat(reject(5)).isEqualTo(FailureKind.REJECTED);
+  }
+
+  @Test
+  void unknownMailboxesNeverConcernTheAccount() {
+    FailureReport unknown = FailureReport.smtp(Stage.RECIPIENT, 550, "5.1.1 User unknown");
+    assertThat(IntStream.range(0, 30).mapToObj(email -> fail(email, unknown)))
+        .noneMatch(Assessment::affectsAll);
+  }
+
+  @Test
+  void restartedInstanceRecognizesTheRejectionThatSuspendedSending() {
+    String refusal = rejection(1).masked() + "; check email.from";
+    assertThat(detector.onFailure(call(2, "b"), rejection(2), refusal).kind())
+        .isEqualTo(FailureKind.ACCOUNT);
+  }
+
+  @Test
+  void accountFailureOfOneEmailStopsSuspendingOnceALaterCallSucceeds() {
+    FailureReport denied = FailureReport.smtp(Stage.RECIPIENT, 554, "5.7.1 Relay access denied");
+    Call earlier = call(2, "b");
+    assertThat(fail(1, denied).affectsAll()).isTrue();
+    detector.onSuccess(earlier);
+    assertThat(fail(1, denied).affectsAll()).isTrue();
+    succeed();
+    assertThat(fail(1, denied).affectsAll()).isFalse();
+  }
+
+  private FailureKind reject(int email) {
+    return fail(email, rejection(email)).kind();
+  }
+
+  private static FailureReport rejection(int email) {
+    return FailureReport.smtp(
+        Stage.RECIPIENT, 554, "5.7.1 <c" + email + "@example.com>: Denied, id=4F" + email);
+  }
+
+  private Assessment fail(int email, FailureReport report) {
+    return detector.onFailure(call(email, "customer" + email), report, null);
+  }
+
+  private void succeed() {
+    detector.onSuccess(call(-1, "other"));
+  }
+
+  private static Call call(int email, String name) {
+    return Call.start(new UUID(0, email), name + "@example.com", false);
+  }
+}

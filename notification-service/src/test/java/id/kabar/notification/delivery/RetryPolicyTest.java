@@ -1,0 +1,117 @@
+package id.kabar.notification.delivery;
+
+import static id.kabar.notification.delivery.GivenEmails.claimed;
+import static id.kabar.notification.delivery.GivenEmails.unknown;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.ClaimedEmail;
+import id.kabar.notification.store.Failed;
+import id.kabar.notification.store.FailedAttempt;
+import id.kabar.notification.store.Result;
+import id.kabar.notification.store.Retry;
+import id.kabar.notification.store.UnknownAttempts;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class RetryPolicyTest {
+
+  private static final SelectedProvider SMTP = GivenEmails.provider("smtp", (_, _) -> "id");
+  private static final SelectedProvider HTTP = GivenEmails.provider("http", (_, _) -> "id");
+  private static final Duration REPEAT = Duration.ofMinutes(30);
+
+  private RetryPolicy policy = policy();
+
+  @Test
+  void deadLettersAnUnknownOutcomeWithoutIdempotencyKeys() {
+    assertThat(unknownOutcome(after(FailureKind.UNKNOWN, claimed(0, null), SMTP)))
+        .endsWith("it may have been accepted");
+  }
+
+  @Test
+  void retriesADeferredEmailMinutesLater() {
+    assertThat(((Retry) after(FailureKind.DEFERRED, claimed(0, null), SMTP)).delay()).hasMinutes(1);
+    assertThat(((Retry) after(FailureKind.DEFERRED, claimed(3, null), SMTP)).delay()).hasMinutes(8);
+    assertThat(after(FailureKind.DEFERRED, claimed(4, null), SMTP)).isInstanceOf(Failed.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACCOUNT", "QUOTA", "RATE_LIMIT", "BUSY", "UNAVAILABLE"})
+  void spendsNoAttemptOnFailuresThatAffectAllEmails(FailureKind kind) {
+    assertThat(after(kind, claimed(4, null), SMTP))
+        .isInstanceOfSatisfying(Retry.class, retry -> assertThat(retry.failures()).isEqualTo(4));
+  }
+
+  @Test
+  void doesNotResendAfterCrashWithoutIdempotencyKeys() {
+    assertThat(unknownOutcome(withhold(unknown("smtp", 1, REPEAT), SMTP)))
+        .contains("does not support idempotency keys");
+  }
+
+  @Test
+  void repeatsOnlyWhileTheKeyOutlivesTheClaim() {
+    assertThat(withhold(unknown(null, 1, Duration.ofHours(23)), HTTP)).isNull();
+    assertThat(
+            unknownOutcome(
+                withhold(unknown("http", 1, Duration.ofHours(24).minusSeconds(5)), HTTP)))
+        .contains("expired");
+  }
+
+  @Test
+  void limitsRepeatsOfAnUnknownOutcomeEvenDuringAnOutage() {
+    assertThat(after(FailureKind.UNKNOWN, claimed(0, unknown("http", 6, REPEAT)), HTTP))
+        .isInstanceOf(Retry.class);
+    unknownOutcome(after(FailureKind.UNKNOWN, claimed(0, unknown("http", 7, REPEAT)), HTTP));
+  }
+
+  @Test
+  void neverRepeatsAnUnknownOutcomeAtAnotherProvider() {
+    policy = policy("repeat-unknown-after", "1s");
+    assertThat(unknownOutcome(withhold(unknown("resend", 1, REPEAT), HTTP)))
+        .contains("resend", "no longer configured");
+  }
+
+  @Test
+  void repeatsOnceAfterTheConfiguredTime() {
+    policy = policy("repeat-unknown-after", REPEAT.toString());
+    assertThat(((Retry) after(FailureKind.UNKNOWN, claimed(0, null), SMTP)).delay())
+        .isEqualTo(REPEAT);
+
+    Retry early = (Retry) withhold(unknown("smtp", 1, Duration.ofMinutes(29)), SMTP);
+    assertThat(early.attempt()).isNull();
+    assertThat(early.delay()).hasMinutes(1);
+
+    assertThat(withhold(unknown("smtp", 1, REPEAT), SMTP)).isNull();
+    unknownOutcome(after(FailureKind.UNKNOWN, claimed(0, unknown("smtp", 1, REPEAT)), SMTP));
+    unknownOutcome(withhold(unknown("smtp", 2, REPEAT), SMTP));
+  }
+
+  /** Asserts a dead letter OUTCOME_UNKNOWN and returns its detail. */
+  private static String unknownOutcome(Result result) {
+    assertThat(result).isInstanceOf(Failed.class);
+    FailedAttempt attempt = ((Failed) result).attempt();
+    assertThat(attempt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+    return attempt.detail();
+  }
+
+  private Result after(FailureKind kind, ClaimedEmail email, SelectedProvider provider) {
+    var failure = new Assessment(FailureReport.noResponse(Stage.END_OF_DATA, "failed"), kind, true);
+    return policy.afterFailure(email, provider, failure, false, false);
+  }
+
+  private Result withhold(UnknownAttempts unknown, SelectedProvider provider) {
+    return policy.withhold(claimed(0, unknown), provider, Duration.ofSeconds(15)).orElse(null);
+  }
+
+  private static RetryPolicy policy(String... settings) {
+    return new RetryPolicy(
+        GivenSettings.notification(), GivenSettings.email(settings), new UnknownOutcomeSettings(8));
+  }
+}
