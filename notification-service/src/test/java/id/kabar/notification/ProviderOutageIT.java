@@ -146,7 +146,7 @@ class ProviderOutageIT extends Impatient {
     awaitLetter(discarded, "OPEN PROVIDER_UNAVAILABLE");
     awaitLetter(forced, "OPEN OUTCOME_UNKNOWN");
     assertThat(get("/dead-letters/" + idOf(forced)).get("attempts").toString())
-        .contains("whoever made it is gone");
+        .contains("the claim expired before a result was recorded");
 
     String why = "\"reason\":\"they were asked\"}";
     post("/dead-letters/" + idOf(discarded) + "/discard", "{" + why);

@@ -1,6 +1,6 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.delivery.SendingState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,11 +30,11 @@ class ReplayJobs {
       JOBS + "where cast(:before as bigint) is null or id < :before order by id desc limit :limit";
 
   private final JdbcClient jdbc;
-  private final Gate gate;
+  private final SendingState sending;
 
-  ReplayJobs(JdbcClient jdbc, Gate gate) {
+  ReplayJobs(JdbcClient jdbc, SendingState sending) {
     this.jdbc = jdbc;
-    this.gate = gate;
+    this.sending = sending;
   }
 
   Optional<ReplayJob> find(long job) {
@@ -51,6 +51,6 @@ class ReplayJobs {
   }
 
   private ReplayJob job(ResultSet row) throws SQLException {
-    return ReplayJob.of(row, gate.status().reason() != null);
+    return ReplayJob.of(row, sending.status().reason() != null);
   }
 }

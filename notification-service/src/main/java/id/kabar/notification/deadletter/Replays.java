@@ -1,7 +1,8 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.delivery.SendingMode;
+import id.kabar.notification.delivery.SendingState;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.AuditEntry;
@@ -35,7 +36,7 @@ class Replays {
   private final AuditLog audit;
   private final EmailKinds kinds;
   private final NotificationSettings settings;
-  private final Gate gate;
+  private final SendingState sending;
 
   Replays(
       Letters letters,
@@ -44,14 +45,14 @@ class Replays {
       AuditLog audit,
       EmailKinds kinds,
       NotificationSettings settings,
-      Gate gate) {
+      SendingState sending) {
     this.letters = letters;
     this.queue = queue;
     this.store = store;
     this.audit = audit;
     this.kinds = kinds;
     this.settings = settings;
-    this.gate = gate;
+    this.sending = sending;
   }
 
   /**
@@ -136,10 +137,10 @@ class Replays {
   @Scheduled(fixedDelayString = "${notification.redrive.look-every:2s}")
   @Transactional
   public void redrive() {
-    Gate.Position now = gate.status().position();
-    boolean probe = now == Gate.Position.PROBE;
+    SendingMode now = sending.status().mode();
+    boolean probe = now == SendingMode.PROBING;
     List<Long> due =
-        now == Gate.Position.SHUT
+        now == SendingMode.SUSPENDED
             ? List.of()
             : letters.dueForRedrive(probe ? 1 : settings.redrive().batch(), probe);
     if (!due.isEmpty()) {

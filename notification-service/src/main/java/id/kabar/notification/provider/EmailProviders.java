@@ -25,7 +25,7 @@ public class EmailProviders {
   private final Duration claimLifetime;
 
   EmailProviders(ListableBeanFactory beans, EmailSettings email, NotificationSettings settings) {
-    this.primary = select(beans, "email.provider", email.provider(), email.remembers(), email);
+    this.primary = select(beans, "email.provider", email.provider(), email.remembersKeys(), email);
     String second = email.fallbackProvider();
     this.fallback =
         second == null || second.isBlank()
