@@ -105,6 +105,15 @@ record Databases(Sources sources) {
         .findFirst();
   }
 
+  /** Whether the email has been handed to the provider, which a claim alone does not imply. */
+  boolean mayBeSent(String eventId) {
+    return number(
+            sources.notifications(),
+            "select count(unknown_since) from processed_event where event_id = ?::uuid",
+            eventId)
+        == 1;
+  }
+
   /** Events that are neither published nor parked. */
   long unpublished() {
     return number(sources.orders(), "select count(*) from outbox_event where parked_at is null");

@@ -122,7 +122,9 @@ class NotificationCrashIT {
     kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":1500}");
     Purchase purchase = kabar.shop().buy();
     String event = kabar.eventOf(purchase);
-    kabar.awaitState(event, "SENDING");
+    Kabar.patiently("the email is handed over")
+        .pollInterval(Duration.ofMillis(20))
+        .until(() -> kabar.databases().mayBeSent(event));
 
     try (RowLock finishing = kabar.databases().lockClaim(event)) {
       finishing.awaitVictim();
