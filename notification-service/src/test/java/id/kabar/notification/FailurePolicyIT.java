@@ -44,6 +44,11 @@ class FailurePolicyIT extends Impatient {
     var health = operator().call("GET", "/actuator/health", null);
     assertThat(health.status()).isEqualTo(503);
     assertThat(health.text()).contains("Policy 7 forbids").doesNotContain("ani@");
+    eventually()
+        .until(
+            () ->
+                events.stream().map(this::letterOf).filter("REPLAYED REJECTED"::equals).count()
+                    == 2);
 
     PROVIDER.accepts();
     events.forEach(this::awaitSent);

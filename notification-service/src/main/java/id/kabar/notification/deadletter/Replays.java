@@ -1,8 +1,8 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.delivery.Routes;
 import id.kabar.notification.delivery.SendingMode;
-import id.kabar.notification.delivery.SendingState;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.AuditEntry;
@@ -36,7 +36,7 @@ class Replays {
   private final AuditLog audit;
   private final EmailKinds kinds;
   private final NotificationSettings settings;
-  private final SendingState sending;
+  private final Routes routes;
 
   Replays(
       Letters letters,
@@ -45,14 +45,14 @@ class Replays {
       AuditLog audit,
       EmailKinds kinds,
       NotificationSettings settings,
-      SendingState sending) {
+      Routes routes) {
     this.letters = letters;
     this.queue = queue;
     this.store = store;
     this.audit = audit;
     this.kinds = kinds;
     this.settings = settings;
-    this.sending = sending;
+    this.routes = routes;
   }
 
   /**
@@ -137,7 +137,7 @@ class Replays {
   @Scheduled(fixedDelayString = "${notification.redrive.look-every:2s}")
   @Transactional
   public void redrive() {
-    SendingMode now = sending.status().mode();
+    SendingMode now = routes.effectiveMode();
     boolean probe = now == SendingMode.PROBING;
     List<Long> due =
         now == SendingMode.SUSPENDED

@@ -13,10 +13,12 @@ import java.util.Objects;
  */
 record Assessment(FailureReport report, FailureKind kind, boolean affectsAll) {
 
+  static final String SETTINGS_PREFIX = "; check ";
+
   /** For history, status and logs. */
   String detail() {
     return kind == FailureKind.ACCOUNT && report.settings() != null
-        ? report.masked() + "; check " + report.settings()
+        ? report.masked() + SETTINGS_PREFIX + report.settings()
         : report.masked();
   }
 

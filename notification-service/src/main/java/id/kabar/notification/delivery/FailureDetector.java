@@ -23,7 +23,10 @@ final class FailureDetector {
   static final int SEVERAL = 3;
 
   private static final int MAX_TRACKED_EMAILS = 10_000;
-  private static final Pattern WORD_WITH_DIGIT = Pattern.compile("(?<!\\S)[^\\s\\d]*\\d[^\\s;]*");
+
+  /** A word with a digit, other than the status and the enhanced status. */
+  private static final Pattern VARIABLE_WORD =
+      Pattern.compile("(?<!\\S)(?<!^(?:HTTP|SMTP) )(?![45]\\.\\d\\.\\d+ )[^\\s\\d]*\\d\\S*");
 
   /** Since when an email has been failing in the same way, by {@link System#nanoTime()}. */
   private record History(FailureKind kind, long since) {}
@@ -110,22 +113,23 @@ final class FailureDetector {
   }
 
   private boolean isCommonRejection(Call call, FailureReport report, @Nullable String refusal) {
-    String text = withoutIds(report.masked());
-    String signature = report.status() + " " + report.enhancedStatus() + " " + text;
+    String signature = signature(report.masked());
     if (!signature.equals(rejection)) {
       rejection = signature;
       rejectedRecipients.clear();
     }
     // The shared state carries the conclusion across restarts and to other instances.
     return addAndCheck(rejectedRecipients, call.recipient())
-        || (refusal != null
-            && refusal.contains(" " + report.status())
-            && withoutIds(refusal).startsWith(text));
+        || (refusal != null && signature(refusal).equals(signature));
   }
 
-  /** Servers add queue ids, host names and times to otherwise identical replies. */
-  private static String withoutIds(String text) {
-    return WORD_WITH_DIGIT.matcher(text).replaceAll("#");
+  /**
+   * Reduces a failure's description to what identifies the rejection. Servers add queue ids, host
+   * names and times to otherwise identical replies.
+   */
+  static String signature(String description) {
+    String reply = description.split(Assessment.SETTINGS_PREFIX, 2)[0];
+    return VARIABLE_WORD.matcher(reply).replaceAll("#");
   }
 
   private static <T> boolean addAndCheck(Set<T> evidence, T value) {

@@ -72,7 +72,12 @@ public class Routes {
     return fallback().filter(route -> sending.needsFallback() && route.state().isActive());
   }
 
-  public boolean isFallbackActive() {
+  /** The primary provider's mode, or active while the fallback takes its emails. */
+  public SendingMode effectiveMode() {
+    return isFallbackActive() ? SendingMode.ACTIVE : sending.status().mode();
+  }
+
+  boolean isFallbackActive() {
     return activeFallback().isPresent();
   }
 

@@ -48,6 +48,12 @@ public record SendingStatus(
     return manual == ManualControl.FORCED;
   }
 
+  /** Whether a failed attempt's detail is the rejection for which sending is suspended. */
+  public boolean isRefusedWith(String detail) {
+    return refusal != null
+        && FailureDetector.signature(refusal).equals(FailureDetector.signature(detail));
+  }
+
   /** Why sending is suspended, for logs and health. */
   String describe() {
     return switch (reason) {

@@ -1,0 +1,74 @@
+package id.kabar.notification.deadletter;
+
+import id.kabar.notification.delivery.SendingState;
+import id.kabar.notification.delivery.SendingStatus;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.ReplayKind;
+import id.kabar.notification.store.ReplayQueue;
+import id.kabar.notification.store.ReplayRequest;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Returns dead letters to the inbox whose rejection has turned out to concern the account. The
+ * first emails of such a series are dead-lettered before the series can be recognized.
+ */
+@Component
+class AccountRejections {
+
+  private static final Logger log = LoggerFactory.getLogger(AccountRejections.class);
+
+  /** A dead letter is returned only once: the rejection may be its own after all. */
+  private static final String RECENT_REJECTIONS =
+      """
+      select id, detail
+      from dead_letter
+      where state = 'OPEN' and cause = 'REJECTED' and redrives = 0 and event_id is not null
+        and last_failed_at > now() - interval '1 day'
+      order by last_failed_at desc
+      limit 100
+      """;
+
+  record Rejection(long id, String detail) {}
+
+  private final JdbcClient jdbc;
+  private final ReplayQueue queue;
+  private final SendingState sending;
+  private final NotificationSettings.Redrive settings;
+
+  AccountRejections(
+      JdbcClient jdbc, ReplayQueue queue, SendingState sending, NotificationSettings settings) {
+    this.jdbc = jdbc;
+    this.queue = queue;
+    this.sending = sending;
+    this.settings = settings.redrive();
+  }
+
+  @Scheduled(fixedDelayString = "${notification.redrive.look-every:2s}")
+  void requeue() {
+    SendingStatus status = sending.status();
+    if (status.refusal() == null || !settings.enabled()) {
+      return;
+    }
+    List<Long> ids =
+        jdbc.sql(RECENT_REJECTIONS).query(Rejection.class).list().reversed().stream()
+            .filter(each -> status.isRefusedWith(each.detail()))
+            .map(Rejection::id)
+            .toList();
+    if (!ids.isEmpty()) {
+      var request =
+          new ReplayRequest(
+              "notification-service",
+              null,
+              "rejected because of the provider account",
+              settings.rate());
+      long job = queue.createJob(ReplayKind.REDRIVE, request, ids.size(), 0, List.of());
+      int requeued = queue.replay(ids, request, ReplayKind.REDRIVE, job, false);
+      log.info("Requeued {} dead letters whose rejection concerns the account", requeued);
+    }
+  }
+}
