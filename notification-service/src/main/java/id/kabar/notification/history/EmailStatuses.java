@@ -3,7 +3,9 @@ package id.kabar.notification.history;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.deadletter.Letter;
-import id.kabar.notification.delivery.Gate;
+import id.kabar.notification.delivery.SendingState;
+import id.kabar.notification.delivery.SendingStatus;
+import id.kabar.notification.delivery.SuspensionReason;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import java.time.Clock;
@@ -26,25 +28,26 @@ class EmailStatuses {
   }
 
   private final EmailKinds kinds;
-  private final Gate gate;
+  private final SendingState sending;
   private final NotificationSettings settings;
   private final Clock clock;
 
-  EmailStatuses(EmailKinds kinds, Gate gate, NotificationSettings settings, Clock clock) {
+  EmailStatuses(
+      EmailKinds kinds, SendingState sending, NotificationSettings settings, Clock clock) {
     this.kinds = kinds;
-    this.gate = gate;
+    this.sending = sending;
     this.settings = settings;
     this.clock = clock;
   }
 
   List<EmailStatus> of(List<OrderEvent> events, OrderRecords records) {
-    Gate.Status sending = gate.look();
+    SendingStatus status = sending.refresh();
     List<EmailStatus> statuses = new ArrayList<>();
     for (StoredEmail email : records.emails()) {
       Letter letter = records.deadLetterOf(email.eventId()).orElse(null);
       Progress now =
           email.dueAt() != null
-              ? inInbox(email, email.dueAt(), sending)
+              ? inInbox(email, email.dueAt(), status)
               : finished(email, letter, records);
       statuses.add(
           new EmailStatus(
@@ -90,17 +93,17 @@ class EmailStatuses {
         : new Progress(EmailState.WAITING, at, "notification-service to read it from Kafka", null);
   }
 
-  private Progress inInbox(StoredEmail email, Instant due, Gate.Status sending) {
+  private Progress inInbox(StoredEmail email, Instant due, SendingStatus status) {
     Instant at = email.receivedAt();
     if (email.sending()) {
       return new Progress(EmailState.SENDING, at, "the provider's response", null);
     }
-    if (sending.reason() != null) {
+    if (status.reason() != null) {
       Instant until =
-          sending.reason() == Gate.Reason.THROTTLED
-              ? clock.instant().plus(sending.throttled())
+          status.reason() == SuspensionReason.THROTTLED
+              ? clock.instant().plus(status.throttled())
               : null;
-      return new Progress(EmailState.WAITING, at, suspension(sending.reason(), sending), until);
+      return new Progress(EmailState.WAITING, at, suspension(status.reason(), status), until);
     }
     if (email.blocked()) {
       return new Progress(EmailState.WAITING, at, "an earlier email of this order", null);
@@ -110,12 +113,12 @@ class EmailStatuses {
         : new Progress(EmailState.WAITING, at, "the emails ahead of it in the queue", null);
   }
 
-  private static String suspension(Gate.Reason reason, Gate.Status sending) {
+  private static String suspension(SuspensionReason reason, SendingStatus status) {
     return switch (reason) {
       case MANUAL ->
-          "sending to be resumed; " + sending.manualBy() + " paused it: " + sending.manualReason();
+          "sending to be resumed; " + status.manualBy() + " paused it: " + status.manualReason();
       case THROTTLED -> "the provider's rate limit or quota";
-      case REFUSED -> "the provider account or its settings to be fixed: " + sending.refusal();
+      case REFUSED -> "the provider account or its settings to be fixed: " + status.refusal();
       case OUTAGE -> "the end of a provider outage";
     };
   }

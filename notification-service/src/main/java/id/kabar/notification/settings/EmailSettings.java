@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -46,13 +45,10 @@ public record EmailSettings(
     @DefaultValue("24h") Duration keyWindow,
     @Nullable Duration repeatUnknownAfter,
     @DefaultValue("0") int rateLimit,
-    @DefaultValue Smtp smtp,
     @DefaultValue Webhooks webhooks,
     @Nullable String templates,
     @DefaultValue("en-GB") Locale language,
     @DefaultValue("UTC") ZoneId timeZone) {
-
-  private static final Set<String> USUALLY_REMEMBER = Set.of("http", "resend");
 
   public EmailSettings {
     from = validSender(from);
@@ -68,8 +64,6 @@ public record EmailSettings(
           e.getMessage() + " Set one sender, such as Toko Sari <no-reply@toko.example>.");
     }
   }
-
-  public record Smtp(@Nullable String keyHeader) {}
 
   /**
    * The port for delivery reports.
@@ -89,17 +83,6 @@ public record EmailSettings(
     public String toString() {
       return "Webhooks[port=" + port + "]";
     }
-  }
-
-  /** How long a call may be repeated under its key; zero if the provider remembers none. */
-  public Duration memory() {
-    return remembers() ? keyWindow : Duration.ZERO;
-  }
-
-  public boolean remembers() {
-    return remembersKeys != null
-        ? remembersKeys
-        : USUALLY_REMEMBER.contains(provider) || smtp.keyHeader != null;
   }
 
   /** The distance between two calls of all instances; zero without a limit. */
