@@ -141,7 +141,7 @@
 						<configuration>
 							<target>
 								<sync todir="${project.build.directory}/files">
-									<fileset dir="${project.basedir}/.." includes="compose.yaml,compose.webhooks.yaml,k8s/**"/>
+									<fileset dir="${project.basedir}/.." includes="compose.yaml,compose.webhooks.yaml,k8s/**,docs/**,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"/>
 								</sync>
 								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar -->
 								<fileset id="manual" dir="${project.build.directory}/files" includes="**/*.md"/>
