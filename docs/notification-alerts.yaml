@@ -43,3 +43,27 @@ groups:
         expr: max(notification_dead_letters_oldest_seconds) > 7 * 86400
         labels: {severity: critical}
         annotations: {summary: "A dead letter has been open for a week"}
+      - alert: ReconciliationFailing
+        expr: max(notification_reconciliation_failing) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Reconciliation cannot run, so lost events are not detected"}
+      - alert: EventsMissing
+        expr: max(notification_reconciliation_events{outcome="missing"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Lost events could not be recovered"}
+      # These two use timestamps: increase() would miss what happens between a start and the first scrape.
+      - alert: EventsRecovered
+        expr: time() - max(notification_reconciliation_last_recovery_seconds > 0) < 3600
+        labels: {severity: warning}
+        annotations: {summary: "Reconciliation recovered lost events in the last hour"}
+      - alert: LedgerWentBack
+        expr: time() - max(notification_ledger_last_rewind_seconds > 0) < 3600
+        labels: {severity: warning}
+        annotations: {summary: "The notifications database was replaced by an older copy"}
+      - alert: LedgerNotVerified
+        expr: min(notification_ledger_verified) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Sending is suspended until the ledger is verified against Kafka"}

@@ -36,7 +36,10 @@ class AlertRulesIT extends RunningService {
   @Test
   void everyMetricThatTheManualNamesIsThereOnceEmailsWereSent() throws IOException {
     awaitSent(records().paid());
-    List<String> named = metricsIn(Files.readString(DOCS.resolve("reference/metrics.md")));
+    List<String> named =
+        metricsIn(
+            Files.readString(DOCS.resolve("reference/metrics.md"))
+                .replaceAll(".*appears with the first.*", ""));
     assertThat(named).hasSizeGreaterThan(10);
     assertThat(told()).contains("resilience4j_circuitbreaker_state");
     eventually().untilAsserted(() -> assertThat(told()).containsAll(named));
