@@ -1,50 +1,85 @@
 package id.kabar.systemtests;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Script.Run;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the README shows is what happens. */
+/** Runs the README's commands, and then each guide's commands on the stack that they started. */
 class ReadmeIT {
 
-  /** Its shell commands, but for those after a comment that says why they are only shown. */
-  private static final Pattern COMMANDS =
-      Pattern.compile("(?ms)^(?!<!-- not executed)[^\n]*\n\n?```sh\n(.+?)^```$");
+  private static final Path GUIDES = Script.CHECKOUT.resolve("docs/guides");
+  private static final Map<String, String> ENVIRONMENT =
+      Map.of(
+          "KABAR_DATA",
+          Path.of("target", "readme-stack").toAbsolutePath().toString(),
+          "KABAR_BUILD",
+          "no");
 
-  private static final Pattern PORT = Pattern.compile("localhost:(\\d{2,5})");
+  @BeforeAll
+  static void runReadme() throws Exception {
+    assertThat(List.of(8080, 8089)).as("the README's ports are free").allMatch(Ports::isFree);
+    assertSucceeds(Script.CHECKOUT.resolve("README.md"), Script.CHECKOUT);
+  }
 
-  /** In one shell, on a stack of its own, beside whatever else runs on this machine. */
+  @AfterAll
+  static void stopStack() throws Exception {
+    Script.run(ENVIRONMENT, List.of("./kabar", "down", "--wipe"));
+  }
+
   @Test
-  void itsCommandsRunInTheirOrder() throws IOException, InterruptedException {
-    String commands =
-        COMMANDS
-            .matcher(Files.readString(Script.CHECKOUT.resolve("README.md")))
-            .results()
-            .map(block -> block.group(1))
-            .collect(joining());
-    assertThat(commands).contains("./kabar up -d").doesNotContain("docker", "mvnw");
-    assertThat(PORT.matcher(commands).results().map(MatchResult::group))
-        .as("ports that the README's commands need, and somebody else has: stop that first")
-        .allMatch(port -> Ports.isFree(Integer.parseInt(port.replaceAll("\\D", ""))));
-    Map<String, String> environment =
-        Map.of("KABAR_DATA", Path.of("target", "readme-stack").toAbsolutePath().toString());
-    try {
-      Run run = Script.run(environment, List.of("sh", "-c", "set -eu\n" + commands));
+  void firstRequestYieldsAnItemizedReceipt() {
+    ServiceClient stub = ServiceClient.of(URI.create("http://localhost:8089"));
 
-      System.out.println(run.output());
-      assertThat(run.code()).as(run.output()).isZero();
-    } finally {
-      Script.run(environment, List.of("./kabar", "down", "--wipe"));
+    Kabar.patiently("the receipt")
+        .untilAsserted(
+            () ->
+                assertThat(stub.get("/__admin/inbox?address=sari@example.com").toString())
+                    .contains("INV/2026/0042", "Gayo coffee", "Ceramic mug"));
+  }
+
+  /** In a temporary folder, because some guides create files. */
+  @ParameterizedTest
+  @MethodSource("guides")
+  void commandsOfGuideSucceed(Path guide, @TempDir Path folder) throws Exception {
+    for (String name : List.of("kabar", "docs", "k8s")) {
+      Files.createSymbolicLink(folder.resolve(name), Script.CHECKOUT.resolve(name));
     }
+
+    assertSucceeds(GUIDES.resolve(guide), folder);
+  }
+
+  static List<Path> guides() throws IOException {
+    List<Path> guides = new ArrayList<>();
+    try (var pages = Files.list(GUIDES)) {
+      for (Path page : pages.sorted().toList()) {
+        if (!ShellBlocks.of(page).isEmpty()) {
+          guides.add(page.getFileName());
+        }
+      }
+    }
+    return guides;
+  }
+
+  private static void assertSucceeds(Path page, Path folder) throws Exception {
+    String script =
+        "set -eu; cd \"$1\"; curl() { command curl --fail-with-body \"$@\"; }\n"
+            + ShellBlocks.of(page);
+    Run run = Script.run(ENVIRONMENT, List.of("sh", "-c", script, "sh", folder.toString()));
+    assertThat(run.code()).as(run.output()).isZero();
   }
 }
