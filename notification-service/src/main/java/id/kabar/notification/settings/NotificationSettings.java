@@ -1,6 +1,5 @@
 package id.kabar.notification.settings;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,7 @@ public record NotificationSettings(
     @DefaultValue Ledger ledger,
     @DefaultValue DeadLetters deadLetters,
     @DefaultValue Redrive redrive,
-    @DefaultValue Resend resend,
-    @DefaultValue Orders orders) {
+    @DefaultValue Resend resend) {
 
   /**
    * Provider outages.
@@ -157,14 +155,4 @@ public record NotificationSettings(
    * @param perHour Maximum resent emails per hour, for all orders together.
    */
   public record Resend(@DefaultValue("5") int perOrder, @DefaultValue("100") int perHour) {}
-
-  /**
-   * Where order-service is: asked when somebody looks for an order's email or sends it again, and
-   * for the address where events carry none ({@code orders.events.addresses=false}).
-   *
-   * @param url such as {@code http://order-service:8080}
-   * @param tokenFile holds a token with the scopes {@code orders:read} and {@code orders:all},
-   *     where order-service asks for one; read at each call, so that it may be renewed
-   */
-  public record Orders(@Nullable String url, @Nullable Path tokenFile) {}
 }
