@@ -93,7 +93,8 @@ final class HelpLayout {
   private static String options(Help help) {
     CommandLine command = help.commandSpec().commandLine();
     boolean remote = command.getParent() == null || CommandGroup.OPERATE.contains(command);
-    return optionSection(help, "Options", option -> !isShared(option))
+    return optionSection(help, "Required options", OptionSpec::required)
+        + optionSection(help, "Options", option -> !option.required() && !isShared(option))
         + optionSection(help, "Remote deployment", option -> remote && isRemote(option))
         + optionSection(help, "Global options", option -> isShared(option) && !isRemote(option));
   }
