@@ -39,6 +39,8 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders) {
   }
 
   private boolean hasAddress(String recipient) {
-    return address.spellings().stream().anyMatch(recipient::equalsIgnoreCase);
+    return address.spellings().stream()
+        .map(StoredAddress::fold)
+        .anyMatch(StoredAddress.fold(recipient)::equals);
   }
 }
