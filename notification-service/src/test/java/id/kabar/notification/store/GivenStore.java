@@ -94,7 +94,7 @@ final class GivenStore implements AutoCloseable {
         new OrderPosition(previous.position().sequence() + 1, id(previous), null));
   }
 
-  static NewEmail copyOf(NewEmail original) {
+  static NewEmail shopCopyOf(NewEmail original) {
     return email(
         original.envelope().orderId(),
         original.envelope().type(),

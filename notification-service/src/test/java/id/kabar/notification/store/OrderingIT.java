@@ -1,10 +1,10 @@
 package id.kabar.notification.store;
 
-import static id.kabar.notification.store.GivenStore.copyOf;
 import static id.kabar.notification.store.GivenStore.email;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.refundAfter;
+import static id.kabar.notification.store.GivenStore.shopCopyOf;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,7 +97,7 @@ class OrderingIT {
 
   @Test
   void shopsCopyBlocksNoEmailOfTheCustomer() {
-    store.enqueue(receipt, copyOf(receipt), refund);
+    store.enqueue(receipt, shopCopyOf(receipt), refund);
     List<ClaimedEmail> claimed = store.claim();
     assertThat(claimed).hasSize(2);
 
@@ -111,7 +111,7 @@ class OrderingIT {
     store.enqueue(receipt);
     store.markSent(store.claimOnly(receipt));
 
-    assertThat(store.enqueue(receipt, copyOf(receipt))).isZero();
+    assertThat(store.enqueue(receipt, shopCopyOf(receipt))).isZero();
   }
 
   private void redrive(NewEmail email) {

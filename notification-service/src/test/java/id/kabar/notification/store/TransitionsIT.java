@@ -1,9 +1,9 @@
 package id.kabar.notification.store;
 
-import static id.kabar.notification.store.GivenStore.copyOf;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.refundAfter;
+import static id.kabar.notification.store.GivenStore.shopCopyOf;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -197,7 +197,7 @@ class TransitionsIT {
   @Test
   void previousVersionCanClaimOnlyTheCustomersReceipts() {
     NewEmail other = receipt();
-    store.enqueue(other, copyOf(other), refundAfter(other));
+    store.enqueue(other, shopCopyOf(other), refundAfter(other));
 
     List<String> claimed =
         store.texts(
