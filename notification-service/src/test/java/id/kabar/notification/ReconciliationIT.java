@@ -82,6 +82,7 @@ class ReconciliationIT extends SeveralInstances {
 
     awaitBalance(Map.of("expected", 11, "sent", 11));
     assertThat(lost).allMatch(each -> PROVIDER.callsFor(each.id) == 1);
+    assertThat(operator.get("/orders/" + lost.getFirst().order).toString()).contains("RECOVERED");
 
     assertThat(
             instances.stream()

@@ -8,6 +8,7 @@ enum EmailState {
   DELIVERED("was delivered", 0),
   BOUNCED("bounced; resend it to a corrected address", 2),
   DEAD_LETTER("failed", 2),
+  MISSING("was lost before it was queued, and is being recovered", 2),
   DISCARDED("was discarded by an operator", 0),
   ERASED("was not sent because the customer was erased", 0),
   PRUNED("is older than the retained history", 0);

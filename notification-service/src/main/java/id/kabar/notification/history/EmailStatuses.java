@@ -63,7 +63,7 @@ class EmailStatuses {
     }
     for (OrderEvent event : events) {
       if (records.emails().stream().noneMatch(email -> email.isAbout(event))) {
-        Progress now = notReceived(event);
+        Progress now = notReceived(event, records);
         statuses.add(
             new EmailStatus(
                 event.eventId(),
@@ -80,10 +80,13 @@ class EmailStatuses {
     return statuses;
   }
 
-  private Progress notReceived(OrderEvent event) {
+  private Progress notReceived(OrderEvent event, OrderRecords records) {
     Instant at = event.occurredAt();
     if (event.state().equals("DISCARDED")) {
       return new Progress(EmailState.DISCARDED, at);
+    }
+    if (records.isMissing(event)) {
+      return new Progress(EmailState.MISSING, at, "reconciliation to recover the lost event", null);
     }
     if (event.waitsFor() != null) {
       return new Progress(EmailState.WAITING, at, event.waitsFor(), event.until());

@@ -59,6 +59,9 @@ class HistoryQueries {
         and (d.cause <> 'BOUNCED' or a.action = 'DISCARD')
       """;
 
+  private static final String LOSSES =
+      "select * from expected_event where order_id = ? and (recovered_at is not null or status = 'MISSING')";
+
   private static final String SENT_PER_MINUTE =
       """
       select m.minute, count(p.sent_at) as emails
@@ -99,7 +102,8 @@ class HistoryQueries {
         deadLetters.ofOrder(order, ids),
         jdbc.sql(ATTEMPTS).param("emails", ids).query(OrderRecords.Attempt.class).list(),
         jdbc.sql(ACTIONS).param("order", order).query(OrderRecords.Action.class).list(),
-        jdbc.sql(REPORTS).param("emails", ids).query(OrderRecords.Report.class).list());
+        jdbc.sql(REPORTS).param("emails", ids).query(OrderRecords.Report.class).list(),
+        jdbc.sql(LOSSES).param(order).query(OrderRecords.Loss.class).list());
   }
 
   /** Returns the last hour. */

@@ -1,5 +1,6 @@
 package id.kabar.notification.history;
 
+import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.deadletter.Letter;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +14,8 @@ record OrderRecords(
     List<Letter> deadLetters,
     List<Attempt> attempts,
     List<Action> actions,
-    List<Report> reports) {
+    List<Report> reports,
+    List<Loss> losses) {
 
   /** A failed attempt. */
   record Attempt(
@@ -35,6 +37,22 @@ record OrderRecords(
 
   /** A provider's delivery report. */
   record Report(UUID eventId, Instant at, String kind, @Nullable String detail) {}
+
+  /**
+   * An event that reconciliation found missing; {@code recoveredAt} is null until it is recovered.
+   */
+  record Loss(UUID eventId, String type, Instant statusAt, @Nullable Instant recoveredAt) {}
+
+  /** A payment of version 0.1.0 has no event id, and is matched by its type. */
+  boolean isMissing(OrderEvent event) {
+    return losses.stream()
+        .filter(each -> each.recoveredAt() == null)
+        .anyMatch(
+            each ->
+                event.eventId() == null
+                    ? each.type().equals(event.type())
+                    : each.eventId().equals(event.eventId()));
+  }
 
   boolean isEmpty() {
     return emails.isEmpty() && deadLetters.isEmpty();

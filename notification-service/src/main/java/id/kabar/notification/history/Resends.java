@@ -167,6 +167,12 @@ class Resends {
 
   /** The customer would get two emails if an earlier one could still be sent. */
   private void requireFinished(OrderEvent event, List<StoredEmail> earlier, OrderRecords records) {
+    if (earlier.isEmpty() && records.isMissing(event)) {
+      throw Problems.of(
+          HttpStatus.CONFLICT,
+          "event-missing",
+          "This email's event was lost. Reconciliation recovers it automatically, so a resend would be a duplicate. If it stays missing, `kabar reconcile` shows why.");
+    }
     boolean expected =
         earlier.isEmpty()
             && unreadable(event, records).findAny().isEmpty()

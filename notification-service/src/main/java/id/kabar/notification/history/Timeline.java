@@ -37,6 +37,7 @@ final class Timeline {
       timeline.add(order.createdAt(), "ORDERED", "ordered", null, null);
     }
     timeline.events(events, records);
+    records.losses().forEach(timeline::loss);
     records.emails().forEach(timeline::email);
     records.attempts().forEach(timeline::attempt);
     records.reports().forEach(report -> timeline.report(report, records));
@@ -71,6 +72,25 @@ final class Timeline {
       add(at, "PAID", "paid", id, null);
     } else {
       add(at, "EVENT", kinds.nameOf(type) + " recorded", id, type);
+    }
+  }
+
+  private void loss(OrderRecords.Loss loss) {
+    String event = "the " + kinds.nameOf(loss.type()) + " event";
+    if (loss.recoveredAt() == null) {
+      add(
+          loss.statusAt(),
+          "MISSING",
+          event + " was published but is missing",
+          loss.eventId(),
+          null);
+    } else {
+      add(
+          loss.recoveredAt(),
+          "RECOVERED",
+          event + " was missing and was recovered from order-service",
+          loss.eventId(),
+          null);
     }
   }
 
