@@ -19,7 +19,7 @@ import org.springframework.test.context.ContextConfiguration;
 class ReleasedSettingsIT {
 
   @Test
-  void settingsOf2577262AreAccepted(@Autowired ReleasedSettings released) {
+  void releasedSettingsAreAccepted(@Autowired ReleasedSettings released) {
     assertThat(released.unread()).containsExactly(ReleasedSettings.NEVER_READ);
   }
 }
