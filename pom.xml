@@ -176,6 +176,11 @@
 				<version>${springdoc.version}</version>
 			</dependency>
 			<dependency>
+				<groupId>org.springdoc</groupId>
+				<artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+				<version>${springdoc.version}</version>
+			</dependency>
+			<dependency>
 				<groupId>io.github.resilience4j</groupId>
 				<artifactId>resilience4j-spring-boot4</artifactId>
 				<version>${resilience4j.version}</version>

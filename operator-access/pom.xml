@@ -23,8 +23,7 @@
 		</dependency>
 		<dependency>
 			<groupId>org.springdoc</groupId>
-			<artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
-			<optional>true</optional>
+			<artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.kafka</groupId>

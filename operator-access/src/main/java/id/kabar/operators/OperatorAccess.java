@@ -1,5 +1,6 @@
 package id.kabar.operators;
 
+import id.kabar.operators.openapi.OpenApiConventions;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +15,7 @@ import org.springframework.security.core.userdetails.UsernameNotFoundException;
 /** To be imported: the accounts of {@link OperatorSettings}, and what asks for them. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(OperatorSettings.class)
-@Import(OperatorAccountsDiagnostic.class)
+@Import({OperatorAccountsDiagnostic.class, OpenApiConventions.class})
 public class OperatorAccess {
 
   private static final Logger log = LoggerFactory.getLogger(OperatorAccess.class);

@@ -9,6 +9,7 @@ import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.Handover;
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -82,6 +83,7 @@ class EmailController {
    */
   record TestResult(boolean accepted, String answer, @Nullable String settings) {}
 
+  @Operation(operationId = "previewExample", summary = "Render an example email")
   @GetMapping("/preview")
   ExamplePreview preview(
       @RequestParam(required = false) @Nullable String kind,
@@ -89,6 +91,9 @@ class EmailController {
     return previewFields(new ExampleRequest(null, kind, locale, null));
   }
 
+  @Operation(
+      operationId = "previewCustomExample",
+      summary = "Render an email from the given fields")
   @PostMapping("/preview")
   ExamplePreview previewFields(@RequestBody ExampleRequest request) {
     Email email = render(request);
@@ -102,6 +107,7 @@ class EmailController {
         templates.failure());
   }
 
+  @Operation(operationId = "sendTestEmail", summary = "Send a test email")
   @PostMapping("/test")
   TestResult test(@RequestBody ExampleRequest request) {
     if (request.to() == null || !Addresses.isValid(request.to().strip())) {
@@ -118,6 +124,7 @@ class EmailController {
     }
   }
 
+  @Operation(operationId = "getTemplates", summary = "Get the built-in templates")
   @GetMapping("/templates")
   Map<String, String> builtInTemplates() {
     return templates.builtInSources();

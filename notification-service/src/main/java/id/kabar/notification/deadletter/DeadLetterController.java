@@ -4,6 +4,7 @@ import id.kabar.notification.operator.Problems;
 import id.kabar.notification.store.AuditLog;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.DeadLetters;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Instant;
@@ -49,6 +50,7 @@ class DeadLetterController {
     this.audit = audit;
   }
 
+  @Operation(hidden = true)
   @GetMapping("/")
   ModelAndView page() {
     return new ModelAndView("forward:/dead-letters/index.html");
@@ -57,6 +59,7 @@ class DeadLetterController {
   /** One page; the next one starts after {@code next}, if there is any. */
   record Page(List<DeadLetterSummary> letters, @Nullable Long next) {}
 
+  @Operation(operationId = "listDeadLetters", summary = "List dead letters")
   @GetMapping
   Page list(
       @RequestParam @Nullable Cause cause,
@@ -72,6 +75,7 @@ class DeadLetterController {
     return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
   }
 
+  @Operation(operationId = "countDeadLetters", summary = "Count dead letters by cause and state")
   @GetMapping("/causes")
   Map<Cause, Map<Letter.State, Long>> causes() {
     return letters.causes();
@@ -96,6 +100,7 @@ class DeadLetterController {
       List<Letter.Act> history,
       @Nullable Obstacle obstacle) {}
 
+  @Operation(operationId = "getDeadLetter", summary = "Get a dead letter")
   @GetMapping("/{id:[^.]+}") // files of the page have a dot
   Whole show(
       @PathVariable long id,
@@ -126,6 +131,7 @@ class DeadLetterController {
    */
   record ReplayOne(@Nullable Boolean force, @Nullable String reason) {}
 
+  @Operation(operationId = "replayDeadLetter", summary = "Replay a dead letter")
   @PostMapping("/{id}/replay")
   Letter replay(
       @PathVariable long id,
@@ -145,6 +151,7 @@ class DeadLetterController {
 
   record Discard(@Nullable String reason) {}
 
+  @Operation(operationId = "discardDeadLetter", summary = "Discard a dead letter")
   @PostMapping("/{id}/discard")
   Letter discard(@PathVariable long id, @RequestBody Discard request, Principal operator) {
     existing(id);

@@ -4,6 +4,7 @@ import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.operators.StoredAddress;
+import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Clock;
 import java.time.Instant;
@@ -53,6 +54,7 @@ class ErasureController {
     this.clock = clock;
   }
 
+  @Operation(operationId = "eraseCustomer", summary = "Erase a customer's personal data")
   @PostMapping("/erasures")
   ErasureResult erase(@RequestBody ErasureRequest request, Principal operator) {
     List<String> addresses = request.addresses();

@@ -5,6 +5,7 @@ import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.store.AuditLog;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Instant;
@@ -74,6 +75,7 @@ class HistoryController {
     this.audit = audit;
   }
 
+  @Operation(operationId = "getOrderHistory", summary = "Get an order's email history")
   @GetMapping("/orders/{order}")
   OrderHistory show(
       @PathVariable UUID order,
@@ -98,6 +100,7 @@ class HistoryController {
     return found;
   }
 
+  @Operation(operationId = "findOrders", summary = "Find orders by customer or number")
   @GetMapping("/orders")
   FoundOrders find(
       @RequestParam(defaultValue = "") String customer,
@@ -115,6 +118,7 @@ class HistoryController {
     return new FoundOrders(found.stream().map(FoundOrder::of).toList());
   }
 
+  @Operation(operationId = "resendEmail", summary = "Resend an email")
   @PostMapping("/orders/{order}/emails")
   OrderHistory resend(
       @PathVariable UUID order, @RequestBody ResendRequest request, Principal operator) {
@@ -122,6 +126,7 @@ class HistoryController {
     return histories.find(order, false).orElseThrow();
   }
 
+  @Operation(summary = "Render one of an order's emails")
   @GetMapping("/orders/{order}/emails/{email}/preview")
   EmailPreview previewEmail(
       @PathVariable UUID order,
@@ -134,6 +139,7 @@ class HistoryController {
     return preview;
   }
 
+  @Operation(operationId = "countSentEmails", summary = "Count sent emails per minute")
   @GetMapping("/sent")
   List<HistoryQueries.Minute> sent() {
     return queries.sentPerMinute();

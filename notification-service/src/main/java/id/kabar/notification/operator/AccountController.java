@@ -1,6 +1,7 @@
 package id.kabar.notification.operator;
 
 import id.kabar.operators.Role;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -12,6 +13,7 @@ class AccountController {
 
   record Account(String name, Role role) {}
 
+  @Operation(operationId = "getAccount", summary = "Get the current operator and permissions")
   @GetMapping("/me")
   Account account(HttpServletRequest request) {
     Role role =

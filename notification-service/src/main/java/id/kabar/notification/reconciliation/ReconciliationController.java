@@ -1,6 +1,7 @@
 package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.operator.Problems;
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -20,6 +21,7 @@ class ReconciliationController {
     this.reports = reports;
   }
 
+  @Operation(summary = "Get the reconciliation balance")
   @GetMapping("/reconciliation")
   ReconciliationReport getReconciliation(
       @RequestParam(required = false) @Nullable String from,

@@ -1,6 +1,7 @@
 package id.kabar.notification.webhooks;
 
 import id.kabar.notification.operator.Problems;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ record WebhookController(Signatures signatures, Reports reports) {
 
   private static final int LARGEST = 65_536;
 
+  @Operation(hidden = true)
   @PostMapping("/webhooks/email")
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void take(HttpServletRequest request) throws IOException {

@@ -1,5 +1,6 @@
 package id.kabar.operators.diagnostics;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ public class DiagnosticsController {
 
   record CheckResult(String name, List<Finding> findings) {}
 
+  @Operation(summary = "Check the service's configuration")
   @GetMapping(path = "/diagnostics", produces = MediaType.APPLICATION_JSON_VALUE)
   DiagnosticsReport diagnostics() {
     return runAll(TIMEOUT);

@@ -2,6 +2,7 @@ package id.kabar.operators.openapi;
 
 import static id.kabar.operators.openapi.RecordSchemas.ofType;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -17,21 +18,33 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springdoc.core.providers.ObjectMapperProvider;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.env.Environment;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adds what a generated client needs: required and nullable fields, errors, and operator
  * authentication as the default.
  */
 @Configuration(proxyBeanMethods = false)
+@PropertySource("classpath:openapi-defaults.properties")
 public class OpenApiConventions {
 
   private static final String SCHEMAS = "#/components/schemas/";
 
+  /**
+   * springdoc inspects types with Jackson 2, which fails on the overloaded setters of ObjectNode.
+   */
+  @JsonAutoDetect(setterVisibility = JsonAutoDetect.Visibility.NONE)
+  private interface WithoutSetters {}
+
   @Bean
-  ModelConverter recordSchemas() {
+  ModelConverter recordSchemas(ObjectProvider<ObjectMapperProvider> mappers) {
+    mappers.ifAvailable(it -> it.jsonMapper().addMixIn(ObjectNode.class, WithoutSetters.class));
     return new RecordSchemas();
   }
 

@@ -1,6 +1,5 @@
 package id.kabar.orders.api;
 
-import id.kabar.operators.openapi.OpenApiConventions;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
@@ -13,12 +12,10 @@ import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.OperationCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.MethodParameter;
 
 /** Adds this service's tokens and idempotency keys to the shared OpenAPI conventions. */
 @Configuration(proxyBeanMethods = false)
-@Import(OpenApiConventions.class)
 class ApiDescription {
 
   @Bean

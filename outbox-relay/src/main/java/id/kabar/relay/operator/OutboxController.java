@@ -4,6 +4,7 @@ import static id.kabar.relay.operator.OperatorProblems.requireReason;
 
 import id.kabar.relay.OutboxMonitor;
 import id.kabar.relay.OutboxStatus;
+import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
    */
   record Switched(boolean paused, boolean changed) {}
 
+  @Operation(operationId = "getOutboxStatus", summary = "Get the outbox status")
   @GetMapping
   Status status() {
     OutboxStatus outbox = monitor.look();
@@ -85,6 +87,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
   }
 
   /** Answers when no relay publishes any more. */
+  @Operation(operationId = "pauseRelays", summary = "Pause all relays")
   @PostMapping("/pause")
   Switched pause(@RequestBody Reason why, Principal operator) {
     String reason = requireReason(why.reason(), "Pausing stops all relays and is audited");
@@ -93,6 +96,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
     return new Switched(true, changed);
   }
 
+  @Operation(operationId = "resumeRelays", summary = "Resume all relays")
   @PostMapping("/resume")
   Switched resume(@RequestBody(required = false) @Nullable Reason why, Principal operator) {
     boolean changed = pause.resume(operator.getName(), why == null ? null : why.reason());

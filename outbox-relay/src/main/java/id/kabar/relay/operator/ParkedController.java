@@ -3,6 +3,7 @@ package id.kabar.relay.operator;
 import static id.kabar.relay.operator.OperatorProblems.problem;
 import static id.kabar.relay.operator.OperatorProblems.requireReason;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
 import java.util.UUID;
@@ -51,6 +52,7 @@ record ParkedController(ParkedEvents parked) {
   /** How many events were selected, and whether anything was done to them. */
   record Result(int selected, boolean dryRun) {}
 
+  @Operation(operationId = "listParkedEvents", summary = "List parked events")
   @GetMapping
   Page list(
       @RequestParam(required = false) @Nullable UUID id,
@@ -79,21 +81,25 @@ record ParkedController(ParkedEvents parked) {
         .with("error", error);
   }
 
+  @Operation(operationId = "retryParkedEvents", summary = "Retry matching parked events")
   @PostMapping("/retry")
   Result retry(@RequestBody Selection selection, Principal operator) {
     return carryOut(ParkedEvents.Action.RETRY, selection, operator);
   }
 
+  @Operation(operationId = "discardParkedEvents", summary = "Discard matching parked events")
   @PostMapping("/discard")
   Result discard(@RequestBody Selection selection, Principal operator) {
     return carryOut(ParkedEvents.Action.DISCARD, selection, operator);
   }
 
+  @Operation(operationId = "retryParkedEvent", summary = "Retry a parked event")
   @PostMapping("/{id}/retry")
   Result retry(@PathVariable UUID id, Principal operator) {
     return found(id, carryOut(ParkedEvents.Action.RETRY, only(id, null), operator));
   }
 
+  @Operation(operationId = "discardParkedEvent", summary = "Discard a parked event")
   @PostMapping("/{id}/discard")
   Result discard(
       @PathVariable UUID id,

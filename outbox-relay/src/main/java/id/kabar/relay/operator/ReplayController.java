@@ -4,6 +4,7 @@ import static id.kabar.relay.operator.OperatorProblems.problem;
 import static id.kabar.relay.operator.OperatorProblems.requireReason;
 
 import id.kabar.relay.OutboxMonitor;
+import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -58,6 +59,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
   /** How many events a cancelled replay will not send any more. */
   record Cancelled(int unsent) {}
 
+  @Operation(operationId = "startReplay", summary = "Replay archived events")
   @PostMapping
   Result replay(@RequestBody Selection selection, Principal operator) {
     Criteria which = criteria(selection);
@@ -118,11 +120,13 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
     return time;
   }
 
+  @Operation(operationId = "listReplays", summary = "List replays")
   @GetMapping
   List<Replays.Replay> list() {
     return replays.list();
   }
 
+  @Operation(operationId = "getReplay", summary = "Get a replay")
   @GetMapping("/{id}")
   Replays.Replay find(@PathVariable long id) {
     return replays
@@ -131,6 +135,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
             () -> problem(HttpStatus.NOT_FOUND, "no-such-replay", "There is no replay " + id));
   }
 
+  @Operation(operationId = "cancelReplay", summary = "Cancel a replay")
   @PostMapping("/{id}/cancel")
   Cancelled cancel(@PathVariable long id, Principal operator) {
     int unsent =
