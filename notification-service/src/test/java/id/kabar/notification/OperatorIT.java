@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.testservers.OpenApiTools;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -185,5 +188,19 @@ class OperatorIT extends RunningService {
             .with("Sec-Fetch-Mode", "navigate")
             .with("Sec-Fetch-Dest", "document");
     assertThat(link.call("GET", "/dead-letters/", null).status()).isEqualTo(200);
+  }
+
+  @Test
+  void openApiDescriptionPassesRedocly(@TempDir Path folder) throws Exception {
+    JsonNode api = get("/v3/api-docs");
+
+    assertThat(api.at("/components/schemas/DeadLetterPage/required").values())
+        .extracting(JsonNode::asString)
+        .containsExactlyInAnyOrderElementsOf(get("/dead-letters").propertyNames());
+    assertThat(api.at("/paths/~1dead-letters/get/parameters").findValuesAsString("required"))
+        .containsOnly("false");
+    assertThat(api.at("/components/schemas/EmailExampleRequest/properties").propertyNames())
+        .contains("to");
+    assertThat(new OpenApiTools(folder, api.toString()).lint()).contains("is valid");
   }
 }

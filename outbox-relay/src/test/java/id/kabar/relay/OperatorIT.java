@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.relay.GivenTopic.Message;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.OpenApiTools;
 import id.kabar.testservers.TestKafka;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatusCode;
@@ -227,5 +230,16 @@ class OperatorIT {
   private static List<String> audit() {
     return outbox.texts(
         "select concat(operator, ' ', action, ' ', count, ' ', selected, ': ', reason) from outbox_audit order by at");
+  }
+
+  @Test
+  void openApiDescriptionPassesRedocly(@TempDir Path folder) throws Exception {
+    JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
+
+    assertThat(api.at("/components/schemas/ParkedSelection/properties").propertyNames())
+        .contains("error");
+    assertThat(api.at("/components/schemas/ReplaySelection/properties").propertyNames())
+        .contains("firstId");
+    assertThat(new OpenApiTools(folder, api.toString()).lint()).contains("is valid");
   }
 }
