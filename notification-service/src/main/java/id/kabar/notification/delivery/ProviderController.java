@@ -7,6 +7,7 @@ import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.Backlog;
 import id.kabar.notification.store.Inbox;
+import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,7 @@ class ProviderController {
     this.orderService = orderService;
   }
 
+  @Operation(operationId = "getSendingStatus", summary = "Get the sending status")
   @GetMapping
   ProviderStatus status() {
     SendingStatus status = sending.refresh();
@@ -93,21 +95,25 @@ class ProviderController {
         table.commands());
   }
 
+  @Operation(summary = "Check the provider logins without sending")
   @PostMapping("/check")
   LoginChecks checkLogins() {
     return new LoginChecks(LoginCheck.runAll(providers));
   }
 
+  @Operation(operationId = "pauseSending", summary = "Pause sending")
   @PostMapping("/pause")
   ProviderStatus pause(@RequestBody CommandRequest request, Principal operator) {
     return apply(ManualControl.PAUSED, request, operator);
   }
 
+  @Operation(operationId = "resumeSending", summary = "Resume automatic sending")
   @PostMapping("/resume")
   ProviderStatus resume(@RequestBody CommandRequest request, Principal operator) {
     return apply(ManualControl.AUTOMATIC, request, operator);
   }
 
+  @Operation(operationId = "forceSending", summary = "Send despite an outage")
   @PostMapping("/force")
   ProviderStatus force(@RequestBody CommandRequest request, Principal operator) {
     return apply(ManualControl.FORCED, request, operator);

@@ -3,6 +3,7 @@ package id.kabar.notification.delivery;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.store.WaitingEmail;
 import id.kabar.notification.store.WaitingEmails;
+import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
 import java.util.UUID;
@@ -35,12 +36,14 @@ class WaitingEmailController {
     this.emails = emails;
   }
 
+  @Operation(operationId = "listWaitingEmails", summary = "List waiting emails")
   @GetMapping
   WaitingEmailList listWaiting(@RequestParam(defaultValue = "100") int limit) {
     Problems.within("limit", limit, MAX_LIMIT);
     return new WaitingEmailList(emails.list(limit));
   }
 
+  @Operation(operationId = "discardWaitingEmail", summary = "Discard a waiting email")
   @PostMapping("/{eventId}/discard")
   DiscardedEmail discardWaiting(
       @PathVariable UUID eventId, @RequestBody DiscardEmailRequest request, Principal operator) {
