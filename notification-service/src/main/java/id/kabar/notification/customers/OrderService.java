@@ -1,7 +1,6 @@
 package id.kabar.notification.customers;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import id.kabar.notification.event.OrderPaid;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import java.time.Duration;
@@ -31,23 +30,6 @@ public class OrderService {
     this.client = client;
   }
 
-  /**
-   * The event with the customer's address.
-   *
-   * @throws OrderUnknown if order-service does not tell it
-   */
-  public OrderPaid withCustomer(OrderPaid paid) {
-    if (!paid.customerEmail().equals(WITHHELD)) {
-      return paid;
-    }
-    Customer customer = customer(paid.orderId());
-    return paid.to(customer.customerEmail(), customer.customerName());
-  }
-
-  /** Whom an order's email goes to, written as mail servers take it. */
-  @JsonIgnoreProperties(ignoreUnknown = true) // a newer order-service tells more
-  public record Customer(String customerEmail, @Nullable String customerName) {}
-
   /** An order, as far as its email needs it. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Order(
@@ -64,20 +46,6 @@ public class OrderService {
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Orders(List<Order> orders) {}
-
-  /**
-   * Where the event of an order's payment is.
-   *
-   * @param state NONE, WAITING or PUBLISHED
-   * @param waitsFor completes the sentence "It waits for …"
-   * @param until when it is tried again
-   */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Event(String state, @Nullable String waitsFor, @Nullable Instant until) {}
-
-  public Customer customer(UUID order) {
-    return get(Customer.class, "/orders/{order}/customer", order);
-  }
 
   /** Returns the fields that an event omits when {@code orders.events.addresses} is false. */
   public ObjectNode personalFields(UUID order, UUID event) {
@@ -102,10 +70,6 @@ public class OrderService {
 
   public Order order(UUID order) {
     return get(Order.class, "/orders/{order}", order);
-  }
-
-  public Event event(UUID order) {
-    return get(Event.class, "/orders/{order}/event", order);
   }
 
   /** The latest orders of a mailbox. */

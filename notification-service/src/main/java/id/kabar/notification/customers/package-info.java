@@ -1,4 +1,4 @@
-/** What only order-service knows: whom an email goes to, and how an order stands. */
+/** Orders and their personal data, read from order-service. */
 @NullMarked
 package id.kabar.notification.customers;
 

@@ -1,4 +1,4 @@
-package id.kabar.notification.event;
+package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -10,14 +10,12 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import id.kabar.notification.event.OrderPaid.UnreadableRecord;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Currency;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class OrderPaidTest {
+class EmailKindsTest {
+
+  private static final GivenContent CONTENT = new GivenContent();
 
   private static final String TYPE = "id.kabar.OrderPaid.v1";
   private static final String ADDRESS = "budi.santoso@example.com";
@@ -42,17 +42,11 @@ class OrderPaidTest {
 
   @Test
   void readsWhatOrderServiceWrites() {
-    assertThat(read(EVENT))
-        .isEqualTo(
-            new OrderPaid(
-                UUID.fromString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01"),
-                UUID.fromString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02"),
-                ADDRESS,
-                15_000_000,
-                Currency.getInstance("IDR"),
-                Instant.parse("2026-11-30T10:15:30.123456Z"),
-                null,
-                null));
+    Envelope envelope = read(EVENT);
+    assertThat(envelope.eventId()).hasToString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01");
+    assertThat(envelope.orderId()).hasToString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02");
+    assertThat(envelope.type()).isEqualTo(TYPE);
+    assertThat(envelope.data()).asString(UTF_8).isEqualTo(EVENT);
   }
 
   @ParameterizedTest
@@ -64,28 +58,29 @@ class OrderPaidTest {
         "'in English'|       | ' a\\r\\nBcc: x ' | a Bcc: x",
         "''          |       | ' '              |"
       })
-  void languageAndNameHelpWhereTheyCan(
+  void readsLocaleAndNameLeniently(
       String tag, @Nullable String locale, String given, @Nullable String name) {
-    OrderPaid paid =
+    Envelope envelope =
         read(
             EVENT.replaceFirst(
                 "\\{",
                 Matcher.quoteReplacement(
                     "{\"customerLocale\":\"" + tag + "\",\"customerName\":\"" + given + "\",")));
+    var paid = new EventData(EventJson.parse(envelope.data()));
     assertThat(paid.customerLocale())
         .isEqualTo(locale == null ? null : Locale.forLanguageTag(locale));
-    assertThat(paid.customerName()).isEqualTo(name);
+    assertThat(paid.text("customerName")).isEqualTo(name == null ? "" : name);
   }
 
   @Test
   void fieldsOfLaterMinorVersionsAreIgnored() {
     String newer = EVENT.replace("{\"eventId\"", "{\"loyalty\":{\"points\":[1,2]},\"eventId\"");
-    assertThat(read(newer)).isEqualTo(read(EVENT));
+    assertThat(CONTENT.email(read(newer))).isEqualTo(CONTENT.email(read(EVENT)));
   }
 
   @Test
   void namesAndAddressesInAnyScriptSurvive() {
-    assertThat(read(EVENT.replace(ADDRESS, "büdi+🎉@exämple.id")).customerEmail())
+    assertThat(CONTENT.email(read(EVENT.replace(ADDRESS, "büdi+🎉@exämple.id"))).to())
         .isEqualTo("büdi+🎉@exämple.id");
   }
 
@@ -101,13 +96,12 @@ class OrderPaidTest {
         arguments("not a JSON object", "\"" + "x".repeat(1000) + "\""),
         arguments("not a JSON object", "[" + EVENT + "]"),
         arguments("not a JSON object", "null"),
-        arguments("more than 65536 bytes", "\"" + "x".repeat(999_998) + "\""),
+        arguments("more than 1048576 bytes", "\"" + "x".repeat(1_048_576) + "\""),
         arguments("eventId is missing", EVENT.replace("eventId", "eventID")),
         arguments(
-            "eventId is not what it should be",
-            EVENT.replace("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01", "1")),
+            "eventId is not a UUID", EVENT.replace("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01", "1")),
         arguments(
-            "eventId is not what it should be",
+            "eventId is not a UUID",
             EVENT.replace("\"01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01\"", "1")),
         arguments("orderId is missing", EVENT.replace("orderId", "order")),
         arguments("customerEmail is missing", EVENT.replace("\"" + ADDRESS + "\"", "null")),
@@ -118,15 +112,13 @@ class OrderPaidTest {
         arguments("customerEmail is not one address", EVENT.replace(ADDRESS, "Budi <a@b.id>")),
         arguments(
             "customerEmail is not one address", EVENT.replace(ADDRESS, "a".repeat(250) + "@b.id")),
-        arguments(
-            "totalAmount is not what it should be", EVENT.replace("15000000", "\"15000000\"")),
-        arguments("totalAmount is not what it should be", EVENT.replace("15000000", "1.5")),
-        arguments(
-            "totalAmount is not what it should be", EVENT.replace("15000000", "9".repeat(30))),
+        arguments("totalAmount is not an integer", EVENT.replace("15000000", "\"15000000\"")),
+        arguments("totalAmount is not an integer", EVENT.replace("15000000", "1.5")),
+        arguments("totalAmount is out of range", EVENT.replace("15000000", "9".repeat(30))),
         arguments("totalAmount is out of range", EVENT.replace("15000000", "0")),
         arguments("totalAmount is out of range", EVENT.replace("15000000", "-1")),
         arguments("totalAmount is out of range", EVENT.replace("15000000", "9007199254740992")),
-        arguments("currency is not what it should be", EVENT.replace("IDR", "ABC")),
+        arguments("currency is not an ISO 4217 code", EVENT.replace("IDR", "ABC")),
         arguments("paidAt is not a time", EVENT.replace("2026-11-30T", "2026-13-30T")),
         arguments("paidAt is out of range", EVENT.replace("2026-11-30T", "0000-11-30T")),
         arguments("paidAt is out of range", EVENT.replace("2026-11-30T", "+10000-11-30T")),
@@ -135,7 +127,7 @@ class OrderPaidTest {
 
   @ParameterizedTest
   @MethodSource("poison")
-  void poisonSaysWhatIsWrongWithoutQuotingIt(String reason, String value) {
+  void namesTheErrorWithoutQuotingTheRecord(String reason, String value) {
     assertThatExceptionOfType(UnreadableRecord.class)
         .isThrownBy(() -> read(value))
         .satisfies(
@@ -188,20 +180,22 @@ class OrderPaidTest {
   @ParameterizedTest
   @NullAndEmptySource
   void nothingIsPoison(byte[] value) {
-    assertThatExceptionOfType(UnreadableRecord.class).isThrownBy(() -> OrderPaid.read(TYPE, value));
+    assertThatExceptionOfType(UnreadableRecord.class)
+        .isThrownBy(() -> CONTENT.kinds.read(TYPE, value));
   }
 
   @Test
   void anotherEncodingIsPoisonOrReadRightly() {
-    assertThat(OrderPaid.read(TYPE, EVENT.getBytes(UTF_16)).customerEmail()).isEqualTo(ADDRESS);
+    assertThat(CONTENT.email(CONTENT.kinds.read(TYPE, EVENT.getBytes(UTF_16))).to())
+        .isEqualTo(ADDRESS);
   }
 
   @ParameterizedTest
   @NullAndEmptySource
-  @ValueSource(strings = {"OrderPaid", "id.kabar.OrderPaid.v2", "id.kabar.OrderCancelled.v1"})
-  void unknownTypesAreRefused(String type) {
+  @ValueSource(strings = {"OrderPaid", "id.kabar.OrderPaid.v2", "id.kabar.OrderMoved.v1"})
+  void rejectsUnknownTypes(String type) {
     assertThatExceptionOfType(UnreadableRecord.class)
-        .isThrownBy(() -> OrderPaid.read(type, EVENT.getBytes(UTF_8)));
+        .isThrownBy(() -> CONTENT.kinds.read(type, EVENT.getBytes(UTF_8)));
   }
 
   @Test
@@ -209,7 +203,7 @@ class OrderPaidTest {
     assertThat(read(EVENT).toString()).contains("01939c5a").doesNotContain("budi");
   }
 
-  private OrderPaid read(String value) {
-    return OrderPaid.read(TYPE, value.getBytes(UTF_8));
+  private Envelope read(String value) {
+    return CONTENT.kinds.read(TYPE, value.getBytes(UTF_8));
   }
 }
