@@ -1,0 +1,47 @@
+package id.kabar.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.history.Figures;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.systemtests.Shop.Purchase;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The history check accounts for what operators do; it runs after the test. */
+@ExtendWith(RunningKabar.class)
+class OperatorActionsCheckIT {
+
+  private static final Map<String, Object> REASON = Map.of("reason", "test");
+
+  @Test
+  void countsDiscardedErasedAndResentEmailsAndIgnoresTestEmails(Kabar kabar) throws Exception {
+    ServiceClient notifications = kabar.operator().service();
+    Figures before = kabar.figures();
+    Purchase resent = kabar.shop().buy();
+    kabar.awaitState(kabar.eventOf(resent), "SENT");
+    kabar.awaitPublished();
+
+    notifications.post("/orders/" + resent.orderId() + "/emails", REASON);
+    assertThat(
+            notifications
+                .post("/email/test", Map.of("to", "me@example.com"))
+                .get("accepted")
+                .asBoolean())
+        .isTrue();
+    notifications.post("/provider/pause", REASON);
+    Purchase discarded = kabar.shop().buy();
+    Purchase erased = kabar.shop().buy();
+    kabar.awaitPublished();
+    kabar.awaitConsumed();
+    notifications.post("/waiting-emails/" + kabar.eventOf(discarded) + "/discard", REASON);
+    Script.Run erase = Script.run(kabar, "./kabar", "erase", "--address", erased.email());
+    assertThat(erase.code()).as(erase.output()).isZero();
+    notifications.post("/provider/resume", REASON);
+
+    Figures after = kabar.settle().figures();
+    assertThat(after.mailed() - before.mailed()).isEqualTo(2);
+    assertThat(after.withheld() - before.withheld()).isEqualTo(2);
+  }
+}
