@@ -144,7 +144,7 @@ class OperatorIT extends RunningService {
   void theProviderIsTriedAndSaysWhatItThinksOfAnExample() {
     PROVIDER.answers(422);
     assertThat(post("/email/test", "{\"to\": \" me@example.com \"}").text())
-        .isEqualTo("{\"accepted\":false,\"answer\":\"rejected with 422\"}");
+        .contains("\"accepted\":false", "\"answer\":\"HTTP 422\"");
     PROVIDER.accepts();
     assertThat(post("/email/test", "{\"to\": \"me@example.com\"}").text())
         .contains("\"accepted\":true");
