@@ -62,6 +62,16 @@ class WebhookIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void rejectsUnconfiguredProvidersAndOversizedRequests() {
+    ServiceClient provider = ServiceClient.of(webhookPort());
+
+    assertThat(provider.call("POST", "/webhooks/postmark", "{}").status()).isEqualTo(404);
+    assertThat(provider.call("POST", "/webhooks/resend", "{}").status()).isEqualTo(401);
+    assertThat(provider.call("POST", "/webhooks/resend", " ".repeat(70_000)).status())
+        .isEqualTo(413);
+  }
+
+  @Test
   void publicPortServesNothingElse() {
     ServiceClient there = ServiceClient.asOperator(webhookPort(), "secret");
 

@@ -4,7 +4,6 @@ import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.KeyWindows;
-import id.kabar.notification.store.QueueMetrics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +18,9 @@ import org.springframework.stereotype.Component;
 public class Letters {
 
   private final JdbcClient jdbc;
-  private final QueueMetrics metrics;
   private final Map<String, Object> rules;
 
-  Letters(
-      JdbcClient jdbc,
-      NotificationSettings settings,
-      EmailProviders providers,
-      QueueMetrics metrics) {
-    this.metrics = metrics;
+  Letters(JdbcClient jdbc, NotificationSettings settings, EmailProviders providers) {
     NotificationSettings.Redrive redrive = settings.redrive();
     this.jdbc = jdbc;
     this.rules =
@@ -47,10 +40,6 @@ public class Letters {
         .param("events", events)
         .query(Letter.class)
         .list();
-  }
-
-  public void opened(Cause cause, long count) {
-    metrics.deadLettered(cause, count);
   }
 
   /** Returns the newest first. */

@@ -10,6 +10,9 @@ enum Refusal {
   ADDRESS_REFUSED(
       "The customer's mail server rejected the address. Resend the email to a corrected address"
           + " from the order's page."),
+  RECIPIENT_UNKNOWN(
+      "The recipient is no longer known: the customer was erased, or this was the shop's copy or an"
+          + " operator's resend. Resend it from the order's page, or discard the dead letter."),
   ALREADY_SENT("The email has been sent in the meantime; the dead letter is now resolved."),
   TOO_MANY_REPLAYS(
       "The dead letter has reached notification.dead-letters.max-replays. Fix the cause, then"

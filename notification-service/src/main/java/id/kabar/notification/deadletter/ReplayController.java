@@ -10,6 +10,7 @@ import id.kabar.notification.store.ReplayRequest;
 import java.net.URI;
 import java.security.Principal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -124,14 +125,14 @@ class ReplayController {
     String reason = request.reason() == null ? null : Problems.reason(request.reason(), "replay");
     List<Letter> found = matching(request);
     long matched = letters.countUnresolved(request.filter());
+    List<Refused> refused = new ArrayList<>(Replays.refused(found));
     ReplayJob job = null;
     if (!request.isDryRun() && !found.isEmpty()) {
       String filter = request.filter().inWords();
-      long id =
-          replays.replay(found, new ReplayRequest(operator.getName(), reason, filter, perSecond));
-      job = existing(id);
+      var replay = new ReplayRequest(operator.getName(), reason, filter, perSecond);
+      refused.addAll(replays.replayAsNewEmails(found, replay));
+      job = existing(replays.replay(found, refused, replay));
     }
-    List<Refused> refused = Replays.refused(found);
     Report report =
         new Report(
             request.isDryRun(),

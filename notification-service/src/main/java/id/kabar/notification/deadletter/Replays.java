@@ -7,10 +7,12 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.AuditEntry;
 import id.kabar.notification.store.AuditLog;
+import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.DeadLetters;
 import id.kabar.notification.store.ReplayKind;
 import id.kabar.notification.store.ReplayQueue;
 import id.kabar.notification.store.ReplayRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +34,7 @@ class Replays {
 
   private final Letters letters;
   private final ReplayQueue queue;
+  private final Resender resender;
   private final DeadLetters store;
   private final AuditLog audit;
   private final EmailKinds kinds;
@@ -41,6 +44,7 @@ class Replays {
   Replays(
       Letters letters,
       ReplayQueue queue,
+      Resender resender,
       DeadLetters store,
       AuditLog audit,
       EmailKinds kinds,
@@ -48,6 +52,7 @@ class Replays {
       Routes routes) {
     this.letters = letters;
     this.queue = queue;
+    this.resender = resender;
     this.store = store;
     this.audit = audit;
     this.kinds = kinds;
@@ -69,6 +74,11 @@ class Replays {
       store.resolveSent();
       return Optional.of(refusal);
     }
+    if (letter.cause() == Cause.NOT_SENT_BY_PROVIDER) {
+      return resender.replay(letter, operator, forceReason)
+          ? Optional.empty()
+          : Optional.of(Refusal.RECIPIENT_UNKNOWN);
+    }
     if (refusal == Refusal.OUTCOME_UNKNOWN) { // forced for another reason, it stays unknown
       queue.clearUnknownOutcome(Objects.requireNonNull(letter.eventId()));
     }
@@ -82,10 +92,22 @@ class Replays {
         : Optional.of(Refusal.BEING_REPLAYED);
   }
 
-  /** Replays dead letters at the requested rate, and returns the job's id. */
+  /** Replays the dead letters that need a new email, one transaction each; returns the refused. */
+  List<ReplayJob.Refused> replayAsNewEmails(List<Letter> found, ReplayRequest request) {
+    List<ReplayJob.Refused> refused = new ArrayList<>();
+    for (Letter letter : found) {
+      if (letter.cause() == Cause.NOT_SENT_BY_PROVIDER
+          && letter.refusal() == null
+          && !resender.replay(letter, request.by(), request.reason())) {
+        refused.add(new ReplayJob.Refused(letter.id(), Refusal.RECIPIENT_UNKNOWN));
+      }
+    }
+    return refused;
+  }
+
+  /** Replays the other dead letters at the requested rate, and returns the job's id. */
   @Transactional
-  public long replay(List<Letter> found, ReplayRequest request) {
-    List<ReplayJob.Refused> refused = refused(found);
+  public long replay(List<Letter> found, List<ReplayJob.Refused> refused, ReplayRequest request) {
     List<List<Object>> examples =
         refused.stream()
             .limit(EXAMPLES)
@@ -94,6 +116,7 @@ class Replays {
     long job = queue.createJob(ReplayKind.REPLAY, request, found.size(), refused.size(), examples);
     List<Long> ids =
         found.stream()
+            .filter(letter -> letter.cause() != Cause.NOT_SENT_BY_PROVIDER)
             .filter(letter -> letter.refusal() == null && isReadable(letter))
             .map(Letter::id)
             .toList();

@@ -145,6 +145,11 @@ class EmailStatuses {
                   records
                       .report(email.eventId(), "DELIVERED")
                       .map(report -> new Progress(EmailState.DELIVERED, report.at())))
+          .or(
+              () ->
+                  records
+                      .report(email.eventId(), "FAILED")
+                      .map(report -> new Progress(EmailState.DISCARDED, report.at())))
           .orElse(new Progress(EmailState.SENT, email.sentAt()));
     }
     return switch (letter == null ? null : letter.state()) {

@@ -44,8 +44,13 @@ class HistoryQueries {
   private static final String ATTEMPTS =
       "select * from attempt where event_id = any(:emails) order by at";
 
+  /** Some providers report whole seconds, so ties are common. */
   private static final String REPORTS =
-      "select * from delivery_report where event_id = any(:emails) order by at";
+      """
+      select * from delivery_report
+      where event_id = any(:emails)
+      order by at, array_position(array['ACCEPTED', 'DELAYED', 'DELIVERED'], kind), kind
+      """;
 
   /** A bounce is audited as replayed when a resend closes it; the resend has a step of its own. */
   private static final String ACTIONS =
@@ -56,7 +61,7 @@ class HistoryQueries {
       where d.order_id = :order
         and a.action not in ('SHOW', 'CANCEL')
         and a.at <= now()
-        and (d.cause <> 'BOUNCED' or a.action = 'DISCARD')
+        and (d.cause not in ('BOUNCED', 'NOT_SENT_BY_PROVIDER') or a.action = 'DISCARD')
       """;
 
   private static final String LOSSES =

@@ -35,8 +35,14 @@ record OrderRecords(
       boolean discard,
       @Nullable String reason) {}
 
-  /** A provider's delivery report. */
-  record Report(UUID eventId, Instant at, String kind, @Nullable String detail) {}
+  /** A provider's delivery report; {@code evidence} if it marked the email sent. */
+  record Report(
+      UUID eventId,
+      Instant at,
+      String kind,
+      @Nullable String detail,
+      Instant receivedAt,
+      boolean evidence) {}
 
   /**
    * An event that reconciliation found missing; {@code recoveredAt} is null until it is recovered.

@@ -1,10 +1,13 @@
 package id.kabar.notification.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.notification.consumer.NewEmails;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.deadletter.Resender;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredHeaders;
@@ -17,9 +20,11 @@ import java.net.IDN;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
@@ -29,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Sends one email of an order again, under a new id, from the complete event in order-service. */
 @Component
-class Resends {
+class Resends implements Resender {
 
   private static final Logger log = LoggerFactory.getLogger(Resends.class);
 
@@ -70,7 +75,7 @@ class Resends {
     List<OrderEvent> events = eventsOf(order);
     OrderEvent event =
         request.email() == null ? payment(events) : eventOf(request.email(), order, events);
-    String customer = event.data().path("customerEmail").asString();
+    String customer = customerOf(event);
     if (customer.equals(OrderService.ERASED)) {
       throw Problems.of(
           HttpStatus.CONFLICT,
@@ -79,7 +84,6 @@ class Resends {
     }
     String recipient =
         request.to() == null || request.to().isBlank() ? customer : address(request.to());
-    boolean corrected = !recipient.equalsIgnoreCase(customer);
     transaction.executeWithoutResult(
         _ -> {
           queue.lock(order);
@@ -93,32 +97,86 @@ class Resends {
           limits.requireUnusedKey(key);
           requireFinished(event, earlier, records);
           limits.requireCapacity(order, earlier);
-          UUID original =
-              earlier.stream()
-                  .filter(each -> each.resentAt() == null)
-                  .map(StoredEmail::eventId)
-                  .findFirst()
-                  .orElse(event.eventId());
-          var source =
-              new Envelope(
-                  original == null ? key : original,
-                  order,
-                  event.type(),
-                  JsonMapper.shared().writeValueAsBytes(event.data()));
-          queue.resend(
-              new Resend(
-                  emails.resend(kinds.forResend(source, key, recipient)),
-                  original,
-                  operator,
-                  reason,
-                  MaskedAddress.of(recipient),
-                  superseded(event, earlier, records, corrected)));
-          log.info(
-              "Operator {} resent the {} email of order {}",
-              operator,
-              kinds.nameOf(event.type()),
-              order);
+          enqueue(order, event, records, key, recipient, operator, reason);
         });
+  }
+
+  /** The resend limits do not apply: each dead letter allows one replay. */
+  @Override
+  public boolean replay(Letter letter, String operator, @Nullable String reason) {
+    UUID order = Objects.requireNonNull(letter.orderId());
+    UUID failed = Objects.requireNonNull(letter.eventId());
+    List<OrderEvent> events = eventsOf(order);
+    return transaction.execute(
+        _ -> {
+          queue.lock(order);
+          OrderRecords records = queries.of(order, events);
+          OrderEvent event =
+              records
+                  .email(failed)
+                  .filter(email -> wentToTheOrdersAddress(email, records))
+                  .flatMap(email -> events.stream().filter(email::isAbout).findFirst())
+                  .orElse(null);
+          if (event == null || customerOf(event).equals(OrderService.ERASED)) {
+            return false;
+          }
+          if (records.deadLetterOf(failed).filter(Letter::isUnresolved).isPresent()) {
+            String why = reason == null ? "replay of dead letter " + letter.id() : reason;
+            enqueue(order, event, records, replayKey(failed), customerOf(event), operator, why);
+          }
+          return true;
+        });
+  }
+
+  /** An operator's resend may have had a corrected address, which is stored only masked. */
+  private static boolean wentToTheOrdersAddress(StoredEmail email, OrderRecords records) {
+    return email.resentAt() == null
+        ? email.copyOf() == null
+        : records.emails().stream()
+            .anyMatch(each -> replayKey(each.eventId()).equals(email.eventId()));
+  }
+
+  private static UUID replayKey(UUID failed) {
+    return UUID.nameUUIDFromBytes(("replay:" + failed).getBytes(UTF_8));
+  }
+
+  private static String customerOf(OrderEvent event) {
+    return event.data().path("customerEmail").asString();
+  }
+
+  private void enqueue(
+      UUID order,
+      OrderEvent event,
+      OrderRecords records,
+      UUID key,
+      String recipient,
+      String operator,
+      String reason) {
+    boolean corrected = !recipient.equalsIgnoreCase(customerOf(event));
+    List<StoredEmail> earlier =
+        records.emails().stream().filter(each -> each.isAbout(event)).toList();
+    UUID original =
+        earlier.stream()
+            .filter(each -> each.resentAt() == null)
+            .map(StoredEmail::eventId)
+            .findFirst()
+            .orElse(event.eventId());
+    var source =
+        new Envelope(
+            original == null ? key : original,
+            order,
+            event.type(),
+            JsonMapper.shared().writeValueAsBytes(event.data()));
+    queue.resend(
+        new Resend(
+            emails.resend(kinds.forResend(source, key, recipient)),
+            original,
+            operator,
+            reason,
+            MaskedAddress.of(recipient),
+            superseded(event, earlier, records, corrected)));
+    log.info(
+        "Operator {} resent the {} email of order {}", operator, kinds.nameOf(event.type()), order);
   }
 
   private List<OrderEvent> eventsOf(UUID order) {

@@ -147,13 +147,23 @@ final class Timeline {
   }
 
   private void report(OrderRecords.Report report, OrderRecords records) {
-    String text = report.kind().toLowerCase(Locale.ROOT) + suffix(": ", report.detail());
-    add(
-        notBeforeAcceptance(report.at(), report.eventId(), records),
-        report.kind(),
-        text,
-        report.eventId(),
-        null);
+    UUID id = report.eventId();
+    Instant at = notBeforeAcceptance(report.at(), id, records);
+    String detail = suffix(": ", report.detail());
+    String text = report.kind().toLowerCase(Locale.ROOT) + detail;
+    switch (report.kind()) {
+      case "ACCEPTED" -> {} // the email has that step already
+      case "FAILED" -> add(at, "NOT_SENT", "not sent by the provider" + detail, id, null);
+      default -> add(at, report.kind(), text, id, null);
+    }
+    if (report.evidence()) {
+      add(
+          notBeforeAcceptance(report.receivedAt(), id, records),
+          "CONFIRMED",
+          "marked sent on the provider's evidence (" + text + ")",
+          id,
+          null);
+    }
   }
 
   private void deadLetter(Letter letter, OrderRecords records) {

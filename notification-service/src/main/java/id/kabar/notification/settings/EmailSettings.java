@@ -75,10 +75,6 @@ public record EmailSettings(
    */
   public record Webhooks(@DefaultValue("9083") int port, @DefaultValue List<String> secrets) {
 
-    public boolean enabled() {
-      return !secrets.isEmpty();
-    }
-
     @Override
     public String toString() {
       return "Webhooks[port=" + port + "]";

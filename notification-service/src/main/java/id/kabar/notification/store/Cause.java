@@ -14,6 +14,8 @@ public enum Cause {
   OUTCOME_UNKNOWN,
   /** The provider accepted the email, and the customer's mail server rejected it. */
   BOUNCED,
+  /** The provider accepted the email but reported that it did not send it, as for a quota. */
+  NOT_SENT_BY_PROVIDER,
   /** An operator discarded the email while it was waiting. */
   WITHDRAWN,
   /** An internal error. */

@@ -87,7 +87,7 @@ public class DeadLetters {
       update dead_letter d
       set state = 'RESOLVED', settled_at = now()
       where (state = 'OPEN' or state = 'REPLAYED')
-        and cause <> 'BOUNCED'
+        and cause not in ('BOUNCED', 'NOT_SENT_BY_PROVIDER')
         and (select state from processed_event where event_id = d.event_id) in ('SENT', 'ERASED')
       """;
 

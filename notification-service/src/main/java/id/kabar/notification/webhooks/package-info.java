@@ -1,4 +1,7 @@
-/** What the email provider tells of emails after it has accepted them. */
+/**
+ * Collects what providers know about emails, from webhooks and message searches. The formats are in
+ * {@code provider}, the state changes in {@code store}.
+ */
 @NullMarked
 package id.kabar.notification.webhooks;
 

@@ -1,0 +1,73 @@
+package id.kabar.notification.webhooks;
+
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.ReportKind;
+import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.store.DeliveryReports;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
+
+/**
+ * Searches the provider's records for emails whose outcome is unknown. Finding one marks it sent.
+ * Finding nothing changes nothing, because those records may lag.
+ */
+@Component
+class MessageSearch {
+
+  private static final Logger log = LoggerFactory.getLogger(MessageSearch.class);
+  private static final int BATCH_SIZE = 25;
+
+  private final List<SelectedProvider> providers;
+  private final DeliveryReports reports;
+  private final Clock clock;
+
+  MessageSearch(EmailProviders providers, DeliveryReports reports, Clock clock) {
+    this.providers = providers.all().stream().filter(SelectedProvider::supportsLookup).toList();
+    this.reports = reports;
+    this.clock = clock;
+  }
+
+  /**
+   * A fixed rate gives each run its own virtual thread. With a fixed delay, a slow provider would
+   * hold up the service's other scheduled tasks.
+   */
+  @Scheduled(fixedRate = 5_000)
+  void searchDue() {
+    if (providers.isEmpty()) {
+      return;
+    }
+    try {
+      List<UUID> events = reports.claimSearches(BATCH_SIZE);
+      providers.forEach(provider -> search(provider, events));
+    } catch (DataAccessException | TransactionException e) {
+      log.warn(
+          "Failed to resolve unknown outcomes; retrying: {}", e.getMostSpecificCause().toString());
+    }
+  }
+
+  private void search(SelectedProvider provider, List<UUID> events) {
+    String detail = "found by message search at " + provider.name();
+    try {
+      for (UUID event : events) {
+        provider
+            .findMessageId(event)
+            .map(
+                id ->
+                    new DeliveryReport(
+                        "search:" + event, ReportKind.ACCEPTED, clock.instant(), id, event, detail))
+            .ifPresent(report -> reports.add(List.of(report)));
+      }
+    } catch (EmailNotSent e) {
+      log.warn("Message search at {} failed; retrying later: {}", provider.name(), e.getMessage());
+    }
+  }
+}
