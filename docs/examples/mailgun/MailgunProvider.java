@@ -9,6 +9,8 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Lazy;
@@ -32,6 +34,11 @@ final class MailgunProvider implements HttpEmailProvider {
     this.api = api;
     this.messages = HttpApi.below(url, "/v3/" + domain + "/messages");
     this.apiKey = apiKey;
+  }
+
+  @Override
+  public Optional<Duration> maxCallTime() {
+    return Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override

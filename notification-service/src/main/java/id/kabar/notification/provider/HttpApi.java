@@ -23,10 +23,12 @@ import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.util.TimeValue;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.http.client.HttpCookieHandling;
 import org.springframework.boot.http.client.HttpRedirects;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpRequestFactory;
@@ -49,6 +51,9 @@ public final class HttpApi {
    */
   private static final TimeValue MAX_IDLE_TIME = TimeValue.ofSeconds(20);
 
+  private static final Duration DEFAULT_TIMEOUT_WITHOUT_KEYS = Duration.ofSeconds(10);
+
+  private final Duration timeoutWithoutKeys;
   private final RestClient http;
   private final JsonMapper json;
   private final Clock clock;
@@ -58,13 +63,26 @@ public final class HttpApi {
       EmailSettings settings,
       NotificationSettings notification,
       JsonMapper json,
-      Clock clock) {
+      Clock clock,
+      Environment environment) {
+    this.timeoutWithoutKeys =
+        Binder.get(environment)
+            .bind("email.deadline", Duration.class)
+            .orElseGet(() -> DEFAULT_TIMEOUT_WITHOUT_KEYS);
     this.http =
         http.requestFactory(
-                requests(settings.connectTimeout(), settings.deadline(), notification.inFlight()))
+                requests(settings.connectTimeout(), timeoutWithoutKeys, notification.inFlight()))
             .build();
     this.json = json;
     this.clock = clock;
+  }
+
+  /**
+   * For {@link EmailProvider#maxCallTime()} where every timeout is an unknown outcome: {@code
+   * email.timeout} if it is set, otherwise longer than its default.
+   */
+  public Duration timeoutWithoutKeys() {
+    return timeoutWithoutKeys;
   }
 
   /** Creates requests that are never retried or redirected. */

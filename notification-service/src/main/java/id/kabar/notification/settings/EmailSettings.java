@@ -20,8 +20,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param url Base URL of the {@code http} provider.
  * @param from Sender, as {@code address} or {@code Name <address>}.
  * @param connectTimeout Maximum time to connect to the provider.
- * @param deadline Maximum time for one call, including the whole response. SMTP has a longer
- *     default; see {@code email.smtp.timeout}.
+ * @param deadline Maximum time for one call, including the whole response. If unset, SES, Postmark
+ *     and SendGrid use 10s; for SMTP see {@code email.smtp.timeout}.
  * @param remembersKeys Whether the provider supports idempotency keys, so that a call with an
  *     unknown outcome can be retried safely. If unset, it depends on the provider.
  * @param keyWindow Time for which the provider keeps an idempotency key. After it, a call with an

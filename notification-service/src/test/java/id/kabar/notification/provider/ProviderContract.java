@@ -22,10 +22,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -220,6 +222,15 @@ public abstract class ProviderContract {
       }
       assertThat(received.toString(UTF_8)).doesNotContain(EMAIL.to());
     }
+  }
+
+  @Test
+  void allowsMoreTimeByDefaultWithoutIdempotencyKeys() {
+    try (var defaults = contextAt(url(), "email.deadline=")) {
+      assertThat(providerOf(defaults).maxCallTime().orElse(null))
+          .isEqualTo(provider.supportsIdempotencyKeys() ? null : Duration.ofSeconds(10));
+    }
+    assertThat(provider.maxCallTime()).isIn(Optional.empty(), Optional.of(Duration.ofSeconds(60)));
   }
 
   protected String url() {

@@ -14,6 +14,7 @@ import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -78,6 +79,11 @@ final class PostmarkProvider implements HttpEmailProvider {
                     .put("Value", value));
     request.putObject("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
     return request;
+  }
+
+  @Override
+  public Optional<Duration> maxCallTime() {
+    return Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override

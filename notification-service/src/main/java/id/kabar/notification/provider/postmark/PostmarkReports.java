@@ -96,7 +96,7 @@ final class PostmarkReports implements ReportReader {
   private static ReportKind bounceKind(String type, JsonNode event) {
     return switch (type) {
       case "Transient" -> ReportKind.DELAYED;
-      case "SpamComplaint" -> ReportKind.COMPLAINED;
+      case "SpamComplaint", "SpamNotification" -> ReportKind.COMPLAINED;
       case "AutoResponder",
           "AddressChange",
           "ChallengeVerification",

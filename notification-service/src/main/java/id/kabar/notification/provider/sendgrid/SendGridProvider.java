@@ -13,6 +13,7 @@ import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -79,6 +80,11 @@ final class SendGridProvider implements HttpEmailProvider {
     Mailbox mailbox = Mailbox.parse(text);
     ObjectNode node = JsonMapper.shared().createObjectNode().put("email", mailbox.address());
     return mailbox.name().isEmpty() ? node : node.put("name", mailbox.name());
+  }
+
+  @Override
+  public Optional<Duration> maxCallTime() {
+    return Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override

@@ -1,7 +1,5 @@
 package id.kabar.notification.provider.ses;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import id.kabar.notification.provider.ApiResponse;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
@@ -15,6 +13,7 @@ import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -69,7 +68,8 @@ final class SesProvider implements HttpEmailProvider {
   }
 
   private ObjectNode request(UUID key, Email email) {
-    if (!US_ASCII.newEncoder().canEncode(email.to())) {
+    Mailbox to = Mailbox.ofAddress(email.to());
+    if (!to.hasAsciiAddress()) {
       throw new EmailNotSent(
           FailureReport.noResponse(
               Stage.PREPARE,
@@ -77,7 +77,7 @@ final class SesProvider implements HttpEmailProvider {
     }
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.put("FromEmailAddress", Mailbox.parse(email.from()).encoded());
-    request.putObject("Destination").putArray("ToAddresses").add(email.to());
+    request.putObject("Destination").putArray("ToAddresses").add(to.address());
     if (email.replyTo() != null) {
       request.putArray("ReplyToAddresses").add(Mailbox.parse(email.replyTo()).encoded());
     }
@@ -105,6 +105,11 @@ final class SesProvider implements HttpEmailProvider {
 
   private static ObjectNode content(String text) {
     return JsonMapper.shared().createObjectNode().put("Data", text).put("Charset", "UTF-8");
+  }
+
+  @Override
+  public Optional<Duration> maxCallTime() {
+    return Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override

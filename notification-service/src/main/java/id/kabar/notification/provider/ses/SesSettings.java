@@ -43,7 +43,12 @@ record SesSettings(
   }
 
   private static URI regional(String service, String region) {
-    return URI.create("https://" + service + "." + region + ".amazonaws.com");
+    return URI.create(
+        "https://"
+            + service
+            + "."
+            + region
+            + (region.startsWith("cn-") ? ".amazonaws.com.cn" : ".amazonaws.com"));
   }
 
   @Override

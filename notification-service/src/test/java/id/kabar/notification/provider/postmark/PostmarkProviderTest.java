@@ -126,6 +126,7 @@ class PostmarkProviderTest extends ProviderContract {
     "Delivery, DeliveredAt, '', DELIVERED",
     "Bounce, BouncedAt, HardBounce, BOUNCED",
     "Bounce, BouncedAt, SoftBounce, BOUNCED",
+    "Bounce, BouncedAt, SpamNotification, COMPLAINED",
     "Bounce, BouncedAt, Transient, DELAYED",
     "Bounce, BouncedAt, AutoResponder, ACCEPTED",
     "Bounce, BouncedAt, SMTPApiError, FAILED",
