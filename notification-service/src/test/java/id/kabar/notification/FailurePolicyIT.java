@@ -158,6 +158,20 @@ class FailurePolicyIT extends Impatient {
     assertThat(PROVIDER.calls()).isZero();
   }
 
+  @Test
+  void pauseThatEndedLongAgoDoesNotCountTowardTheHold() {
+    jdbc.sql(
+            "update provider set outage_since = now() - interval '1 day', throttled_until = now() - interval '1 day'")
+        .update();
+    PROVIDER.asksForAPause(429, "300");
+    UUID event = records().paid();
+    eventually().until(() -> sending.status().reason() == SuspensionReason.THROTTLED);
+    assertThat(sending.status().outage().toHours()).isZero();
+    PROVIDER.accepts();
+    openGate();
+    awaitSent(event);
+  }
+
   private UUID paidBy(String name) {
     UUID event = UUID.randomUUID();
     String json =

@@ -7,6 +7,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.store.ClaimedEmail;
+import id.kabar.notification.store.DatabaseErrors;
 import io.github.resilience4j.common.retry.configuration.RetryConfigCustomizer;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryRegistry;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
 /**
@@ -119,7 +121,12 @@ class EmailCalls {
 
     private void prepareRetry(Assessment previous) {
       if (route.equals(routes.primary())) {
-        rateLimit.reserve(1); // later calls wait instead of this one, whose claim is running out
+        try {
+          rateLimit.reserve(1); // later calls wait instead of this one, whose claim is running out
+        } catch (DataAccessException e) {
+          log.warn("Failed to reserve a rate limit slot: {}", DatabaseErrors.describe(e));
+          throw new CallFailed(previous, false);
+        }
       }
       if (!mayCall(claimed, route)) {
         throw new CallFailed(previous, false);

@@ -166,6 +166,10 @@ public final class FailurePolicy {
         && !NAMES_ACCOUNT.test(text)) {
       return thisEmail;
     }
+    // After the data, a full mailbox may be the recipient's or the sender's own.
+    if (detail.equals("2.2") && !early && !text.contains("SubmissionQuota")) {
+      return permanent ? REJECTED : DEFERRED;
+    }
     if ((permanent && detail.equals("4.5"))
         || (NAMES_QUOTA.test(text) && !NAMES_FULL_MAILBOX.test(text))) {
       return QUOTA;

@@ -3,6 +3,7 @@ package id.kabar.notification.delivery;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.store.ClaimedEmail;
 import id.kabar.notification.store.Claims;
+import id.kabar.notification.store.DatabaseErrors;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
@@ -30,7 +31,7 @@ class Handovers {
         throw new HandoverDenied("the claim expired or the email was discarded", null);
       }
     } catch (DataAccessException | TransactionException e) {
-      throw new HandoverDenied(SenderHealth.describe(e), e);
+      throw new HandoverDenied(DatabaseErrors.describe(e), e);
     }
   }
 }

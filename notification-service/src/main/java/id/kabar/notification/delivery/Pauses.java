@@ -43,6 +43,13 @@ final class Pauses {
               failingFor == null
                   ? SHORT
                   : Durations.min(Durations.max(failingFor, SHORT), probeInterval));
+      // Each such probe leaves an email with an unknown outcome, so they become rarer.
+      case UNKNOWN ->
+          failingFor == null
+              ? probeInterval
+              : Durations.min(
+                  Durations.max(failingFor.dividedBy(4), probeInterval),
+                  probeInterval.multipliedBy(12));
       default -> probeInterval;
     };
   }

@@ -58,10 +58,12 @@ class ProviderTable {
       from state
       """;
 
+  /** Here and below, a pause that ended long ago does not count toward the hold. */
   private static final String THROTTLE =
       """
       update provider
-      set outage_since = coalesce(outage_since, now()),
+      set outage_since = case when shut_until is null and throttled_until < now() - interval '1 minute' then now()
+                              else coalesce(outage_since, now()) end,
           last_failure = :failure,
           throttled_until = greatest(
               case when throttled_until <= now() + interval '6 minutes' then throttled_until end,
@@ -71,7 +73,8 @@ class ProviderTable {
   private static final String SUSPEND =
       """
       update provider
-      set outage_since = coalesce(outage_since, now()),
+      set outage_since = case when shut_until is null and throttled_until < now() - interval '1 minute' then now()
+                              else coalesce(outage_since, now()) end,
           shut_until = now() + cast(:pause as interval),
           forced_retry_at = case when :account or :quota then now() + cast(:pause as interval) end,
           refusal = case when :account then :failure end,

@@ -1,5 +1,6 @@
 package id.kabar.notification.delivery;
 
+import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.Erased;
 import id.kabar.notification.store.Failed;
 import id.kabar.notification.store.Result;
@@ -43,7 +44,7 @@ class ResultWriter {
       log.warn(
           "Failed to record the result of event {}; retrying: {}",
           result.email().eventId(),
-          SenderHealth.describe(e));
+          DatabaseErrors.describe(e));
       queue(result);
       return false;
     }

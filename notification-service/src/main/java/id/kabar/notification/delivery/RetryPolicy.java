@@ -51,7 +51,7 @@ class RetryPolicy {
     String earlier = Objects.requireNonNullElse(unknown.provider(), provider.name());
     String obstacle;
     if (!earlier.equals(provider.name())) {
-      obstacle = "that provider is no longer configured";
+      obstacle = "it cannot be repeated safely through " + provider.name();
     } else if (provider.supportsIdempotencyKeys()
         && unknown.ago().plus(claimLifetime).compareTo(provider.keyWindow()) < 0) {
       return Optional.empty();
@@ -65,9 +65,9 @@ class RetryPolicy {
               : "that provider does not support idempotency keys";
     }
     String detail =
-        "An attempt through "
+        "An attempt (provider: "
             + earlier
-            + " at "
+            + ") at "
             + unknown.since()
             + " may have been accepted; "
             + obstacle;

@@ -1,6 +1,7 @@
 package id.kabar.notification.delivery;
 
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.Expiry;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ class SendLoop implements SmartLifecycle {
       health.onFailure(e);
       if (e instanceof DataAccessException || e instanceof TransactionException) {
         log.warn(
-            "Failed to claim emails or record results; retrying: {}", SenderHealth.describe(e));
+            "Failed to claim emails or record results; retrying: {}", DatabaseErrors.describe(e));
       } else {
         log.error("Unexpected error in the send loop; retrying", e);
       }

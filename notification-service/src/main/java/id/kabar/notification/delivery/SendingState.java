@@ -4,6 +4,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.DatabaseErrors;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
@@ -149,7 +150,7 @@ public class SendingState extends ProviderState {
       update.run();
       refresh();
     } catch (DataAccessException e) {
-      log.warn("Failed to store the sending state: {}", SenderHealth.describe(e));
+      log.warn("Failed to store the sending state: {}", DatabaseErrors.describe(e));
     }
   }
 }

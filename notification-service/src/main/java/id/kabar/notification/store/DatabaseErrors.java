@@ -1,5 +1,8 @@
 package id.kabar.notification.store;
 
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Optional;
 import org.springframework.core.NestedExceptionUtils;
 
 /** Describes database failures for the log. */
@@ -7,12 +10,20 @@ public final class DatabaseErrors {
 
   private DatabaseErrors() {}
 
-  /** Returns the first line of the root cause; later lines may quote rows with customer data. */
+  /** The root cause's first line: PostgreSQL's further lines can quote customer data. */
   public static String describe(RuntimeException failure) {
-    return NestedExceptionUtils.getMostSpecificCause(failure)
-        .toString()
-        .lines()
-        .findFirst()
-        .orElseThrow();
+    Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+    String message = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
+    return message.lines().findFirst().orElse("")
+        + sqlState(failure).map(state -> " (SQL state " + state + ")").orElse("");
+  }
+
+  public static Optional<String> sqlState(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLException sql && sql.getSQLState() != null) {
+        return Optional.of(sql.getSQLState());
+      }
+    }
+    return Optional.empty();
   }
 }

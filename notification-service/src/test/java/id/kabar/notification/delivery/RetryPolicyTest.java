@@ -75,7 +75,7 @@ class RetryPolicyTest {
   void neverRepeatsAnUnknownOutcomeAtAnotherProvider() {
     policy = policy("repeat-unknown-after", "1s");
     assertThat(unknownOutcome(withhold(unknown("resend", 1, REPEAT), HTTP)))
-        .contains("resend", "no longer configured");
+        .contains("resend", "safely through http");
   }
 
   @Test

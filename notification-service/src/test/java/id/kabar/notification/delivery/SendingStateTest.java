@@ -75,6 +75,18 @@ class SendingStateTest {
     assertThat(pauses.after(untilTomorrow, null)).hasMinutes(5);
   }
 
+  @ParameterizedTest
+  @CsvSource({"PT5S, PT10S", "PT4M, PT1M", "PT1H, PT2M"})
+  void probesLessOftenWhileTheirOutcomesAreUnknown(Duration failingFor, Duration pause) {
+    var config =
+        CircuitBreakerConfig.custom().waitDurationInOpenState(Duration.ofSeconds(10)).build();
+    var failure = new Assessment(FailureReport.http(502, null, ""), FailureKind.UNKNOWN, true);
+    assertThat(
+            new Pauses(CircuitBreaker.of("email", config), new Random(1))
+                .after(failure, failingFor))
+        .isEqualTo(pause);
+  }
+
   private SendingState suspended(String hold, SuspensionReason reason, boolean quota) {
     when(table.read())
         .thenReturn(
