@@ -129,8 +129,7 @@ final class ClaimSql {
              case when unknown_since is not null then greatest(1, interrupted::integer + (
                  select count(*) from attempt a
                  where a.event_id = r.event_id and a.outcome_unknown and a.at >= r.unknown_since))
-             end as unknown_attempts,
-             last_failed_at < (select trusted_at from provider) as others_sent_since
+             end as unknown_attempts
       from result r
       where claimed or status <> 'READY'
       """;

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param trace the headers that continue the trace of the event
  * @param failures earlier attempts that count toward the retry limit
  * @param unknown earlier attempts that may have been accepted; null if there is none
- * @param othersSentSince whether the provider has recovered since this email last failed
  * @param probe whether it tests if the provider has recovered
  * @param claimedAt by {@link System#nanoTime()}
  */
@@ -22,7 +21,6 @@ public record ClaimedEmail(
     Map<String, String> trace,
     int failures,
     @Nullable UnknownAttempts unknown,
-    boolean othersSentSince,
     boolean probe,
     long claimedAt) {
 

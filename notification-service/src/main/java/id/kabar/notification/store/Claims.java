@@ -154,7 +154,6 @@ public class Claims {
         StoredHeaders.trace(headers),
         row.getInt("failures"),
         unknown,
-        row.getBoolean("others_sent_since"),
         mode == Mode.PROBE,
         now);
   }
