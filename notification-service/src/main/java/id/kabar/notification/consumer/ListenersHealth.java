@@ -23,10 +23,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Down when emails are due and none is finished, when events wait in Kafka and none is read, or
- * when a listener has stopped. A long queue is fine, and so is waiting for the provider: no restart
- * helps. Having no partition is fine: with more instances than partitions somebody has none, and
- * must not hold up a rollout.
+ * Down when a listener has stopped, or when due emails or unread records make no progress. A
+ * backlog or a provider outage does not count, because a restart would not help. An instance
+ * without partitions is healthy: there may be more instances than partitions.
  */
 @Component("listeners")
 class ListenersHealth implements HealthIndicator {
@@ -40,7 +39,7 @@ class ListenersHealth implements HealthIndicator {
   private final Clock clock;
   private volatile @Nullable Backlog waiting;
 
-  /** When emails were last held back on purpose. */
+  /** When sending was last seen suspended. */
   private volatile Instant held = Instant.EPOCH;
 
   ListenersHealth(
@@ -81,16 +80,16 @@ class ListenersHealth implements HealthIndicator {
         .register(meters);
   }
 
-  /** Counts now and then, not at every request. */
+  /** Samples periodically, so that a health request runs no query. */
   @Scheduled(fixedDelayString = "${notification.listener.look-every:10s}")
-  void look() {
+  void sample() {
     if (sending.status().reason() != null) {
       held = clock.instant();
     }
     try {
       waiting = inbox.backlog();
     } catch (DataAccessException e) {
-      waiting = null; // better no number than an old one; unread events tell of it
+      waiting = null; // reported as NaN rather than as a stale value
     }
   }
 

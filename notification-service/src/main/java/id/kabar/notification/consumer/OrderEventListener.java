@@ -46,7 +46,7 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   private final DeadLetters deadLetters;
   private final ObservationRegistry observations;
   private final Set<String> rewinding = ConcurrentHashMap.newKeySet();
-  private volatile long batchStart;
+  private final Map<String, Long> batchStarts = new ConcurrentHashMap<>();
 
   OrderEventListener(
       Sender sender,
@@ -62,7 +62,11 @@ class OrderEventListener extends AbstractConsumerSeekAware {
             "notification.in_hand",
             this,
             TimeUnit.NANOSECONDS,
-            it -> it.batchStart == 0 ? 0 : System.nanoTime() - it.batchStart)
+            it ->
+                it.batchStarts.values().stream()
+                    .mapToLong(start -> System.nanoTime() - start)
+                    .max()
+                    .orElse(0))
         .description("How long the current poll has been waiting to be stored in the inbox")
         .register(meters);
   }
@@ -92,13 +96,13 @@ class OrderEventListener extends AbstractConsumerSeekAware {
 
   private void consume(String listener, List<ConsumerRecord<byte[], byte @Nullable []>> records) {
     long start = System.nanoTime();
-    batchStart = start;
+    batchStarts.put(listener, start);
     try {
       Observation.createNotStarted(
               "spring.kafka.listener", observations) // Spring observes no batches
           .lowCardinalityKeyValue("spring.kafka.listener.id", listener)
           .observe(() -> enqueue(records));
-      batchStart = 0;
+      batchStarts.remove(listener);
     } catch (DataAccessException e) {
       log.warn(
           "Failed to store {} events; retrying: {}", records.size(), DatabaseErrors.describe(e));

@@ -39,13 +39,15 @@ final class ClaimSql {
                                    when 0 then e.arrived < i.arrived and not e.reported
                                end
                          offset 0) then 'BLOCKED'
-                     when i.follows is null or not i.may_wait then 'READY'
+                     when i.follows is null then 'READY'
                      -- an earlier email is a dead letter that will be retried automatically
                      when (select bool_or(
                                d.state = 'OPEN' and d.cause = 'PROVIDER_UNAVAILABLE' and d.redrives < :redrives
                                and (select coalesce(sequence, 1) < i.sequence and copy_of is null
+                                           and (unknown_since is null or i.may_wait) -- its key may expire first
                                     from processed_event where event_id = d.event_id))
                            from dead_letter d where d.order_id = i.order_id) then 'BLOCKED'
+                     when not i.may_wait then 'READY'
                      -- after a failover of order-service the preceding event may have another order id
                      when exists (select from inbox where event_id = i.follows offset 0) then 'BLOCKED'
                      -- the preceding event has been processed, or arrived unreadable

@@ -7,8 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The order in which a customer receives the emails of one order.
  *
- * @param maxWait Maximum time that an email waits for a preceding event that has not arrived, or
- *     for a preceding dead letter that will be retried automatically.
+ * @param maxWait Maximum time that an email waits for a preceding event that has not arrived.
  */
 @ConfigurationProperties("notification.ordering")
 public record OrderingSettings(@DefaultValue("15m") Duration maxWait) {}

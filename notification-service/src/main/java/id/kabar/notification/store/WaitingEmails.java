@@ -3,6 +3,7 @@ package id.kabar.notification.store;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.stereotype.Component;
 
@@ -83,6 +84,15 @@ public class WaitingEmails {
   public DiscardOutcome discard(UUID eventId, String operator, String reason) {
     Map<String, Object> parameters =
         Map.of("event", eventId, "operator", operator, "reason", reason);
+    try {
+      return tryDiscard(parameters);
+    } catch (PessimisticLockingFailureException deadlock) {
+      // A result being recorded locks the same two rows in the opposite order, and has now won.
+      return tryDiscard(parameters);
+    }
+  }
+
+  private DiscardOutcome tryDiscard(Map<String, Object> parameters) {
     return statements
         .query(DISCARD, parameters, (row, _) -> DiscardOutcome.valueOf(row.getString(1)))
         .getFirst();

@@ -88,6 +88,7 @@ class OrderingIT {
     assertThat(store.expiry.deadLetterWaiting()).isTrue();
 
     redrive(refund);
+    store.run("update inbox set since = now() - interval '1 hour'");
     assertThat(store.claim()).isEmpty();
     redrive(receipt);
 
