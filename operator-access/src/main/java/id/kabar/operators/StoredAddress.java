@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A customer's email address, to be found in what a service has stored. As a word of its own:
@@ -23,14 +22,6 @@ public record StoredAddress(Collection<String> spellings) {
   /** Like {@link #pattern()}, for a value that is the address and nothing else. */
   public String exactPattern() {
     return "^(?:" + either() + ")$";
-  }
-
-  /** As they stand between the quotes of JSON. */
-  public String[] inJson() {
-    return spellings.stream()
-        .map(JsonMapper.shared()::writeValueAsString)
-        .map(quoted -> quoted.substring(1, quoted.length() - 1))
-        .toArray(String[]::new);
   }
 
   /** Finds the address in text. Use it with PostgreSQL's case-sensitive operator {@code ~}. */

@@ -7,6 +7,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.DeadLetters;
 import id.kabar.notification.store.ReplayQueue;
 import id.kabar.notification.store.ReplayRequest;
+import io.swagger.v3.oas.annotations.Operation;
 import java.net.URI;
 import java.security.Principal;
 import java.time.Instant;
@@ -117,6 +118,7 @@ class ReplayController {
       @Nullable ReplayJob job) {}
 
   /** Returns at once; the emails are sent in the background. */
+  @Operation(operationId = "replayDeadLetters", summary = "Replay matching dead letters")
   @PostMapping("/replay")
   ResponseEntity<Report> replay(@RequestBody Many request, Principal operator) {
     int usual = settings.deadLetters().replaysPerSecond();
@@ -154,6 +156,7 @@ class ReplayController {
   /** What became of a request to discard. */
   record Discarded(boolean dryRun, long matched, int discarded, long notLookedAt) {}
 
+  @Operation(operationId = "discardDeadLetters", summary = "Discard matching dead letters")
   @PostMapping("/discard")
   Discarded discard(@RequestBody Many request, Principal operator) {
     String reason = request.isDryRun() ? "" : Problems.reason(request.reason(), "discard");
@@ -170,6 +173,7 @@ class ReplayController {
   /** One page; the next one starts after {@code next}, if there is any. */
   record Page(List<ReplayJob> jobs, @Nullable Long next) {}
 
+  @Operation(operationId = "listReplayJobs", summary = "List replay jobs")
   @GetMapping("/jobs")
   Page jobs(@RequestParam @Nullable Long after, @RequestParam(defaultValue = "20") int limit) {
     Problems.within("limit", limit, LARGEST_PAGE);
@@ -177,6 +181,7 @@ class ReplayController {
     return new Page(found, found.size() < limit ? null : found.getLast().id());
   }
 
+  @Operation(operationId = "getReplayJob", summary = "Get a replay job")
   @GetMapping("/jobs/{id}")
   ReplayJob job(@PathVariable long id) {
     return existing(id);
@@ -184,6 +189,7 @@ class ReplayController {
 
   record Cancel(@Nullable String reason) {}
 
+  @Operation(operationId = "cancelReplayJob", summary = "Cancel a replay job")
   @PostMapping("/jobs/{id}/cancel")
   ReplayJob cancel(
       @PathVariable long id,

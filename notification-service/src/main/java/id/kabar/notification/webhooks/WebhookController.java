@@ -8,6 +8,7 @@ import id.kabar.notification.provider.WebhookNotAuthentic;
 import id.kabar.notification.provider.WebhookRequest;
 import id.kabar.notification.store.DeliveryReports;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.List;
@@ -42,6 +43,7 @@ class WebhookController {
   }
 
   /** Resend's format, which email-stub also uses. */
+  @Operation(hidden = true)
   @PostMapping("/webhooks/email")
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void receiveStandardWebhook(HttpServletRequest request) throws IOException {
@@ -49,6 +51,7 @@ class WebhookController {
   }
 
   /** Returns 200, because Postmark and Mailgun document no other status as success. */
+  @Operation(hidden = true)
   @PostMapping("/webhooks/{provider}")
   void receive(@PathVariable String provider, HttpServletRequest request) throws IOException {
     ReportReader reader =

@@ -17,7 +17,8 @@ record RefundOrder(
         @PlainText(max = 100)
         @Nullable String orderNumber,
     @Schema(
-            description = "The shop's id for this refund, unique within the order",
+            description =
+                "The shop's id for this refund, unique within the order; shown in the email",
             example = "RF-1",
             maxLength = 100)
         @NotNull

@@ -14,7 +14,8 @@ record ShipOrder(
         @PlainText(max = 100)
         @Nullable String orderNumber,
     @Schema(
-            description = "The shop's id for this shipment, unique within the order",
+            description =
+                "The shop's id for this shipment, unique within the order; shown in the email",
             example = "PKG-1",
             maxLength = 100)
         @NotNull

@@ -104,6 +104,10 @@ class ApiAccessIT {
     assertThat(shop.get("/orders", ani).json().get("orders"))
         .extracting(order -> order.get("id").stringValue())
         .containsExactly(hers);
+    String numbered =
+        "{\"customerEmail\": \"ani@one.example\", \"totalAmount\": 1, \"orderNumber\": \"1\"}";
+    assertThat(shop.post("/orders", numbered, ani).text("detail"))
+        .contains("cannot set orderNumber");
     assertThat(shop.get("/orders?status=paid", ani).json().get("orders")).isEmpty();
     assertThat(shop.get("/orders?customerEmail=budi@one.example", ani).status()).isEqualTo(403);
     assertThat(shop.get("/orders/" + hers + "/event", ani).status()).isEqualTo(403);
