@@ -125,6 +125,18 @@ class ReconciliationIT extends SeveralInstances {
   }
 
   @Test
+  void doesNotRecoverAnEmailThatAnOperatorHasResent() {
+    feed.add(
+        each ->
+            jdbc.sql(
+                    "insert into resend (event_id, order_id, operator, reason, recipient) values (gen_random_uuid(), ?, '', '', '')")
+                .param(each.order)
+                .update());
+
+    awaitBalance(Map.of("discarded", 1, "recovered", 0));
+  }
+
+  @Test
   void neverMailsOldOrders() {
     Entry beforeThisDatabase = feed.add(each -> each.occurredAt = from.minus(Duration.ofDays(1)));
     awaitRuns(3);

@@ -14,7 +14,14 @@ final class ExpectedEventSql {
          from processed_event p where p.event_id = e.event_id),
         (select 'QUEUED' from inbox i where i.event_id = e.event_id),
         (select case d.state when 'DISCARDED' then 'DISCARDED' when 'RESOLVED' then 'SENT' else 'DEAD_LETTER' end
-         from dead_letter d where d.event_id = e.event_id limit 1))
+         from dead_letter d where d.event_id = e.event_id limit 1),
+        (select 'DISCARDED' -- superseded by a resend; one without an original id is of the receipt
+         from expected_event x
+         where x.event_id = e.event_id and exists (
+           select from resend r
+           where r.order_id = x.order_id
+             and coalesce(r.original_id = x.event_id, x.type = 'id.kabar.OrderPaid.v1')
+           offset 0)))
       """;
 
   /**

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.store.DatabaseErrors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -15,8 +16,9 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Compares order-service's event feed with the ledger, by event id, and recovers what is missing
@@ -155,12 +157,14 @@ class Reconciler {
     while (step.getAsBoolean() && System.nanoTime() - started < STEP_BUDGET.toNanos()) {}
   }
 
-  /** Only the first line: the details of an SQL error can quote a row. */
+  /** Names the system that failed, and the cause. */
   static String causeOf(RuntimeException e) {
-    String cause =
-        e instanceof OrderServiceException known
-            ? known.getMessage()
-            : NestedExceptionUtils.getMostSpecificCause(e).toString();
-    return cause.lines().findFirst().orElse("");
+    return switch (e) {
+      case OrderServiceException failure -> failure.getMessage();
+      case KafkaException _ -> "Kafka request failed: " + e;
+      case DataAccessException _, TransactionException _ ->
+          "database request failed: " + DatabaseErrors.describe(e);
+      default -> e.toString();
+    };
   }
 }

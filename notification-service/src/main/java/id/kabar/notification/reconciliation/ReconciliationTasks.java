@@ -62,7 +62,7 @@ class ReconciliationTasks implements SmartLifecycle {
         Executors.newScheduledThreadPool(3, Thread.ofVirtual().name("reconciliation").factory());
     if (settings.enabled()) {
       ledger.enable();
-      schedule("verify the ledger against Kafka", VERIFY_INTERVAL, verifier::verify);
+      schedule("verify the ledger", VERIFY_INTERVAL, verifier::verify);
       schedule(copyTask, COPY_INTERVAL, verifier::copyCheckpoint);
       schedule("reconcile events", settings.interval(), reconciler::run);
     } else {
