@@ -24,28 +24,30 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "prove",
     description = {
-      "Runs the long proofs, of which every build has a short form, and ends with a table.",
-      "--list says what there is and how long it takes."
+      "Run the long-running fault tests and print a summary.",
+      "--list shows them with their durations."
     })
 final class Prove implements Callable<Integer> {
 
-  /** A class of tests of which not all were skipped. */
+  /** Matches the result of a test class that was not skipped entirely. */
   private static final Pattern TESTED =
       Pattern.compile("Tests run: (\\d+), .*Skipped: (?!\\1,)\\d+, Time elapsed");
 
-  /** A line in which a test says why it is skipped. */
+  /** Matches the reason that a test prints when it is skipped. */
   private static final Pattern NOT_POSSIBLE = Pattern.compile("(?m)^SKIPPED: (.*)$");
 
-  /** What takes too long for every build: minutes on two cores, the tests, and what they prove. */
+  /** Name, minutes on two cores, tests, and what they show. */
   private static final Map<String, Proof> PROOFS =
       """
-      schedules    | 16 | system-tests: NemesisIT           | random faults, three at a time, break no promise, whatever the seed; a provider that ignores keys is found out
+      schedules    | 16 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
       crashes      | 12 | system-tests: NotificationCrashIT | consumers killed 100 times under load send each customer one email
-      outage       |  4 | system-tests: ProviderOutageIT    | 2,000 events outlast a provider that is down, and each customer has one email
+      outage       |  4 | system-tests: ProviderOutageIT    | 2,000 events survive a provider outage, and each customer gets one email
+      data-loss    | 12 | system-tests: DataLossIT,ChaosIT  | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
+      brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
-      outbox       | 15 | outbox-relay: id/kabar/relay/*IT  | a million rows, long outages, random crashes and histories: the relay keeps order and pace
-      upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and back, while customers buy
-      soak         | 17 |                                   | nothing grows while customers buy for a quarter of an hour
+      outbox       | 15 | outbox-relay: id/kabar/relay/*IT  | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
+      upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
+      soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
       """
           .lines()
           .map(line -> line.split(" *\\| *", -1))
@@ -74,15 +76,16 @@ final class Prove implements Callable<Integer> {
     }
   }
 
-  @Parameters(paramLabel = "NAME", arity = "0..*", description = "Which of them; without one, all.")
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..*",
+      description = "The proofs to run (default: all).")
   private List<String> names = List.copyOf(PROOFS.keySet());
 
-  @Option(
-      names = "--seed",
-      description = "Decides all that is random; without it, a number that changes with the date.")
+  @Option(names = "--seed", description = "Random seed (default: derived from the date).")
   private long seed = LocalDate.now(ZoneOffset.UTC).toEpochDay();
 
-  @Option(names = "--list", description = "Only say what there is.")
+  @Option(names = "--list", description = "List the proofs without running them.")
   private boolean listing;
 
   @Override
@@ -97,7 +100,7 @@ final class Prove implements Callable<Integer> {
     }
     Path folder = Files.createDirectories(Checkout.find().sources().resolve("target/prove"));
     Terminal.say("%nSeed %s (--seed repeats it); logs in %s%n", seed, folder);
-    Table table = new Table("PROOF", "", "MIN:S", "WHAT HOLDS");
+    Table table = new Table("PROOF", "", "MIN:S", "DETAILS");
     boolean all = true;
     for (Proof proof : chosen) {
       Terminal.say("%s ...", proof.name());

@@ -1,0 +1,107 @@
+package id.kabar.systemtests;
+
+import static id.kabar.systemtests.Kabar.NOTIFICATION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.localstack.servers.Programs;
+import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.ExternalProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Executes the commands of docs/operations/backup-and-failover.md. */
+@ExtendWith(RunningKabar.class)
+class BackupRunbookIT {
+
+  @TempDir private Path backups;
+
+  @BeforeAll
+  static void requireClientPrograms() {
+    String version = Programs.output(ExternalProgram.require("pg_dump").toString(), "--version");
+    if (Integer.parseInt(version.replaceFirst("(?s)\\D+(\\d+).*", "$1")) < 18) {
+      throw ExternalProgram.missing("pg_dump is older than the embedded PostgreSQL 18");
+    }
+  }
+
+  @Test
+  void restoringTheNotificationsBackupLosesAndRepeatsNoEmail(Kabar kabar) throws Exception {
+    kabar.scale(NOTIFICATION, 1);
+    Emails emails = new Emails(kabar);
+    Instant from = Instant.now();
+    emails.pause();
+    List<Purchase> orders = new ArrayList<>(emails.buy(3));
+    emails.awaitWaiting(3);
+    execute(kabar, "Back up");
+    emails.resume();
+    orders.addAll(emails.buy(3));
+    kabar.awaitConsumed();
+    emails.pause();
+    orders.addAll(emails.buy(3));
+    emails.awaitWaiting(3);
+
+    kabar.stop(NOTIFICATION);
+    execute(kabar, "Restore notifications");
+    execute(kabar, "If Kafka was restored too");
+    kabar.start(NOTIFICATION);
+    emails.resume();
+
+    assertThat(emails.awaitBalance(from, 9).required("recovered").asInt()).isPositive();
+    assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+    assertThat(execute(kabar, "Check the result"))
+        .contains("went back in time", "No event is missing");
+  }
+
+  @Test
+  void paymentsAreReconciledAfterRestoringTheOrdersBackup(Kabar kabar) throws Exception {
+    Emails emails = new Emails(kabar);
+    Instant from = Instant.now();
+    List<Purchase> orders = new ArrayList<>(emails.buy(2));
+    kabar.awaitConsumed();
+    execute(kabar, "Back up");
+
+    kabar.scale(Kabar.RELAY, 0);
+    kabar.stop(Kabar.ORDER_SERVICE);
+    execute(kabar, "Restore orders");
+    kabar.heal();
+    orders.addAll(emails.buy(2));
+
+    emails.awaitBalance(from, 4);
+    assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+  }
+
+  /** Runs the first shell block under a heading. */
+  private String execute(Kabar kabar, String heading) throws IOException, InterruptedException {
+    Matcher block =
+        Pattern.compile("(?ms)^#+ " + heading + "$.*?^```sh\n(.+?)^```$")
+            .matcher(
+                Files.readString(
+                    Script.CHECKOUT.resolve("docs/operations/backup-and-failover.md")));
+    assertThat(block.find()).as(heading).isTrue();
+    String server = "postgresql://postgres@127.0.0.1:" + kabar.stack().port(Service.POSTGRES);
+    Script.Run run =
+        Script.run(
+            kabar,
+            "env",
+            "PGPASSWORD=" + PostgresServer.SUPERUSER,
+            "ORDERS_SERVER=" + server,
+            "NOTIFICATIONS_SERVER=" + server,
+            "BACKUPS=" + backups,
+            "sh",
+            "-euc",
+            block.group(1));
+    assertThat(run.code()).as(run.output()).isZero();
+    return run.output();
+  }
+}

@@ -1,0 +1,232 @@
+package id.kabar.systemtests;
+
+import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
+import static id.kabar.systemtests.Kabar.KAFKA;
+import static id.kabar.systemtests.Kabar.NOTIFICATION;
+import static id.kabar.systemtests.Kabar.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.ReconciliationWatch;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.history.chaos.RecordLoss;
+import id.kabar.localstack.servers.Programs;
+import id.kabar.systemtests.Shop.Purchase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * K-7 with default reconciliation settings: after a store loses data, each order has one email or a
+ * dead letter. The relays keep no payloads, and order-service requires tokens.
+ */
+@EnabledIfSystemProperty(
+    named = Proof.PROPERTY,
+    matches = "true",
+    disabledReason = "./kabar prove data-loss")
+@ParameterizedClass
+@ValueSource(strings = {"http", "smtp"})
+class DataLossIT {
+
+  private static ReplicatedPostgres notifications;
+  private static Kabar kabar;
+  private static Emails emails;
+  private static Map<String, String> settings = settings("http", true);
+
+  @Parameter private String provider;
+
+  @BeforeAll
+  static void start() throws SQLException {
+    LocalStack stack = LocalStack.onFreePorts(Path.of("target", "data-loss").toAbsolutePath());
+    stack.wipe();
+    stack.folder().mailBySmtp(true);
+    stack.folder().askForTokens(true);
+    notifications = new ReplicatedPostgres(stack.home());
+    stack
+        .with(Service.OUTBOX_RELAY, "RELAY_ARCHIVE_KEEPPAYLOAD", "false")
+        .with(NOTIFICATION_SERVICE, "SPRING_DATASOURCE_URL", notifications.notificationsUrl())
+        .with(NOTIFICATION_SERVICE, "EMAIL_URL", stack.emailStub().toString())
+        .withEach(NOTIFICATION_SERVICE, _ -> settings)
+        .start();
+    kabar = new Kabar(stack);
+    emails = new Emails(kabar);
+  }
+
+  @AfterAll
+  static void stop() {
+    try (var _ = notifications;
+        var _ = kabar) {}
+  }
+
+  @Test
+  void laggingStandbyIsPromoted() throws IOException {
+    Instant from = run(true);
+    Failover orders = failOverToLaggingStandby();
+
+    emails.awaitBalance(from, 30);
+
+    boolean keys = provider.equals("http");
+    assertThat(orders.sent()).allMatch(each -> emails.sentFor(each) == 1);
+    assertThat(orders.waiting())
+        .allMatch(
+            each ->
+                emails.sentFor(each) == (keys ? 1 : 0) && emails.hasUnknownOutcome(each) != keys);
+    emails.awaitSent(emails.buy(1));
+  }
+
+  @Test
+  void synchronousStandbyIsPromoted() throws IOException {
+    notifications.attachStandby(true);
+    Instant from = run(true);
+    List<Purchase> orders = new ArrayList<>(emails.buy(5));
+    emails.awaitSent(orders);
+    emails.pause();
+    orders.addAll(emails.buy(20));
+    emails.awaitWaiting(20);
+
+    notifications.failOver();
+    orders.addAll(emails.buy(5));
+    emails.resume();
+
+    assertThat(emails.awaitBalance(from, 30).required("recovered").asInt()).isZero();
+    assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+  }
+
+  @Test
+  void kafkaDropsUnreadRecords() {
+    Instant from = run(true);
+    // An event from just after a database restart would count as possibly sent.
+    assertThat(
+            new ReconciliationWatch(kabar.management(NOTIFICATION), "")
+                .awaitCaughtUp(Duration.ofMinutes(2)))
+        .isTrue();
+    List<Purchase> orders = dropUnreadRecords();
+
+    assertThat(emails.awaitBalance(from, 11).required("recovered").asInt()).isBetween(10, 11);
+    assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+  }
+
+  /** The consumer is frozen while the log refills, so that it resumes past the new records. */
+  @Test
+  void kafkaReturnsTwiceWithAnOlderCopy() {
+    Instant from = run(true);
+    copyKafkaStorage("kafka", "kafka-copy");
+    List<Purchase> orders = new ArrayList<>();
+    for (int restore = 0; restore < 2; restore++) {
+      orders.addAll(emails.buy(15));
+      emails.awaitBalance(from, orders.size());
+      kabar.freeze(NOTIFICATION);
+      orders.addAll(emails.buy(15));
+      kabar.awaitPublished();
+      copyKafkaStorage("kafka-copy", "kafka");
+      orders.addAll(emails.buy(45));
+      kabar.awaitPublished();
+      kabar.thaw(NOTIFICATION);
+    }
+
+    assertThat(emails.awaitBalance(from, 150).required("recovered").asInt()).isPositive();
+    assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+  }
+
+  @Test
+  void emailsAreLostWhileReconciliationIsOff() throws IOException {
+    Instant from = run(false);
+    List<Purchase> lost = new ArrayList<>(failOverToLaggingStandby().waiting());
+    lost.addAll(dropUnreadRecords());
+    emails.awaitSent(emails.buy(1));
+
+    patiently("the lost orders have neither an email nor a dead letter")
+        .during(Duration.ofSeconds(20))
+        .pollInterval(Duration.ofSeconds(2))
+        .until(
+            () ->
+                lost.stream()
+                    .allMatch(
+                        each ->
+                            emails.sentFor(each) == 0
+                                && kabar.operator().letterOf(each.orderId()).isEmpty()));
+
+    run(true);
+    emails.awaitBalance(from, 42);
+    assertThat(lost)
+        .hasSize(30)
+        .allMatch(each -> emails.sentFor(each) == 1 || emails.hasUnknownOutcome(each));
+  }
+
+  /**
+   * The orders of a failover.
+   *
+   * @param sent by the primary; the standby has five of them as waiting and lacks the other five
+   * @param waiting on the primary, and unknown to the standby
+   */
+  private record Failover(List<Purchase> sent, List<Purchase> waiting) {}
+
+  private Failover failOverToLaggingStandby() throws IOException {
+    emails.pause();
+    List<Purchase> sent = new ArrayList<>(emails.buy(5));
+    notifications.attachStandby(false);
+    emails.awaitWaiting(5);
+    notifications.startLagging();
+    emails.resume();
+    sent.addAll(emails.buy(5));
+    emails.awaitSent(sent);
+    emails.pause();
+    List<Purchase> waiting = emails.buy(20);
+    kabar.awaitPublished();
+    emails.awaitWaiting(20);
+    patiently("the offsets are committed").until(() -> kabar.broker().lag() <= 0);
+    notifications.failOver();
+    emails.resume();
+    return new Failover(sent, waiting);
+  }
+
+  private List<Purchase> dropUnreadRecords() {
+    kabar.freeze(NOTIFICATION);
+    emails.buy(1); // completes the fetch that the consumer has already sent
+    kabar.awaitPublished();
+    List<Purchase> orders = emails.buy(10);
+    kabar.awaitPublished();
+    RecordLoss.dropAll(kabar.stack().bootstrapServers());
+    kabar.thaw(NOTIFICATION);
+    return orders;
+  }
+
+  private void copyKafkaStorage(String from, String to) {
+    kabar.stop(KAFKA);
+    Programs.output(kabar.stack().home(), List.of("rm", "-rf", to));
+    Programs.output(kabar.stack().home(), List.of("cp", "-a", from, to));
+    kabar.start(KAFKA);
+  }
+
+  /** Runs notification-service with these settings, and returns the start of the test's period. */
+  private Instant run(boolean reconciliation) {
+    kabar.thaw(NOTIFICATION);
+    if (!settings.equals(settings(provider, reconciliation))) {
+      settings = settings(provider, reconciliation);
+      kabar.stop(NOTIFICATION);
+    }
+    kabar.start(NOTIFICATION);
+    emails.resume();
+    return Instant.now();
+  }
+
+  private static Map<String, String> settings(String provider, boolean reconciliation) {
+    return Map.of(
+        "EMAIL_PROVIDER",
+        provider,
+        "NOTIFICATION_RECONCILIATION_ENABLED",
+        Boolean.toString(reconciliation));
+  }
+}
