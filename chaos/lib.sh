@@ -1,20 +1,19 @@
 # shellcheck shell=sh
-# Sourced by each script of this folder, which reads as its experiment: what it breaks, what it waits for, what must hold.
-# An experiment pays orders while something is broken, heals it, and lets `kabar check` decide.
+# Shared by the scripts in this folder. An experiment pays orders during a fault, reverts the fault, and runs `kabar check`.
 set -eu
 
 name=$(basename -- "$0")
 checkout=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P)
 cd "$checkout"
 kabar=./kabar notes=$checkout/target/chaos
-if [ ! -f kabar ]; then # a release, in which nobody may write
+if [ ! -f kabar ]; then # a release, whose folder may be read-only
   kabar=bin/kabar notes=${HOME:-}/.kabar/chaos
 fi
-export KABAR_BUILD=no # what is started again is what was running
+export KABAR_BUILD=no # restart the same build that was running
 newline='
 '
 
-# experiment WHAT EXPECTED "$@": reads the options, finds Kabar, says what will happen
+# experiment WHAT EXPECTED "$@": parses the options, finds the stack and prints the description
 experiment() {
   what=$1 expected=$2
   shift 2
@@ -25,17 +24,17 @@ experiment() {
       --on=*) on=${1#*=} ;;
       --orders=*) orders=${1#*=} ;;
       --on | --orders)
-        [ $# -ge 2 ] || misused "$1 needs a value"
+        [ $# -ge 2 ] || usage_error "$1 needs a value"
         if [ "$1" = --on ]; then on=$2; else orders=$2; fi
         shift ;;
-      *) misused "what is '$1'?" ;;
+      *) usage_error "unknown argument '$1'" ;;
     esac
     shift
   done
-  case $on in '' | local | compose | kind) ;; *) misused "--on is local, compose or kind, not '$on'" ;; esac
-  case $orders in '' | *[!0-9]* | 0*) misused "--orders is a number from 1 on, not '$orders'" ;; esac
+  case $on in '' | local | compose | kind) ;; *) usage_error "--on must be local, compose or kind, not '$on'" ;; esac
+  case $orders in '' | *[!0-9]* | 0*) usage_error "--orders must be a positive number, not '$orders'" ;; esac
   on=$("$kabar" where ${on:+--on "$on"}) || exit $?
-  on=${on##*"$newline"} # it may have had something to build first
+  on=${on##*"$newline"} # skip any build output
   notes=$notes/$on-${KABAR_PORT_OFFSET:-0}
   mkdir -p "$notes"
   began=$(date +%s)
@@ -54,16 +53,16 @@ Usage: chaos/$name${arguments:+ $arguments} [--on local|compose|kind] [--orders 
 What it does: $what.
 Expected: $expected.
 
-  --on WHERE   where Kabar runs; may be left out where only one does
-  --orders N   how many orders are paid meanwhile (20)
+  --on WHERE   the stack to use; optional if only one is running
+  --orders N   the number of orders to pay (default: 20)
 
-Ends with PASS (0), FAIL (1); 2: not understood, 3: no Kabar runs. Ctrl-C heals what it broke.
+Exit status: 0 PASS, 1 FAIL, 2 invalid arguments, 3 no running stack. Ctrl-C reverts the fault.
 TEXT
   exit 0
 }
 
-misused() {
-  printf '%s: %s; --help tells more\n' "$name" "$1" >&2
+usage_error() {
+  printf '%s: %s; see --help\n' "$name" "$1" >&2
   exit 2
 }
 
@@ -90,13 +89,13 @@ healed() {
   heal=''
 }
 
-# The parts of an experiment
+# Steps of an experiment
 
 kabar() { "$kabar" "$@" --on "$on"; }
 
 pay() { kabar pay --orders "$orders"; }
 
-pay_meanwhile() { # slowly enough that the fault comes in their midst
+pay_meanwhile() { # slowly, so that the fault falls between payments
   "$kabar" pay --orders "$orders" --per-second 4 --on "$on" &
   load=$!
 }
@@ -106,27 +105,29 @@ all_paid() {
   load=''
 }
 
-# Everything has arrived and agrees: each payment was mailed once, what was dead-lettered meanwhile after a replay.
-all_is_well() {
+# Waits for all events, replays dead letters, and checks that each payment got one email.
+check_guarantees() {
   kabar check --since "$since" --payments "$orders" --repeats "${repeats:-0}" --replay
 }
 
-provider_breaks() { # FAULT [--until-felt N]
-  to_heal provider_works
-  kabar provider breaks "$@"
+provider_fails() { # FAULT [--until-felt N]
+  to_heal reset_provider
+  kabar stub fail "$@"
 }
 
-pay_meanwhile_provider_breaks() { # FAULT N: until N calls have met it; before the first payment, else all emails may be sent
-  provider_breaks "$1"
+pay_meanwhile_provider_fails() { # FAULT N: injects the fault before the first payment and waits until it has affected N requests
+  provider_fails "$1"
   pay_meanwhile
-  provider_breaks "$1" --until-felt "$2"
+  provider_fails "$1" --until-felt "$2"
 }
 
-provider_works() { kabar provider works; }
+reconciled() { kabar reconcile --from "$since" --wait 120; }
+
+reset_provider() { kabar stub reset; }
 
 dead_letters() { kabar dead-letters --since "$since" "$@"; }
 
-# What is done to one service, on each of the three
+# Faults of one service, for each platform
 
 k() { kubectl --context kind-kabar --namespace kabar "$@"; }
 
@@ -148,7 +149,7 @@ kill_one() {
   esac
 }
 
-# The same for a service that runs once, and it stays away until it is started.
+# Kills a single-instance service and keeps it down until `start`.
 take_down() {
   if [ "$on" = kind ]; then
     to_heal "start $1"
@@ -183,7 +184,7 @@ await_healthy() { # compose's own start does not wait
   done
 }
 
-# Its connections stay open, and it does nothing.
+# Suspends one instance; its connections stay open.
 freeze_one() {
   case $on in
     local)
@@ -193,7 +194,7 @@ freeze_one() {
       frozen=$(container_of "$1")
       to_heal "docker unpause $frozen"
       docker pause "$frozen" ;;
-    kind) # from its node, because within a container nobody can stop process 1
+    kind) # from its node, because process 1 cannot be stopped from inside its container
       frozen=$(docker exec kabar-control-plane crictl ps --quiet --name "$1" | head -n 1)
       frozen=$(docker exec kabar-control-plane crictl inspect --output go-template --template '{{.info.pid}}' "$frozen")
       to_heal "docker exec kabar-control-plane kill -CONT $frozen"

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.systemtests.Script.Run;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chaos scripts: they break what they say, and tell a broken promise from a kept one. */
 @ExtendWith(RunningKabar.class)
@@ -43,6 +46,23 @@ class ChaosIT {
     assertThat(run.code()).as(run.output()).isEqualTo(1);
     assertThat(run.output())
         .contains("MAILED_TWICE (K-3)", "guarantees are violated", "FAIL email-resets on local");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka-drop-records", "notifications-db-restore"})
+  @EnabledIfSystemProperty(
+      named = Proof.PROPERTY,
+      matches = "true",
+      disabledReason = "./kabar prove data-loss")
+  void lostDataIsRecovered(String script, Kabar kabar) throws Exception {
+    kabar.scale(Kabar.NOTIFICATION, 1);
+
+    Run run = chaos(kabar, script, "5");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output())
+        .containsPattern("[1-9] more were recovered")
+        .contains("PASS " + script);
   }
 
   private static Run chaos(Kabar kabar, String script, String orders)

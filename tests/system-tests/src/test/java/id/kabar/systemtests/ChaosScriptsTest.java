@@ -1,9 +1,9 @@
 package id.kabar.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +50,8 @@ class ChaosScriptsTest {
 
   @Test
   void shellcheckFindsNothing() throws Exception {
+    ExternalProgram.require("shellcheck");
     Run run = shell("cd chaos && shellcheck --external-sources $(ls | grep -v README)");
-    assumeThat(run.code()).as("shellcheck is installed").isNotEqualTo(127);
 
     assertThat(run).isEqualTo(new Run(0, ""));
   }
@@ -68,11 +68,11 @@ class ChaosScriptsTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "kill-relay --orders none ; --orders is a number",
+        "kill-relay --orders none ; --orders must be a positive number",
         "kill-relay --orders      ; --orders needs a value",
-        "kill-relay --on mars     ; --on is local, compose or kind",
-        "kill-relay now           ; what is 'now'?",
-        "email-errors 500         ; which errors, 503|429|400?",
+        "kill-relay --on mars     ; --on must be local, compose or kind",
+        "kill-relay now           ; unknown argument 'now'",
+        "email-errors 500         ; the status must be one of 503|429|400",
       })
   void whatCannotBeUnderstoodIsSaidBeforeAnythingHappens(String command, String answer)
       throws Exception {

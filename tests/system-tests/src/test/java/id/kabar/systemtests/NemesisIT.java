@@ -44,7 +44,7 @@ class NemesisIT {
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .contains("History check: clean", "seed %s: no promise was broken".formatted(seed));
+        .contains("History check: clean", "seed %s: all guarantees held".formatted(seed));
   }
 
   /**
@@ -59,7 +59,7 @@ class NemesisIT {
     Run run = chaos(Map.of("EMAIL_STUB_IGNORE_KEYS", "true"), "266", "0.2");
 
     assertThat(run.code()).as(run.output()).isEqualTo(1);
-    assertThat(run.output()).contains("MAILED_TWICE (K-3)", "promises were broken");
+    assertThat(run.output()).contains("MAILED_TWICE (K-3)", "guarantees were violated");
   }
 
   private static Run chaos(Map<String, String> more, String seed, String minutes)

@@ -17,27 +17,26 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "chaos",
     description = {
-      "Breaks a stack of its own at random while customers buy, heals it, and lets its history"
-          + " judge.",
-      "The same seed breaks the same things at the same times. Ctrl-C ends and undoes it all."
+      "Inject random faults into a separate stack under load and check the guarantees.",
+      "The same seed injects the same faults at the same times. Ctrl-C stops the stack."
     })
 final class Chaos implements Callable<Integer> {
 
   @ParentCommand private Kabar kabar = new Kabar();
 
-  @Option(names = "--seed", required = true, description = "Decides what is broken when.")
+  @Option(names = "--seed", required = true, description = "Seed of the fault schedule.")
   private long seed;
 
   @Option(
       names = "--minutes",
       defaultValue = "5",
-      description = "How long things are broken (${DEFAULT-VALUE}); healing comes after it.")
+      description = "Minutes of fault injection (default: ${DEFAULT-VALUE}).")
   private double minutes;
 
   @Option(
       names = "--only",
       split = ",",
-      description = "Of the seed's faults only those: ${COMPLETION-CANDIDATES}.")
+      description = "Inject only these kinds of fault: ${COMPLETION-CANDIDATES}.")
   private Set<FaultKind> kinds = Set.of();
 
   @Mixin private CustomerOptions customers = new CustomerOptions();
@@ -47,24 +46,26 @@ final class Chaos implements Callable<Integer> {
     Options options = customers.options(seed, minutes, kinds);
     Path home = kabar.dataOr(Checkout.find().dataOf("chaos-" + seed));
     Terminal.title(
-        "Seed %s: things break for %.1f minutes; logs and history in %s", seed, minutes, home);
+        "Seed %s: injecting faults for %.1f minutes; logs and history in %s", seed, minutes, home);
     if (new ChaosRun(LocalStack.onFreePorts(home), options, Terminal::say).run().isSettled()) {
-      Terminal.good("seed %s: no promise was broken", seed);
+      Terminal.good("seed %s: all guarantees held", seed);
       return 0;
     }
-    Terminal.error("seed %s: promises were broken", seed);
+    Terminal.error("seed %s: guarantees were violated", seed);
     return 1;
   }
 
-  /** Who buys while a stack is looked at. */
+  /** Options of the generated load. */
   static final class CustomerOptions {
 
-    @Option(names = "--customers", description = "How many buy at once (${DEFAULT-VALUE}).")
+    @Option(
+        names = "--customers",
+        description = "Concurrent customers (default: ${DEFAULT-VALUE}).")
     private int customers = 6;
 
     @Option(
         names = "--per-second",
-        description = "Orders of all of them in a second (${DEFAULT-VALUE}).")
+        description = "Total orders per second (default: ${DEFAULT-VALUE}).")
     private double perSecond = 12;
 
     Options options(long seed, double minutes, Set<FaultKind> kinds) {

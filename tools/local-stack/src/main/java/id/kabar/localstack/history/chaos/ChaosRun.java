@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** One run: a new stack is broken by the schedule of a seed while customers buy, then healed. */
+/** Injects the faults of a seed into a new stack under load, then reverts them. */
 public final class ChaosRun {
 
   private static final Duration HEALING = Duration.ofMinutes(4);
@@ -33,7 +33,7 @@ public final class ChaosRun {
 
   /**
    * @param stack new; it is started and stopped here
-   * @param live hears a line per fault
+   * @param live receives a line per fault
    */
   public ChaosRun(LocalStack stack, Options options, Consumer<String> live) {
     this.stack = stack;
@@ -44,7 +44,7 @@ public final class ChaosRun {
     injector = new FaultInjector(stack, live);
   }
 
-  /** Whatever ends this JVM, nothing stays broken, running or mounted. */
+  /** Stops the stack and unmounts its disks at the end, also if the JVM is terminated. */
   public Verdict run() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::undo, "heal"));
     try {
@@ -54,7 +54,7 @@ public final class ChaosRun {
             try (ExecutorService writing = Executors.newVirtualThreadPerTaskExecutor()) {
               new Probes(Sources.of(stack), experiment.notes()).write(writing, options.seed());
               breakBySchedule();
-              live.accept("Healing ...");
+              live.accept("Reverting all faults ...");
               heal();
             }
           });
@@ -63,15 +63,15 @@ public final class ChaosRun {
     }
   }
 
-  /** Once more at the end of this JVM, when there is nothing left to do. */
+  /** Idempotent, because the shutdown hook calls it again. */
   private synchronized void undo() {
     stack.stop();
     injector.close();
   }
 
   /**
-   * Returns when the last fault has been in force and mended. A group waits for the one before it,
-   * which may take longer than planned on a busy machine: no thing is broken twice at once.
+   * Returns when the last fault is reverted. Each group waits for the previous one, which can
+   * overrun on a busy machine.
    */
   private void breakBySchedule() {
     begun = System.nanoTime();
@@ -88,25 +88,25 @@ public final class ChaosRun {
     Fault fault = injection.fault();
     Polling.pauseUntil(begun + injection.at().toNanos());
     if (!injector.allows(fault)) {
-      say("skipped (not possible here): " + fault);
+      say("skipped (not supported on this machine): " + fault);
       return;
     }
     Instant from = Instant.now();
     say("%s, for %s s".formatted(fault, injection.lasts().toMillis() / 1e3));
-    attempt(fault, fault.breaks());
+    attempt(fault, fault.inject());
     Polling.pause(injection.lasts());
-    attempt(fault, fault.mends());
+    attempt(fault, fault.revert());
     experiment.notes().add(new Disturbance(fault.toString(), fault.parties(), from, Instant.now()));
-    say("  over: " + fault);
+    say("  reverted: " + fault);
   }
 
-  /** What the experiment cannot do says nothing on Kabar. */
-  private void attempt(Fault fault, Consumer<FaultInjector> deed) {
+  /** A fault that cannot be injected is reported, but is not a failure of Kabar. */
+  private void attempt(Fault fault, Consumer<FaultInjector> action) {
     try {
-      deed.accept(injector);
+      action.accept(injector);
     } catch (ServerFailed e) {
       String problem = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-      say("  (did not work: %s: %s)".formatted(fault, problem));
+      say("  (injection failed: %s: %s)".formatted(fault, problem));
     }
   }
 
@@ -115,23 +115,23 @@ public final class ChaosRun {
   }
 
   /**
-   * Nothing is broken any more: all run, as many as usual, and are ready.
+   * Reverts all faults and waits until the normal number of instances is ready.
    *
-   * @throws ServerFailed with those that do not come back
+   * @throws ServerFailed if an instance does not start
    */
   private void heal() {
     stack.instances().values().forEach(ServerProcess::thaw);
-    injector.mend();
+    injector.revertAll();
     long deadline = System.nanoTime() + HEALING.toNanos();
     for (Service service : Service.values()) {
       while (!revives(service, deadline)) {
         Polling.pause(Duration.ofMillis(200));
       }
     }
-    injector.mendProvider();
+    injector.resetProvider();
   }
 
-  /** Starts its instances; one that dies of what was broken is no failure before the deadline. */
+  /** Starts the instances of a service; a failed start is tolerated until the deadline. */
   private boolean revives(Service service, long deadline) {
     try {
       if (service.scalable()) {

@@ -15,11 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wall clocks of Kabar's own services and of PostgreSQL, one per process, each with a file that
- * says how far it is off. Timers go on as before. Needs Debian's package libfaketime, unpacked at
- * least.
+ * Shifts the wall clock of each service and of PostgreSQL through a file per process. Monotonic
+ * clocks are not affected. Requires libfaketime.
  *
- * @param folder with the files
+ * @param folder contains the offset files
  */
 record Clocks(Path folder) {
 
@@ -30,17 +29,17 @@ record Clocks(Path folder) {
           Service.OUTBOX_RELAY,
           Service.NOTIFICATION_SERVICE);
 
-  /** Of a service, at any time. */
-  static final int MOST_INSTANCES = 5;
+  /** The maximum number of instances of a service. */
+  static final int MAX_INSTANCES = 5;
 
-  /** Gives a stack that has not started such clocks; null where the library is not found. */
+  /** Installs the clocks in a stack that has not started; null if libfaketime is missing. */
   static @Nullable Clocks in(LocalStack stack, Path folder) {
     Path library = library();
     if (library == null) {
       return null;
     }
     Clocks clocks = new Clocks(folder);
-    clocks.allRight();
+    clocks.resetAll();
     for (Service service : SERVICES) {
       stack.withEach(
           service,
@@ -50,15 +49,15 @@ record Clocks(Path folder) {
                   "FAKETIME_TIMESTAMP_FILE", folder.resolve(name.fileName()).toString(),
                   "FAKETIME_CACHE_DURATION", "1",
                   "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-                  // Else a JVM's timed waits end at once.
+                  // Otherwise a JVM's timed waits return immediately.
                   "FAKETIME_FORCE_MONOTONIC_FIX", "0"));
     }
     return clocks;
   }
 
-  void allRight() {
+  void resetAll() {
     for (Service service : SERVICES) {
-      for (int number = 1; number <= (service.scalable() ? MOST_INSTANCES : 1); number++) {
+      for (int number = 1; number <= (service.scalable() ? MAX_INSTANCES : 1); number++) {
         set(service.number(number), 0);
       }
     }
@@ -75,7 +74,7 @@ record Clocks(Path folder) {
     }
   }
 
-  /** The one that KABAR_FAKETIME names, else the one installed in its usual place. */
+  /** The library at KABAR_FAKETIME, or at its default location. */
   private static @Nullable Path library() {
     String named = System.getenv("KABAR_FAKETIME");
     if (named != null) {

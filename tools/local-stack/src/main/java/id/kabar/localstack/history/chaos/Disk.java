@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A small file system of its own for a server's data, which can be full. Needs to be root.
+ * A small file system for a server's data that can be filled. Requires root.
  *
  * @param folder where it is mounted
  */
@@ -20,14 +20,14 @@ record Disk(Path folder) {
   /**
    * Mounts it.
    *
-   * @throws ServerFailed saying why that is not possible
+   * @throws ServerFailed if mounting is not permitted
    */
   void mount() {
     Programs.output("mkdir", "-p", folder.toString());
     Programs.output("mount", "-t", "tmpfs", "-o", "size=768m", NAME, folder.toString());
   }
 
-  /** Writes until not a byte is left; of the last block, as much as there is room for. */
+  /** Writes until no space is left. */
   void fill() {
     Programs.run(List.of("dd", "if=/dev/zero", "bs=1M", "of=" + folder.resolve("ballast")));
   }
@@ -36,11 +36,11 @@ record Disk(Path folder) {
     Programs.output("rm", "-f", folder.resolve("ballast").toString());
   }
 
-  /** Does nothing if it is not mounted; a run that was killed has left it so. */
+  /** Does nothing if it is not mounted; also cleans up after a killed run. */
   void unmount() {
     try {
       if (Files.exists(folder) && Files.getFileStore(folder).name().equals(NAME)) {
-        Programs.output("umount", "-l", folder.toString()); // whoever still ends there may
+        Programs.output("umount", "-l", folder.toString()); // a process may still be exiting
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,6 +1,7 @@
 package id.kabar.localstack.history.chaos;
 
 import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.ReconciliationWatch;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.history.Fact;
 import id.kabar.localstack.history.Fact.DeadLetter;
@@ -34,8 +35,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new stack on which customers buy while something happens to it. Then its news comes to rest,
- * its dead letters are sent again, and its history is written down and judged.
+ * Runs a scenario on a new stack under load, waits until all events are processed, replays the dead
+ * letters, and saves and checks the history.
  */
 public final class Experiment {
 
@@ -50,8 +51,8 @@ public final class Experiment {
   /**
    * Takes the stack's folder: a new one, or that of an earlier run, which is emptied.
    *
-   * @param live hears how it goes on
-   * @throws ServerFailed if the folder holds what somebody may want to keep
+   * @param live receives progress messages
+   * @throws ServerFailed if the folder contains other data
    */
   public Experiment(LocalStack stack, Options options, Consumer<String> live) {
     this.stack = stack;
@@ -60,29 +61,29 @@ public final class Experiment {
     Path mark = stack.home().resolve(MARK);
     if (Files.exists(stack.home()) && !Files.exists(mark)) {
       throw new ServerFailed(
-          "%s is there, and is not of an earlier run, which would be deleted. Choose another folder with --data."
+          "%s exists and was not created by an earlier run. Choose another folder with --data."
               .formatted(stack.home()));
     }
     stack.wipe();
     stack.folder().claim();
     try {
-      Files.writeString(mark, "The next run here deletes all of this.\n");
+      Files.writeString(mark, "The next run deletes this folder.\n");
     } catch (IOException e) {
       throw new ServerFailed("%s cannot be written: %s".formatted(mark, e), e);
     }
   }
 
-  /** What many threads write down meanwhile. */
+  /** Facts recorded during the run; thread-safe. */
   Queue<Fact> notes() {
     return notes;
   }
 
   /**
-   * Starts the stack and judges what becomes of it.
+   * Starts the stack and checks the history of the scenario.
    *
    * @param orders where customers reach order-service
-   * @param event what happens while customers buy; all must be well after it
-   * @throws ServerFailed also if a log tells a customer's address
+   * @param event the scenario; it must leave the stack healthy
+   * @throws ServerFailed also if a log contains a customer's address
    */
   public Verdict run(URI orders, Runnable event) {
     stack.with(Service.NOTIFICATION_SERVICE, Schedule.USUAL).start();
@@ -110,7 +111,7 @@ public final class Experiment {
     return judge(new Run(options.seed(), begun, healed, settled));
   }
 
-  /** Writes down how far the consumers are, whenever Kafka answers. */
+  /** Records the consumer offsets if Kafka is available. */
   private void sample(Topics topics) {
     try {
       Map<TopicPartition, Long> next = topics.progress();
@@ -124,17 +125,21 @@ public final class Experiment {
             }
           });
     } catch (ServerFailed | KafkaException away) {
-      return; // Kafka is broken on purpose: the gap in the samples says so
+      return; // an injected fault, recorded as a gap in the samples
     }
   }
 
   /**
-   * Returns when nothing is on its way and no dead letter is open, or when time is up.
+   * Returns when nothing is in flight and no dead letter is open, or when time is up.
    *
-   * @return how long it took until nothing was on its way; null if it never was
+   * @return how long it took until nothing was in flight; null on timeout
    */
   private @Nullable Duration settle(long healed) {
-    live.accept("Waiting until nothing is on its way ...");
+    live.accept("Waiting until all events are processed ...");
+    // Until reconciliation has caught up, a lost event looks like a finished one.
+    if (!new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
+      live.accept("Reconciliation has not caught up.");
+    }
     Duration settled = null;
     int sent = 0;
     boolean open = true;
@@ -148,21 +153,21 @@ public final class Experiment {
           sent += open ? replay() : 0;
         }
       } catch (ServerFailed | KafkaException notYet) {
-        live.accept("  (not everybody answers yet: %s)".formatted(notYet.getMessage()));
+        live.accept("  (a service is not available yet: %s)".formatted(notYet.getMessage()));
       }
     }
-    live.accept("%s dead letters were sent again.".formatted(sent));
+    live.accept("Replayed %s dead letters.".formatted(sent));
     return settled;
   }
 
-  /** Sends all open dead letters again; how many were. */
+  /** Replays all open dead letters and returns their number. */
   private int replay() {
+    return operator().post("/dead-letters/replay", Map.of()).path("job").path("letters").asInt(0);
+  }
+
+  private ServiceClient operator() {
     URI service = stack.management(Service.NOTIFICATION_SERVICE.label());
-    return ServiceClient.asOperator(service, stack.operatorPassword())
-        .post("/dead-letters/replay", Map.of())
-        .path("job")
-        .path("letters")
-        .asInt(0);
+    return ServiceClient.asOperator(service, stack.operatorPassword());
   }
 
   private Verdict judge(Run run) {
@@ -178,7 +183,7 @@ public final class Experiment {
     String logs = stack.home().resolve("logs").toString();
     Programs.Result telling = Programs.run(List.of("grep", "-rlaF", Customers.DOMAIN, logs));
     if (telling.code() != 1) { // which says that there is none
-      throw new ServerFailed("No log may tell a customer's address: " + telling.text());
+      throw new ServerFailed("A log contains a customer's address: " + telling.text());
     }
     return verdict;
   }
@@ -189,16 +194,16 @@ public final class Experiment {
   }
 
   /**
-   * How long an experiment lasts, and how hard its customers work.
+   * The duration and load of an experiment.
    *
-   * @param seed decides what they do, and what is broken when
+   * @param seed determines the requests and the faults
    * @param kinds of faults to inject; empty for all
    * @param perSecond orders of all customers together
    */
   public record Options(
       long seed, Duration length, Set<FaultKind> kinds, int customers, double perSecond) {
 
-    /** What can be broken. */
+    /** The kinds of fault. */
     public enum FaultKind {
       KILL,
       FREEZE,
@@ -210,16 +215,18 @@ public final class Experiment {
       NETWORK,
       CLOCK,
       DISKFULL,
-      LONGTRANSACTION
+      LONGTRANSACTION,
+      RESTORE,
+      DROP
     }
 
     public Options {
       if (length.isNegative() || length.isZero() || length.compareTo(Duration.ofHours(12)) > 0) {
-        throw new IllegalArgumentException("A run lasts more than nothing and at most 12 h.");
+        throw new IllegalArgumentException("--minutes must be above 0 and at most 720 (12 h).");
       }
       if (customers < 1 || customers > 1_000 || perSecond <= 0 || perSecond > 10_000) {
         throw new IllegalArgumentException(
-            "There can be 1 to 1000 customers, who place up to 10000 orders a second.");
+            "--customers must be 1 to 1000, and --per-second above 0 and at most 10000.");
       }
     }
   }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.history.Sources;
 import id.kabar.localstack.history.chaos.Experiment.Options.FaultKind;
 import id.kabar.localstack.history.chaos.FaultInjector.Link;
 import id.kabar.localstack.servers.ServerProcess;
@@ -12,90 +13,91 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * One way to break a stack, and to mend it again.
+ * A fault, with the actions that inject and revert it.
  *
- * @param claims faults that have one of these in common are never in force at the same time
- * @param parties whose work it hinders
+ * @param claims the resources it needs; faults that share one never overlap
+ * @param parties the services that it affects
  */
 record Fault(
     FaultKind kind,
     String name,
     Set<String> claims,
     Set<String> parties,
-    Consumer<FaultInjector> breaks,
-    Consumer<FaultInjector> mends) {
+    Consumer<FaultInjector> inject,
+    Consumer<FaultInjector> revert) {
 
-  /** One of a service's processes, or of all those that usually run. */
+  /** A fault of one or more instances of a service. */
   private Fault(
       FaultKind kind,
       String name,
-      List<InstanceName> victims,
-      Consumer<FaultInjector> breaks,
-      Consumer<FaultInjector> mends) {
+      List<InstanceName> targets,
+      Consumer<FaultInjector> inject,
+      Consumer<FaultInjector> revert) {
     this(
         kind,
         name,
-        victims.stream().map(InstanceName::toString).collect(toSet()),
-        Set.of(victims.getFirst().service().label()),
-        breaks,
-        mends);
+        targets.stream().map(InstanceName::toString).collect(toSet()),
+        Set.of(targets.getFirst().service().label()),
+        inject,
+        revert);
   }
 
-  static Fault kill(InstanceName victim) {
-    return process(FaultKind.KILL, "SIGKILL", victim, ServerProcess::kill, ServerProcess::launch);
+  static Fault kill(InstanceName target) {
+    return process(FaultKind.KILL, "SIGKILL", target, ServerProcess::kill, ServerProcess::launch);
   }
 
-  static Fault freeze(InstanceName victim) {
-    return process(FaultKind.FREEZE, "SIGSTOP", victim, ServerProcess::freeze, ServerProcess::thaw);
+  static Fault freeze(InstanceName target) {
+    return process(FaultKind.FREEZE, "SIGSTOP", target, ServerProcess::freeze, ServerProcess::thaw);
   }
 
-  /** SIGTERM, or what the server takes for an orderly stop. */
-  static Fault stop(InstanceName victim) {
-    return process(FaultKind.STOP, "SIGTERM", victim, ServerProcess::stop, ServerProcess::launch);
+  /** A graceful shutdown: SIGTERM, or the server's equivalent. */
+  static Fault stop(InstanceName target) {
+    return process(FaultKind.STOP, "SIGTERM", target, ServerProcess::stop, ServerProcess::launch);
   }
 
-  static Fault restart(InstanceName victim) {
+  static Fault restart(InstanceName target) {
     return process(
-        FaultKind.RESTART, "restart", victim, ServerProcess::stop, ServerProcess::launch);
+        FaultKind.RESTART, "restart", target, ServerProcess::stop, ServerProcess::launch);
   }
 
   private static Fault process(
       FaultKind kind,
       String what,
-      InstanceName victim,
-      Consumer<ServerProcess> breaks,
-      Consumer<ServerProcess> mends) {
+      InstanceName target,
+      Consumer<ServerProcess> inject,
+      Consumer<ServerProcess> revert) {
     return new Fault(
         kind,
-        what + " " + victim,
-        List.of(victim),
-        injector -> breaks.accept(injector.process(victim)),
-        injector -> mends.accept(injector.process(victim)));
+        what + " " + target,
+        List.of(target),
+        injector -> inject.accept(injector.process(target)),
+        injector -> revert.accept(injector.process(target)));
   }
 
-  /** The clock of one process, against everybody else's. */
-  static Fault clock(InstanceName victim, int hours) {
+  /** Shifts the clock of one process. */
+  static Fault clock(InstanceName target, int hours) {
     return new Fault(
         FaultKind.CLOCK,
-        String.format(Locale.ROOT, "clock of %s %+d h", victim, hours),
-        List.of(victim),
-        injector -> injector.clocks().set(victim, hours),
-        injector -> injector.clocks().set(victim, 0));
+        String.format(Locale.ROOT, "clock of %s %+d h", target, hours),
+        List.of(target),
+        injector -> injector.clocks().set(target, hours),
+        injector -> injector.clocks().set(target, 0));
   }
 
-  /** A fault of the email stub, which forgets it when it dies. */
+  /** A fault of the email stub, which a restart of the stub would clear. */
   static Fault provider(String json) {
     return new Fault(
         FaultKind.PROVIDER,
         "provider " + json,
         List.of(Service.EMAIL_STUB.number(1)),
-        injector -> injector.breakProvider(json),
-        FaultInjector::mendProvider);
+        injector -> injector.failProvider(json),
+        FaultInjector::resetProvider);
   }
 
-  /** Not a byte is left where a server keeps its data. */
+  /** Fills the disk that holds a server's data. */
   static Fault diskFull(Service service) {
     return new Fault(
         FaultKind.DISKFULL,
@@ -108,7 +110,7 @@ record Fault(
         });
   }
 
-  /** More or fewer instances, one number after the other. */
+  /** Scales a service to each instance count in turn. */
   static Fault scale(Service service, List<Integer> counts) {
     String numbers = counts.stream().map(String::valueOf).collect(joining(", then "));
     return new Fault(
@@ -119,7 +121,7 @@ record Fault(
         injector -> injector.stack().scale(service, Schedule.USUAL));
   }
 
-  /** SIGKILL for all instances, and a start on all that has piled up meanwhile. */
+  /** Kills all instances, so that they restart with a backlog. */
   static Fault absence(Service service) {
     return new Fault(
         FaultKind.ABSENCE,
@@ -133,7 +135,7 @@ record Fault(
     return List.of(service.number(1), service.number(Schedule.USUAL));
   }
 
-  /** A proxy that is not whole. */
+  /** Degrades or cuts a network link. */
   static Fault network(Link link, TcpProxy.Condition condition) {
     String how = condition.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return new Fault(
@@ -145,7 +147,7 @@ record Fault(
         injector -> injector.proxy(link).become(TcpProxy.Condition.WHOLE));
   }
 
-  /** A transaction that has written and read, and does not end. */
+  /** Keeps a transaction open that holds a transaction id and a snapshot. */
   static Fault longTransaction(String database) {
     String name = "long transaction in " + database;
     return new Fault(
@@ -155,6 +157,34 @@ record Fault(
         Set.of(),
         injector -> injector.holdTransaction(database),
         injector -> injector.endTransaction(database));
+  }
+
+  /** Copies the notifications database, and replaces it with that copy when the fault ends. */
+  static Fault restore() {
+    return new Fault(
+        FaultKind.RESTORE,
+        "notifications restored from an older copy",
+        Set.of(Service.POSTGRES.number(1).toString(), longTransaction("notifications").name()),
+        Set.of(Service.NOTIFICATION_SERVICE.label()),
+        injector -> new DatabaseCopy(Sources.of(injector.stack())).take(),
+        injector -> new DatabaseCopy(Sources.of(injector.stack())).restore());
+  }
+
+  /** Freezes the consumers, and deletes the records that they have not read before they resume. */
+  static Fault dropRecords() {
+    Service consumer = Service.NOTIFICATION_SERVICE;
+    return new Fault(
+        FaultKind.DROP,
+        "unread Kafka records dropped",
+        Stream.concat(usual(consumer).stream(), Stream.of(Service.KAFKA.number(1))).toList(),
+        injector -> injector.stack().instances(consumer).forEach(ServerProcess::freeze),
+        injector -> {
+          try {
+            RecordLoss.dropAll(injector.stack().bootstrapServers());
+          } finally {
+            injector.stack().instances(consumer).forEach(ServerProcess::thaw);
+          }
+        });
   }
 
   @Override

@@ -28,9 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a stack is fitted with before it starts so that it can be broken: proxies, clocks, disks.
- */
+/** Prepares a stack for fault injection with proxies, adjustable clocks and small disks. */
 final class FaultInjector implements AutoCloseable {
 
   private static final String DATABASE = "SPRING_DATASOURCE_URL";
@@ -43,8 +41,8 @@ final class FaultInjector implements AutoCloseable {
   private boolean hasDisks;
 
   /**
-   * @param stack not started, and new
-   * @param live hears what cannot be broken here
+   * @param stack a new stack that has not started
+   * @param live receives a line for each kind of fault that this machine does not support
    */
   FaultInjector(LocalStack stack, Consumer<String> live) {
     this.stack = stack;
@@ -53,7 +51,7 @@ final class FaultInjector implements AutoCloseable {
       int target = kafka ? Ports.free() : stack.port(link.called);
       TcpProxy proxy = TcpProxy.to(target);
       proxies.put(link, proxy);
-      if (kafka) { // which tells its clients where to come
+      if (kafka) { // the broker must advertise the proxy's port
         stack.with(new KafkaServer.Listener(target, proxy.port()));
       }
       if (link.caller != null) {
@@ -63,17 +61,17 @@ final class FaultInjector implements AutoCloseable {
     stack.with(OUTBOX_RELAY, "RELAY_ROUTES_CHAOSPROBE", History.PROBE_TOPIC);
     clocks = Clocks.in(stack, stack.home().resolve("clocks"));
     if (clocks == null) {
-      live.accept("No clock is moved: Debian's libfaketime is not installed.");
+      live.accept("Skipping clock faults: Debian's libfaketime is not installed.");
     }
     try {
       disks(stack).forEach(Disk::mount);
       hasDisks = true;
     } catch (ServerFailed e) {
-      live.accept("No disk is filled; only root may mount a small one: " + e.getMessage());
+      live.accept("Skipping disk faults, which require root: " + e.getMessage());
     }
   }
 
-  /** Those of PostgreSQL and Kafka. */
+  /** The disks of PostgreSQL and Kafka. */
   static List<Disk> disks(LocalStack stack) {
     return List.of(disk(stack, POSTGRES), disk(stack, KAFKA));
   }
@@ -115,11 +113,11 @@ final class FaultInjector implements AutoCloseable {
     return requireNonNull(clocks);
   }
 
-  void breakProvider(String json) {
+  void failProvider(String json) {
     ServiceClient.of(stack.emailStub()).call("PUT", "/__admin/faults", json).orFail();
   }
 
-  void mendProvider() {
+  void resetProvider() {
     ServiceClient.of(stack.emailStub()).call("DELETE", "/__admin/faults", null).orFail();
   }
 
@@ -130,7 +128,7 @@ final class FaultInjector implements AutoCloseable {
       connection.setAutoCommit(false);
       connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       try (var statement = connection.createStatement()) {
-        // With an id of its own, as a writer has, and a snapshot, as a reader has.
+        // Acquires a transaction id and a snapshot.
         statement.execute("select pg_current_xact_id(), count(*) from pg_class");
       }
     } catch (SQLException e) {
@@ -148,24 +146,24 @@ final class FaultInjector implements AutoCloseable {
     }
   }
 
-  /** All but the processes is as it was. */
-  void mend() {
+  /** Reverts all faults except those of processes. */
+  void revertAll() {
     proxies.values().forEach(proxy -> proxy.become(TcpProxy.Condition.WHOLE));
     disks(stack).forEach(Disk::free);
     if (clocks != null) {
-      clocks.allRight();
+      clocks.resetAll();
     }
     List.copyOf(transactions.keySet()).forEach(this::endTransaction);
   }
 
-  /** After the stack has stopped. */
+  /** Call after the stack has stopped. */
   @Override
   public void close() {
     proxies.values().forEach(TcpProxy::close);
     disks(stack).forEach(Disk::unmount);
   }
 
-  /** Who talks to whom, each through a proxy of its own that can be cut. */
+  /** A network link between two services, routed through its own proxy. */
   enum Link {
     CUSTOMERS_TO_ORDERS(null, ORDER_SERVICE, "", ""),
     ORDERS_TO_POSTGRES(ORDER_SERVICE, POSTGRES, DATABASE, "jdbc:postgresql://%s/orders"),
@@ -182,7 +180,7 @@ final class FaultInjector implements AutoCloseable {
     private final String value;
 
     /**
-     * @param setting which tells the caller where to come
+     * @param setting the caller's setting that holds the address
      * @param value of that setting, given an address
      */
     Link(@Nullable Service caller, Service called, String setting, String value) {
@@ -192,7 +190,7 @@ final class FaultInjector implements AutoCloseable {
       this.value = value;
     }
 
-    /** Who is disturbed when it is cut: the caller alone, as others reach the called as before. */
+    /** The services affected by a cut; other callers still reach the target. */
     Set<String> parties() {
       if (this == NOTIFICATION_TO_PROVIDER) {
         return Set.of(EMAIL_STUB.label());

@@ -5,24 +5,27 @@ import id.kabar.localstack.Service;
 import id.kabar.localstack.history.chaos.FaultInjector.Link;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 
 /**
- * What is broken when, all of it decided by a seed before anything starts: the same seed gives the
- * same schedule, and a longer one begins like a shorter one.
+ * Derives the faults and their times from a seed. The same seed gives the same schedule, and a
+ * shorter schedule is a prefix of a longer one.
  */
 final class Schedule {
 
-  /** So many instances of a scalable service run while nothing is broken. */
+  /** The normal instance count of a scalable service. */
   static final int USUAL = 2;
 
   private static final Duration WARM_UP = Duration.ofSeconds(6);
   private static final List<Service> SCALABLE =
       List.of(Service.OUTBOX_RELAY, Service.NOTIFICATION_SERVICE);
-  private static final List<InstanceName> VICTIMS =
+  private static final List<InstanceName> TARGETS =
       List.of(
           Service.POSTGRES.number(1),
           Service.KAFKA.number(1),
@@ -38,7 +41,7 @@ final class Schedule {
           "{'mode':'status','status':500}",
           "{'mode':'status','status':503}",
           "{'mode':'status','status':429,'retryAfter':'3'}",
-          "{'mode':'status','status':422,'share':0.5}",
+          "{'mode':'status','status':422,'address':'.','share':0.5}",
           "{'mode':'status','status':401,'share':0.3}",
           "{'mode':'status','status':409,'share':0.5}",
           "{'mode':'status','status':408}",
@@ -51,7 +54,7 @@ final class Schedule {
           "{'mode':'malformed'}",
           "{'mode':'garbage'}",
           "{'mode':'status','status':503,'afterAccepting':true}",
-          "{'mode':'status','status':422,'afterAccepting':true,'share':0.5}",
+          "{'mode':'status','status':422,'address':'.','afterAccepting':true,'share':0.5}",
           "{'mode':'delay','delayMillis':6000,'afterAccepting':true}",
           "{'mode':'reset','afterAccepting':true,'share':0.5}",
           "{'mode':'empty','afterAccepting':true}",
@@ -71,11 +74,16 @@ final class Schedule {
   /** Groups of faults of all kinds; each is over before the next begins. */
   static List<List<Injection>> of(long seed, Duration length) {
     Random random = new Random(seed);
+    // A separate generator, so that a seed keeps the other faults that it had in 0.1.0.
+    RandomGenerator storage = new SplittableRandom(seed);
     List<List<Injection>> groups = new ArrayList<>();
     Duration at = WARM_UP;
     while (at.compareTo(length) < 0) {
       List<Injection> group = group(random, at);
-      // Drawn whole and cut then: a longer schedule begins like a shorter one.
+      if (!groups.isEmpty()) {
+        addStorageFault(group, storage);
+      }
+      // Generated in full and then truncated, so that the length does not affect the draws.
       groups.add(group.stream().filter(it -> it.at().compareTo(length) < 0).toList());
       at = group.stream().map(Injection::end).max(Duration::compareTo).orElse(at);
       at = at.plus(millis(random, 1_000, 5_000));
@@ -99,21 +107,34 @@ final class Schedule {
     return group;
   }
 
-  /** The draws of a kind keep their order, else a seed would mean something else from now on. */
+  /** Adds data loss to some groups, for as long as their first fault lasts. */
+  private static void addStorageFault(List<Injection> group, RandomGenerator random) {
+    Fault fault = random.nextBoolean() ? Fault.restore() : Fault.dropRecords();
+    Injection first = group.getFirst();
+    if (random.nextBoolean()
+        && group.size() < 3
+        && first.lasts().isPositive()
+        && group.stream()
+            .allMatch(it -> Collections.disjoint(it.fault().claims(), fault.claims()))) {
+      group.add(new Injection(first.at(), first.lasts(), fault));
+    }
+  }
+
+  /** Keep the order of the draws: changing it changes the schedule of every seed. */
   private static Injection injection(Random random, Duration at) {
     return switch (random.nextInt(18)) {
       case 0, 1, 2 ->
-          new Injection(at, millis(random, 500, 12_000), Fault.kill(any(random, VICTIMS)));
+          new Injection(at, millis(random, 500, 12_000), Fault.kill(any(random, TARGETS)));
       case 3, 4 -> {
-        // From a hiccup to longer than every lease and session: 12 s and 20 s, 15 s and 10 s.
+        // From a short pause to longer than every lease and session: 12 s and 20 s, 15 s and 10 s.
         int seconds = any(random, List.of(3, 8, 13, 17, 24, 35));
-        yield new Injection(at, Duration.ofSeconds(seconds), Fault.freeze(any(random, VICTIMS)));
+        yield new Injection(at, Duration.ofSeconds(seconds), Fault.freeze(any(random, TARGETS)));
       }
-      case 5 -> new Injection(at, millis(random, 1_000, 10_000), Fault.stop(any(random, VICTIMS)));
-      case 6 -> new Injection(at, Duration.ZERO, Fault.restart(any(random, VICTIMS)));
+      case 5 -> new Injection(at, millis(random, 1_000, 10_000), Fault.stop(any(random, TARGETS)));
+      case 6 -> new Injection(at, Duration.ZERO, Fault.restart(any(random, TARGETS)));
       case 7 -> {
         Service service = any(random, SCALABLE);
-        var counts = List.of(List.of(1), List.of(3), List.of(4), List.of(1, Clocks.MOST_INSTANCES));
+        var counts = List.of(List.of(1), List.of(3), List.of(4), List.of(1, Clocks.MAX_INSTANCES));
         Fault scale = Fault.scale(service, any(random, counts));
         yield new Injection(at, millis(random, 5_000, 20_000), scale);
       }
@@ -122,7 +143,7 @@ final class Schedule {
           new Injection(at, millis(random, 15_000, 40_000), Fault.absence(any(random, SCALABLE)));
       case 9, 10, 11 -> {
         String json = any(random, PROVIDER_FAULTS).replace('\'', '"');
-        // Now and then longer than a record may hold its partition.
+        // Sometimes longer than a record may hold its partition.
         boolean lasting = random.nextInt(5) == 0;
         Duration lasts = lasting ? millis(random, 70_000, 100_000) : millis(random, 4_000, 25_000);
         yield new Injection(at, lasts, Fault.provider(json));
@@ -134,8 +155,8 @@ final class Schedule {
       }
       case 15 -> {
         Service service = any(random, Clocks.SERVICES);
-        InstanceName victim = service.number(service.scalable() ? 1 + random.nextInt(USUAL) : 1);
-        Fault clock = Fault.clock(victim, random.nextBoolean() ? 1 : -1);
+        InstanceName target = service.number(service.scalable() ? 1 + random.nextInt(USUAL) : 1);
+        Fault clock = Fault.clock(target, random.nextBoolean() ? 1 : -1);
         yield new Injection(at, millis(random, 8_000, 25_000), clock);
       }
       case 16 -> {

@@ -15,21 +15,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A TCP connection's way between two processes of this machine, and what can befall it. TCP itself
- * loses no byte: what is dropped is sent again, so here it stands still until the proxy is whole.
+ * A loopback TCP proxy that injects network faults. TCP retransmits dropped packets, so the proxy
+ * delays bytes until the fault ends instead of discarding them.
  */
 final class TcpProxy implements AutoCloseable {
 
-  /** What befalls the connections, those there are and those to come. */
+  /** The fault applied to existing and new connections. */
   enum Condition {
     WHOLE,
-    /** Nothing comes through, and nobody is told. */
+    /** No bytes pass, and neither side gets an error. */
     DROP,
-    /** Everything comes through a second later. */
+    /** All bytes are delayed by one second. */
     DELAY,
-    /** Questions come through, answers do not. */
+    /** Requests pass; responses do not. */
     ONE_WAY,
-    /** The called side has forgotten the connections; the caller hears of it once all is whole. */
+    /** The server side is closed; the client notices when the fault ends. */
     HALF_OPEN,
     /** All connections are reset, new ones at once. */
     RESET;
@@ -61,7 +61,7 @@ final class TcpProxy implements AutoCloseable {
     this.target = target;
   }
 
-  /** Whoever connects to the proxy's port talks to the target, on loopback both. */
+  /** Starts a proxy to a loopback port. */
   static TcpProxy to(int target) {
     try {
       TcpProxy proxy =
@@ -119,7 +119,7 @@ final class TcpProxy implements AutoCloseable {
         answers.join();
       }
     } catch (IOException refused) {
-      // Nobody is there: the caller sees it by the reset below.
+      // The target is down; the client gets the reset below.
     } finally {
       connection.reset();
       connections.remove(connection);
@@ -137,7 +137,7 @@ final class TcpProxy implements AutoCloseable {
       awaitPassage(question);
       to.shutdownOutput();
     } catch (IOException broken) {
-      awaitPassage(question); // the other side hears of it no sooner than of anything else
+      awaitPassage(question); // the close is delayed like any other byte
       connection.reset();
     }
   }
@@ -161,7 +161,7 @@ final class TcpProxy implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException gone) {
-      // It is gone, which is what was wanted.
+      // Already closed.
     }
   }
 }

@@ -32,7 +32,8 @@ class ScheduleTest {
         .containsExactly(
             "PT7.588S PT4.813S SIGKILL kafka",
             "PT17.911S PT24.473S provider {\"mode\":\"status\",\"status\":401,\"share\":0.3}",
-            "PT18.567S PT0S restart order-service");
+            "PT18.567S PT0S restart order-service",
+            "PT17.911S PT24.473S unread Kafka records dropped");
   }
 
   /** Which must find something wherever the provider ignores keys. */
