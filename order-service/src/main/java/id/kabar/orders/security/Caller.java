@@ -46,7 +46,7 @@ public class Caller {
 
   public boolean covers(EmailAddress address) {
     EmailAddress own = customer();
-    return own == null || own.spellings().equals(address.spellings());
+    return own == null || own.isSameMailbox(address);
   }
 
   /** Rejects customers' tokens. */
