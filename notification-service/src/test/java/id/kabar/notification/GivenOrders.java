@@ -1,5 +1,6 @@
 package id.kabar.notification;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
@@ -27,6 +28,7 @@ final class GivenOrders {
 
   GivenOrders() {
     server.start();
+    server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
   }
 
   String url() {

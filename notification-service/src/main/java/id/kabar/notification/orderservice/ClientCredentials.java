@@ -35,6 +35,9 @@ final class ClientCredentials {
   /** Keeps a wrong secret or audience from causing one token request per email. */
   private static final Duration MINIMUM_INTERVAL = Duration.ofSeconds(5);
 
+  /** For a response without {@code expires_in}, which Spring Security reports as one second. */
+  private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
+
   private record Token(String value, Instant renewAt, Instant usableUntil) {}
 
   private final RestClientClientCredentialsTokenResponseClient issuer =
@@ -120,7 +123,8 @@ final class ClientCredentials {
   private Token fetch(Instant now) {
     try {
       OAuth2AccessToken issued = issuer.getTokenResponse(grant).getAccessToken();
-      Duration lifetime = Duration.between(issued.getIssuedAt(), issued.getExpiresAt());
+      Duration reported = Duration.between(issued.getIssuedAt(), issued.getExpiresAt());
+      Duration lifetime = reported.toSeconds() > 1 ? reported : DEFAULT_LIFETIME;
       var token =
           new Token(issued.getTokenValue(), now.plus(lifetime.dividedBy(2)), now.plus(lifetime));
       synchronized (this) {

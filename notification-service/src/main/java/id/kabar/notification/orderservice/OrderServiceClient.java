@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.converter.HttpMessageConversionException;
 import org.springframework.stereotype.Component;
@@ -124,6 +125,12 @@ public class OrderServiceClient {
 
   private OrderServiceException rejected(ClientHttpResponse response) throws IOException {
     int status = response.getStatusCode().value();
+    MediaType type = response.getHeaders().getContentType();
+    if (status == 404 && (type == null || !type.getSubtype().endsWith("json"))) {
+      // A proxy's 404 must not count as "no such order", which fails an email permanently.
+      return new OrderServiceException(
+          0, "HTTP 404 from a server that is not order-service; check notification.orders.url");
+    }
     String advice =
         switch (status) {
           case 401 -> "; " + adviceOnToken();

@@ -151,6 +151,15 @@ class OrderServiceClientIT {
   }
 
   @Test
+  void errorPageOfAProxyIsNotAMissingOrder() {
+    OrderServiceClient client = client(Map.of());
+
+    assertThatThrownBy(() -> client.get(Echo.class, TIMEOUT, "/not-routed"))
+        .hasFieldOrPropertyWithValue("status", 0);
+    assertThat(client.failure().orElseThrow()).contains("check notification.orders.url");
+  }
+
+  @Test
   void tokenFileIsReadForEveryRequest(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("token"), "expired\n");
     revoked.add("expired");
