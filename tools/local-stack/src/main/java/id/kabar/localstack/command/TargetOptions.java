@@ -120,6 +120,11 @@ final class TargetOptions {
     for (TargetSetting setting : TargetSetting.values()) {
       String value = environment.get(setting.variable());
       if (value != null && (context == null || !setting.isUrl())) {
+        if (setting.isUrl() && defaultContext != null) {
+          throw new IllegalArgumentException(
+              "Both KABAR_CONTEXT and %s are set. Unset one of them."
+                  .formatted(setting.variable()));
+        }
         settings.put(setting, value);
       }
     }

@@ -86,6 +86,8 @@ class RemoteTargetTest {
     assertThat(kabar("outbox status --context prod").errors())
         .contains("needs the URL of outbox-relay");
     environment.put("KABAR_CONTEXT", "prod");
+    assertThat(kabar("outbox status").errors()).contains("Both KABAR_CONTEXT and KABAR_RELAY_URL");
+    environment.remove("KABAR_RELAY_URL");
     kabar("dead-letters counts");
 
     assertThat(requests)
