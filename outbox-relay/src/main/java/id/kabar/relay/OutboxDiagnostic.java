@@ -5,6 +5,7 @@ import id.kabar.operators.diagnostics.Finding;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 
 /** Checks that the relay can read the outbox and that no events are held up in it. */
 final class OutboxDiagnostic implements Diagnostic {
@@ -26,7 +27,7 @@ final class OutboxDiagnostic implements Diagnostic {
   public List<Finding> run() {
     try {
       return List.of(assess(monitor.look()));
-    } catch (DataAccessException e) {
+    } catch (DataAccessException | TransactionException e) {
       return List.of(
           Finding.error(
               "Cannot read the outbox: " + e.getMostSpecificCause().getMessage(),
