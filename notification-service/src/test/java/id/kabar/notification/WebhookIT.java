@@ -21,7 +21,7 @@ class WebhookIT extends ServiceWithWebhooks {
     assertThat(report("a" + event, "delivered", messageOf(event))).isEqualTo(204);
     assertThat(report("a" + event, "delivered", messageOf(event))).as("repeated").isEqualTo(204);
 
-    assertThat(get("/orders/" + order).toString()).containsOnlyOnce("\"DELIVERED\"");
+    assertThat(get("/orders/" + order).path("steps").toString()).containsOnlyOnce("\"DELIVERED\"");
   }
 
   @Test

@@ -21,7 +21,7 @@ class BouncedEmailIT {
     Kabar.patiently("the bounce is reported, and waits for a person")
         .until(
             () -> operator.get(order).at("/waits/0/why").asString(""),
-            it -> it.contains("a person"));
+            it -> it.contains("an operator"));
     assertThat(operator.get(order).toString()).contains("bounced: Permanent General");
 
     operator.post(order + "/emails", Map.of("to", "ani@example.com", "reason", "mistyped"));
