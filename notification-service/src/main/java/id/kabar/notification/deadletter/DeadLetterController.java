@@ -85,10 +85,10 @@ class DeadLetterController {
   record Obstacle(Refusal reason, String explanation, boolean yieldsToForce) {}
 
   /**
-   * One letter with its record, what was tried, and what was done to it.
+   * A dead letter with its record, attempts and audit trail.
    *
-   * @param payload with the address masked, or as it is if the whole was asked for
-   * @param headers only if the whole was asked for
+   * @param payload masked unless {@code full} was requested
+   * @param headers only if {@code full} was requested
    * @param obstacle what a replay would be refused for; null if nothing
    */
   record Whole(
@@ -127,7 +127,7 @@ class DeadLetterController {
   }
 
   /**
-   * @param force overrules the cap on replays and an unknown outcome past the provider's memory
+   * @param force overrides the replay limit and an unknown outcome
    */
   record ReplayOne(@Nullable Boolean force, @Nullable String reason) {}
 

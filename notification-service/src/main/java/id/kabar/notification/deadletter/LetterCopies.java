@@ -68,7 +68,7 @@ class LetterCopies {
   private final Counter unpublished;
   private long restUntil = System.nanoTime();
 
-  /** Letters that were refused come again when those behind them had their turn. */
+  /** The last id of the previous batch, so that rejected copies do not starve later ones. */
   private long after;
 
   LetterCopies(
@@ -86,9 +86,9 @@ class LetterCopies {
     this.unpublished = meters.counter("notification.dead_letter.unpublished");
   }
 
-  /** A letter as it goes to the topic. */
+  /** A dead letter as it goes to the topic. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Letter(
+  private record Outgoing(
       long id,
       OffsetDateTime failedAt,
       String topic,
@@ -117,7 +117,7 @@ class LetterCopies {
   /** Returns whether there may be more. */
   private boolean copyBatch() {
     String lease = settings.deadLetters().publishTimeout().multipliedBy(2).toMillis() + "ms";
-    List<Letter> letters =
+    List<Outgoing> letters =
         jdbc.sql(TO_COPY)
             .param("lease", lease)
             .param("after", after)
@@ -135,10 +135,10 @@ class LetterCopies {
     return letters.size() == BATCH;
   }
 
-  private List<TopicCopy> publish(List<Letter> letters) {
+  private List<TopicCopy> publish(List<Outgoing> letters) {
     List<TopicCopy> copies = new ArrayList<>();
     long deadline = System.nanoTime() + settings.deadLetters().publishTimeout().toNanos();
-    Letter letter = letters.getFirst();
+    Outgoing letter = letters.getFirst();
     try {
       int partitions = kafka.partitionsFor(settings.topics().deadLetters()).size();
       List<CompletableFuture<SendResult<byte[], byte[]>>> sent = new ArrayList<>();
@@ -164,7 +164,7 @@ class LetterCopies {
     return copies;
   }
 
-  /** What the producer refuses at once, such as a letter that is too large, fails alone. */
+  /** An immediate rejection, such as an oversized record, fails only that copy. */
   private CompletableFuture<SendResult<byte[], byte[]>> send(
       ProducerRecord<byte[], byte[]> record) {
     try {
@@ -174,7 +174,7 @@ class LetterCopies {
     }
   }
 
-  private void notPublished(Letter letter, Exception e) {
+  private void notPublished(Outgoing letter, Exception e) {
     unpublished.increment();
     log.error(
         "Failed to copy dead letter {} to {}; retrying: {}",
@@ -183,7 +183,7 @@ class LetterCopies {
         NestedExceptionUtils.getMostSpecificCause(e).toString());
   }
 
-  private Letter letter(ResultSet row) throws SQLException {
+  private Outgoing letter(ResultSet row) throws SQLException {
     Headers headers = StoredHeaders.read(row.getString("headers"));
     String topic = row.getString("origin_topic");
     Integer partition = row.getObject("origin_partition", Integer.class);
@@ -204,7 +204,7 @@ class LetterCopies {
     DeadLetterHeaders.put(
         headers, DeadLetterHeaders.LAST_FAILED_AT, instant(row, "last_failed_at"));
     DeadLetterHeaders.put(headers, DeadLetterHeaders.ID, row.getLong("id"));
-    return new Letter(
+    return new Outgoing(
         row.getLong("id"),
         row.getObject("last_failed_at", OffsetDateTime.class),
         settings.topics().deadLetters(),

@@ -77,7 +77,7 @@ final class LetterSql {
   static final String CAUSES =
       "select cause, state, count(*) as letters from dead_letter group by cause, state order by cause, state";
 
-  /** By the event, or by the letter if nobody could read which event it is. */
+  /** Attempts belong to the event, or to the dead letter if its record is unreadable. */
   static final String ATTEMPTS =
       """
       select number, at, cause, detail, provider, provider_status, outcome_unknown

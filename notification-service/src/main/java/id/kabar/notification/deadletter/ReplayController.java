@@ -59,7 +59,7 @@ class ReplayController {
   }
 
   /**
-   * Which open letters, and what to do with them.
+   * A selection of unresolved dead letters, with options.
    *
    * @param perSecond for a replay
    * @param dryRun only to say what would happen
@@ -99,9 +99,9 @@ class ReplayController {
   }
 
   /**
-   * What becomes of a request to replay.
+   * The result of a request to replay.
    *
-   * @param matched open letters
+   * @param matched unresolved dead letters
    * @param replayed so far; in a dry run: as many would be
    * @param refused the first of those that are not
    * @param refusals how many are not, by reason
@@ -153,7 +153,7 @@ class ReplayController {
             .body(report);
   }
 
-  /** What became of a request to discard. */
+  /** The result of a request to discard. */
   record Discarded(boolean dryRun, long matched, int discarded, long notLookedAt) {}
 
   @Operation(operationId = "discardDeadLetters", summary = "Discard matching dead letters")

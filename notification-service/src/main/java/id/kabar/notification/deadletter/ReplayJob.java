@@ -11,12 +11,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Letters that are sent again, each at its time, as operators see it.
+ * The progress of a paced replay.
  *
- * @param replayed letters whose time has come
- * @param waiting letters it has not come to
- * @param waitsFor what keeps it from going on
- * @param today what became of the replayed ones, by their state of now
+ * @param replayed dead letters that were claimed
+ * @param waiting dead letters that were not claimed yet
+ * @param waitsFor what blocks the job
+ * @param today the replayed dead letters, counted by current state
  * @param refusals the first of the refused ones
  */
 record ReplayJob(
@@ -35,7 +35,7 @@ record ReplayJob(
     JsonNode today,
     List<Refused> refusals) {
 
-  /** A letter that is left where it is. */
+  /** A dead letter that was not replayed. */
   record Refused(long id, Refusal reason, String explanation) {
     Refused(long id, Refusal reason) {
       this(id, reason, reason.explanation());
