@@ -145,7 +145,7 @@ class LetterCopiesIT extends RunningService {
     assertThat(dead.value()).isEqualTo(original.value());
     assertThat(dead.partition()).isEqualTo(original.partition());
     assertThat(header(dead, "dead-letter-cause")).isEqualTo("REJECTED");
-    assertThat(header(dead, "dead-letter-detail")).isEqualTo("rejected with 400");
+    assertThat(header(dead, "dead-letter-detail")).isEqualTo("HTTP 400");
     assertThat(header(dead, "dead-letter-attempts")).isEqualTo("1");
     assertThat(header(dead, "dead-letter-first-failed-at")).endsWith("Z");
     assertThat(header(dead, "dead-letter-last-failed-at")).endsWith("Z");

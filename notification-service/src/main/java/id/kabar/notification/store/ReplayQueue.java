@@ -55,7 +55,7 @@ public class ReplayQueue {
       set state = 'REPLAYED',
           replays = replays + (:kind = 'REPLAY')::integer,
           redrives = redrives + (:kind = 'REDRIVE')::integer,
-          replayed_at = now(),
+          replayed_at = cast((select jsonb_object_agg(id, due) from paced) ->> id::text as timestamptz),
           settled_at = null
       where id = any(array(select id from paced))
       """;
