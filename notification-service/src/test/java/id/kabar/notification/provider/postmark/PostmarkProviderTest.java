@@ -50,6 +50,7 @@ class PostmarkProviderTest extends ProviderContract {
     Message message =
         new Message(EMAIL.from(), EMAIL.to(), EMAIL.subject(), EMAIL.html(), EMAIL.text());
     message.setReplyTo(EMAIL.replyTo());
+    message.setAttachments(null); // the library would send an empty list
     message.setMessageStream("outbound");
     message.addHeader("Auto-Submitted", "auto-generated");
     message.addMetadata("kabar_event_id", KEY.toString());
