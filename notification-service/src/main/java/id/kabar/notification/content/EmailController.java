@@ -10,6 +10,7 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.Handover;
 import io.swagger.v3.oas.annotations.Operation;
+import java.security.Principal;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -109,17 +110,17 @@ class EmailController {
 
   @Operation(operationId = "sendTestEmail", summary = "Send a test email")
   @PostMapping("/test")
-  TestResult test(@RequestBody ExampleRequest request) {
+  TestResult test(@RequestBody ExampleRequest request, Principal operator) {
     if (request.to() == null || !Addresses.isValid(request.to().strip())) {
       throw Problems.badRequest("to: must be one address, such as me@example.com");
     }
     String key = TEST_KEY_PREFIX + UUID.randomUUID().toString().substring(TEST_KEY_PREFIX.length());
     try {
       String id = providers.primary().send(UUID.fromString(key), render(request), Handover.NONE);
-      log.info("The provider accepted a test email");
+      log.info("Operator {} sent a test email", operator.getName());
       return new TestResult(true, id, null);
     } catch (EmailNotSent e) {
-      log.info("A test email failed: {}", e.report().masked());
+      log.info("The test email of operator {} failed: {}", operator.getName(), e.report().masked());
       return new TestResult(false, e.report().describe(), e.report().settings());
     }
   }

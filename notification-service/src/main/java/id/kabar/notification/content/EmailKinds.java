@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import java.util.Collection;
@@ -69,10 +70,12 @@ public class EmailKinds {
   public Envelope read(@Nullable String type, byte @Nullable [] value) {
     EmailKind kind = ofType(type);
     var event = new EventData(EventJson.parse(value));
-    event.address("customerEmail");
+    boolean erased = event.address("customerEmail").equals(OrderService.ERASED);
     event.money("totalAmount");
     try {
-      kind.variables(event);
+      if (!erased) { // erasure removes the fields of custom kinds
+        kind.variables(event);
+      }
     } catch (UnreadableRecord e) {
       throw e;
     } catch (RuntimeException e) { // a defect in a custom kind must not block the partition

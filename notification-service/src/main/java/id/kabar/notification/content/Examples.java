@@ -38,9 +38,13 @@ final class Examples {
    * which must not inherit the example's items or discount.
    */
   static ObjectNode complete(EmailKind kind, ObjectNode fields) {
-    ObjectNode event =
-        fields.has("totalAmount") ? parse(REQUIRED).setAll(parse(kind.example())) : of(kind);
+    ObjectNode event = fields.has("totalAmount") ? minimal(kind) : of(kind);
     return event.setAll(fields);
+  }
+
+  /** Returns an event whose order has no optional fields. */
+  static ObjectNode minimal(EmailKind kind) {
+    return parse(REQUIRED).setAll(parse(kind.example()));
   }
 
   private static ObjectNode parse(String json) {

@@ -32,6 +32,7 @@ class Templates implements Diagnostic {
 
   private final TemplateFolder builtIn = TemplateFolder.builtIn();
   private final Map<String, Map<String, Object>> examples = new TreeMap<>();
+  private final Map<String, Map<String, Object>> minimalExamples = new TreeMap<>();
   private final @Nullable Path folder;
   private final Locale defaultLanguage;
   private TemplateFolder loaded;
@@ -43,6 +44,8 @@ class Templates implements Diagnostic {
       var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
       example.put("data", TemplateCatalog.ANY);
       examples.put(kind.name(), example);
+      minimalExamples.put(
+          kind.name(), TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding));
     }
     String path = settings.templates();
     this.folder = path == null || path.isBlank() ? null : Path.of(path.strip()).toAbsolutePath();
@@ -118,6 +121,15 @@ class Templates implements Diagnostic {
     catalog
         .warnings()
         .forEach(warning -> findings.add(Finding.warning(warning, "Rename or remove the folder.")));
+    catalog
+        .emptyFor(minimalExamples)
+        .forEach(
+            file ->
+                findings.add(
+                    Finding.warning(
+                        file
+                            + " is empty for an order without optional fields, whose email would be dead-lettered",
+                        "Add fixed text, or use {{orderReference}} for {{orderNumber}}.")));
     return findings;
   }
 }

@@ -22,7 +22,9 @@ public class OrderService {
   public static final String WITHHELD = "ask-order-service@kabar.invalid";
 
   /** Short, because a request is made while an email is claimed. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final OrderServiceClient client;
 
@@ -49,7 +51,7 @@ public class OrderService {
 
   /** Returns the fields that an event omits when {@code orders.events.addresses} is false. */
   public ObjectNode personalFields(UUID order, UUID event) {
-    return get(ObjectNode.class, "/orders/{order}/customer?eventId=" + event, order);
+    return get(ObjectNode.class, SEND_TIMEOUT, "/orders/{order}/customer?eventId=" + event, order);
   }
 
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -57,29 +59,29 @@ public class OrderService {
 
   /** Returns the complete events of an order, oldest first. */
   public List<OrderEvent> events(UUID order) {
-    return get(Events.class, "/orders/{order}/events", order).events();
+    return get(Events.class, TIMEOUT, "/orders/{order}/events", order).events();
   }
 
   /** Returns the order with the shop's own number, if there is one. */
   public List<Order> ordersByNumber(String number) {
     // 0.1.0 ignores the parameter and lists all orders.
-    return get(Orders.class, "/orders?orderNumber={number}", number).orders().stream()
+    return get(Orders.class, TIMEOUT, "/orders?orderNumber={number}", number).orders().stream()
         .filter(order -> number.equals(order.orderNumber()))
         .toList();
   }
 
   public Order order(UUID order) {
-    return get(Order.class, "/orders/{order}", order);
+    return get(Order.class, TIMEOUT, "/orders/{order}", order);
   }
 
   /** The latest orders of a mailbox. */
   public List<Order> ordersOf(String address) {
-    return get(Orders.class, "/orders?customerEmail={address}", address).orders();
+    return get(Orders.class, TIMEOUT, "/orders?customerEmail={address}", address).orders();
   }
 
-  private <T> T get(Class<T> type, String path, Object variable) {
+  private <T> T get(Class<T> type, Duration timeout, String path, Object variable) {
     try {
-      return client.get(type, TIMEOUT, path, variable);
+      return client.get(type, timeout, path, variable);
     } catch (OrderServiceException e) {
       throw e.status() == 404
           ? new OrderUnknown("order-service has no such order", true)

@@ -10,12 +10,16 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** A shop's own templates, as people write and save them. */
 class TemplatesTest {
@@ -172,6 +176,7 @@ class TemplatesTest {
     assertThatThrownBy(() -> receipt(content, "id"))
         .isInstanceOf(RenderFailed.class)
         .hasMessageContaining("body.txt");
+    assertThat(content.templates.run().toString()).contains("id/receipt is empty");
   }
 
   @Test
@@ -207,6 +212,27 @@ class TemplatesTest {
     assertThat(email.html())
         .isEqualTo("<a href=\"\"><a href='https://a.example/?n=A%2F1%26b%20%23'>A/1&amp;b #");
     assertThat(email.text()).isEqualTo("https://a.example/A%2F1%26b%20%23 A/1&b #");
+  }
+
+  @Test
+  void eitherBranchMayStartALink() throws IOException {
+    write(
+        "id/body.html",
+        "<a href='{{#data.a}}{{data.a}}{{/data.a}}{{^data.a}}{{invoiceUrl}}{{/data.a}}'>");
+    assertThat(receipt(load(), "id").html())
+        .isEqualTo("<a href='https://shop.example/invoices/0042'>");
+  }
+
+  @Test
+  void readsTheCopyAddressFromTheEnvironment() {
+    var environment =
+        new SystemEnvironmentPropertySource(
+            "systemEnvironment", Map.of("EMAIL_KINDS_REFUND_COPY_TO", "books@example.com"));
+    ContentSettings settings =
+        new Binder(ConfigurationPropertySources.from(environment))
+            .bindOrCreate("email", ContentSettings.class);
+    assertThat(settings.kinds())
+        .isEqualTo(Map.of("refund", new ContentSettings.Kind("books@example.com")));
   }
 
   @Test

@@ -8,12 +8,34 @@ import id.kabar.systemtests.Shop.Purchase;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** The history check accounts for what operators do; it runs after the test. */
 @ExtendWith(RunningKabar.class)
 class OperatorActionsCheckIT {
 
   private static final Map<String, Object> REASON = Map.of("reason", "test");
+
+  @Test
+  void countsRefundsAndShipmentsAndPreviewsThem(Kabar kabar) {
+    int before = kabar.figures().mailed();
+    String order = "/orders/" + kabar.shop().buy().orderId();
+    ServiceClient orders = kabar.shop().orders();
+
+    orders.post(order + "/shipments", Map.of("reference", "S-1"));
+    String refund =
+        orders
+            .post(order + "/refunds", Map.of("reference", "R-1", "amount", 100_000))
+            .required("eventId")
+            .asString();
+    kabar.awaitEmail(refund);
+
+    JsonNode preview = kabar.operator().service().get(order + "/emails/" + refund + "/preview");
+    assertThat(preview.get("text").asString())
+        .contains("This refund: Rp 1.000")
+        .isEqualTo(kabar.provider().delivered(refund).messages().getFirst().get("text").asString());
+    assertThat(kabar.settle().figures().mailed()).isEqualTo(before + 3);
+  }
 
   @Test
   void countsDiscardedErasedAndResentEmailsAndIgnoresTestEmails(Kabar kabar) throws Exception {

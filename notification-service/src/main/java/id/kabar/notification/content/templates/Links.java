@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -48,11 +50,12 @@ public final class Links {
     return ESCAPERS.get(name);
   }
 
-  /** Returns the source of a template with each variable in a link wrapped in its escaper. */
+  /** Returns the source of a valid template with each variable in a link wrapped in its escaper. */
   static String escapeIn(TemplateFile file, boolean html) {
     String text = file.text();
     var source = new StringBuilder();
     var output = new StringBuilder(); // what precedes a tag when rendered
+    Deque<Integer> sectionStarts = new ArrayDeque<>();
     int position = 0;
     for (Tag tag : Tag.scan(file)) {
       source.append(text, position, tag.start());
@@ -60,8 +63,11 @@ public final class Links {
       String escaper = tag.type() == Tag.VARIABLE ? escaperAfter(output, html) : null;
       source.append(
           escaper == null ? text.substring(tag.start(), tag.end()) : tag.wrappedIn(escaper));
-      if (tag.type() == Tag.VARIABLE || tag.type() == '&') {
-        output.append('_');
+      switch (tag.type()) {
+        case Tag.VARIABLE, '&' -> output.append('_');
+        case '#', '^', '<', '$' -> sectionStarts.push(output.length());
+        case '/' -> output.setLength(sectionStarts.pop()); // the section may not be rendered
+        default -> {}
       }
       position = tag.end();
     }

@@ -75,6 +75,21 @@ public final class TemplateCatalog {
     return List.copyOf(warnings);
   }
 
+  /** Names the shop's templates that have an empty part for the given variables of their kind. */
+  public List<String> emptyFor(Map<String, Map<String, Object>> variablesByKind) {
+    List<String> empty = new ArrayList<>();
+    variablesByKind.forEach(
+        (kind, variables) -> {
+          for (EmailTemplate each : custom.getOrDefault(kind, List.of())) {
+            if (Stream.of(each.subject(), each.text(), each.html())
+                .anyMatch(part -> part.execute(each.context(variables)).isBlank())) {
+              empty.add("A template in " + each.language().toLanguageTag() + "/" + kind);
+            }
+          }
+        });
+    return empty;
+  }
+
   /** Returns the templates in the requested language, else the default language, else English. */
   public EmailTemplate select(String kind, @Nullable Locale requested) {
     return Stream.concat(Stream.ofNullable(requested), Stream.of(defaultLanguage, Locale.ENGLISH))
