@@ -28,7 +28,8 @@ public class EmailComposer {
    *
    * @throws id.kabar.notification.event.UnreadableRecord if the event is invalid
    * @throws RenderFailed if the templates yield no email for it
-   * @throws OrderService.OrderUnknown if order-service does not return the personal fields
+   * @throws id.kabar.notification.customers.OrderLookupFailed if order-service does not return the
+   *     personal fields
    */
   public Optional<Email> compose(Envelope envelope) {
     EmailKind kind = kinds.ofType(envelope.type());

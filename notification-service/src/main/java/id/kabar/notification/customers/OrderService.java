@@ -4,10 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,20 +29,6 @@ public class OrderService {
   OrderService(OrderServiceClient client) {
     this.client = client;
   }
-
-  /** An order, as far as its email needs it. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Order(
-      UUID id,
-      String customerEmail,
-      long totalAmount,
-      String currency,
-      @Nullable String customerLocale,
-      @Nullable String customerName,
-      String status,
-      Instant createdAt,
-      @Nullable Instant paidAt,
-      @Nullable String orderNumber) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Orders(List<Order> orders) {}
@@ -84,24 +68,8 @@ public class OrderService {
       return client.get(type, timeout, path, variable);
     } catch (OrderServiceException e) {
       throw e.status() == 404
-          ? new OrderUnknown("order-service has no such order", true)
-          : new OrderUnknown(e.getMessage(), false);
-    }
-  }
-
-  /** order-service did not return the requested data. */
-  public static final class OrderUnknown extends RuntimeException {
-
-    private final boolean forGood;
-
-    OrderUnknown(String why, boolean forGood) {
-      super(why);
-      this.forGood = forGood;
-    }
-
-    /** Whether a retry would fail too. */
-    public boolean isForGood() {
-      return forGood;
+          ? new OrderLookupFailed("order-service has no such order", true)
+          : new OrderLookupFailed(e.getMessage(), false);
     }
   }
 }

@@ -1,6 +1,8 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.Order;
+import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operator.MaskedAddress;
@@ -47,16 +49,16 @@ class DeadLetterSummaries {
           && letter.orderId() != null
           && lookups++ < MAX_LOOKUPS) {
         try {
-          OrderService.Order order = orders.order(letter.orderId());
+          Order order = orders.order(letter.orderId());
           summary =
               new DeadLetterSummary(
                   letter,
                   summary.kind(),
                   order.orderNumber(),
                   MaskedAddress.of(order.customerEmail()));
-        } catch (OrderService.OrderUnknown e) {
+        } catch (OrderLookupFailed e) {
           log.debug("Listing dead letter {} without its customer", letter.id(), e);
-          lookups = e.isForGood() ? lookups : MAX_LOOKUPS;
+          lookups = e.isPermanent() ? lookups : MAX_LOOKUPS;
         }
       }
       summaries.add(summary);

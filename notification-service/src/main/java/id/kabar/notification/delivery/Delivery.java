@@ -2,7 +2,7 @@ package id.kabar.notification.delivery;
 
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
-import id.kabar.notification.customers.OrderService.OrderUnknown;
+import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailProviders;
@@ -118,11 +118,11 @@ class Delivery {
   private Outcome notComposed(ClaimedEmail email, Route route, RuntimeException thrown) {
     String message = String.valueOf(thrown.getMessage());
     return switch (thrown) {
-      case OrderUnknown e -> {
+      case OrderLookupFailed e -> {
         unaddressed.increment();
         var attempt = new FailedAttempt(Cause.UNEXPECTED, message, null, null, false);
         Result result =
-            e.isForGood()
+            e.isPermanent()
                 ? new Failed(email, attempt)
                 : new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY);
         yield new Outcome("unaddressed", result, false);

@@ -1,7 +1,9 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.Order;
 import id.kabar.notification.customers.OrderEvent;
+import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.deadletter.Letter;
 import id.kabar.notification.operator.MaskedAddress;
@@ -36,7 +38,7 @@ class Histories {
    * @param full whether to show the customer's address unmasked
    */
   Optional<OrderHistory> find(UUID id, boolean full) {
-    OrderService.Order order = null;
+    Order order = null;
     List<OrderEvent> events = List.of();
     String note = null;
     boolean noSuchOrder = false;
@@ -46,11 +48,11 @@ class Histories {
       if (order.status().equals("CANCELLED") && events.isEmpty()) {
         note = "The order was cancelled; no email is sent.";
       }
-    } catch (OrderService.OrderUnknown e) {
-      noSuchOrder = order == null && e.isForGood();
+    } catch (OrderLookupFailed e) {
+      noSuchOrder = order == null && e.isPermanent();
       note =
           "The history may be incomplete: "
-              + (order != null && e.isForGood()
+              + (order != null && e.isPermanent()
                   ? "order-service is older than 0.2.0"
                   : e.getMessage());
     }
@@ -83,7 +85,7 @@ class Histories {
   }
 
   private static List<Wait> waits(
-      OrderService.@Nullable Order order, List<EmailStatus> emails, OrderRecords records) {
+      @Nullable Order order, List<EmailStatus> emails, OrderRecords records) {
     List<Wait> waits = new ArrayList<>();
     if (order != null && order.status().equals("PENDING") && emails.isEmpty()) {
       waits.add(new Wait("its payment", null, null));

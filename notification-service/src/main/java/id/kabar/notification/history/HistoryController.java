@@ -1,5 +1,7 @@
 package id.kabar.notification.history;
 
+import id.kabar.notification.customers.Order;
+import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
@@ -37,7 +39,7 @@ class HistoryController {
       @Nullable Instant paidAt,
       String customer) {
 
-    static FoundOrder of(OrderService.Order order) {
+    static FoundOrder of(Order order) {
       return new FoundOrder(
           order.id(),
           order.orderNumber(),
@@ -111,7 +113,7 @@ class HistoryController {
     if (orderNumber.isBlank() && !Addresses.isValid(customer.strip())) {
       throw Problems.badRequest("customer: must be an email address, such as ani@example.com");
     }
-    List<OrderService.Order> found =
+    List<Order> found =
         customer.isBlank()
             ? orders.ordersByNumber(orderNumber.strip())
             : orders.ordersOf(customer.strip());
@@ -146,9 +148,9 @@ class HistoryController {
   }
 
   @ExceptionHandler
-  ProblemDetail orderServiceFailed(OrderService.OrderUnknown e) {
+  ProblemDetail orderServiceFailed(OrderLookupFailed e) {
     String why = String.valueOf(e.getMessage());
-    return e.isForGood()
+    return e.isPermanent()
         ? Problems.detail(HttpStatus.NOT_FOUND, "no-such-order", why)
         : Problems.detail(HttpStatus.SERVICE_UNAVAILABLE, "order-service-unavailable", why);
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.notification.consumer.NewEmails;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.OrderEvent;
+import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.deadletter.Letter;
 import id.kabar.notification.deadletter.Resender;
@@ -182,8 +183,8 @@ class Resends implements Resender {
   private List<OrderEvent> eventsOf(UUID order) {
     try {
       return orders.events(order);
-    } catch (OrderService.OrderUnknown e) {
-      if (!e.isForGood()) {
+    } catch (OrderLookupFailed e) {
+      if (!e.isPermanent()) {
         throw e;
       }
       orders.order(order); // throws if the order is missing, rather than the route

@@ -1,8 +1,8 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.Order;
 import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.deadletter.Letter;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
@@ -28,10 +28,7 @@ final class Timeline {
 
   /** Builds the steps; {@code order} is null while order-service is unavailable. */
   static List<Step> of(
-      OrderService.@Nullable Order order,
-      List<OrderEvent> events,
-      OrderRecords records,
-      EmailKinds kinds) {
+      @Nullable Order order, List<OrderEvent> events, OrderRecords records, EmailKinds kinds) {
     var timeline = new Timeline(kinds);
     if (order != null) {
       timeline.add(order.createdAt(), "ORDERED", "ordered", null, null);

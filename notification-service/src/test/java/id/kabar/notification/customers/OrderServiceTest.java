@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.GivenContent;
-import id.kabar.notification.customers.OrderService.OrderUnknown;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.orderservice.GivenClient;
 import id.kabar.notification.provider.Email;
@@ -96,7 +95,7 @@ class OrderServiceTest {
     Envelope event = event("receipt", OrderService.WITHHELD);
 
     assertThatThrownBy(() -> composer("bad").compose(event))
-        .isInstanceOf(OrderUnknown.class)
+        .isInstanceOf(OrderLookupFailed.class)
         .hasMessageContaining("HTTP 401");
     assertThatThrownBy(() -> composer(Map.of()).compose(event))
         .hasMessageContaining("notification.orders.url");
