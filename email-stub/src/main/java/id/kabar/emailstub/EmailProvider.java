@@ -22,7 +22,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   static final String NAME = "email-provider";
 
-  private static final int LONGEST_BODY = 1024 * 1024;
+  private static final int LONGEST_BODY = 5 * 1024 * 1024;
   private static final int LONGEST_KEY = 255;
   private static final int KEYS_AT_ONCE = 100_000;
 
@@ -65,7 +65,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   private Response receive(Request request, Response response) throws InterruptedException {
     if (request.getBody().length > LONGEST_BODY) {
-      throw new Refusal(413, "too-large", "Too large", "An email must not exceed 1 MB.");
+      throw new Refusal(413, "too-large", "Too large", "An email must not exceed 5 MB.");
     }
     String key = key(request);
     Email email = Email.read(request.getBodyAsString()).tracedBy(traceparent(request));

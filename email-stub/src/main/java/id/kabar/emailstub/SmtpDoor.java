@@ -26,7 +26,7 @@ import org.subethamail.smtp.server.SMTPServer;
  */
 final class SmtpDoor implements AutoCloseable {
 
-  private static final int LONGEST_MESSAGE = 1024 * 1024;
+  private static final int LONGEST_MESSAGE = 5 * 1024 * 1024;
   private static final List<Integer> FOR_NOW = List.of(408, 425, 429);
 
   private final SMTPServer server;

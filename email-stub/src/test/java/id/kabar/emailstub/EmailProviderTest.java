@@ -152,7 +152,7 @@ class EmailProviderTest {
 
   @Test
   void whatIsTooLongOrTooDeepIsRefused() throws Exception {
-    assertProblem(caller.send("k", email("ann@example.com", "x".repeat(1024 * 1024))), 413);
+    assertProblem(caller.send("k", email("ann@example.com", "x".repeat(5 * 1024 * 1024))), 413);
     assertProblem(caller.send("k", "[".repeat(100_000)), 400);
     assertProblem(caller.send("k".repeat(256), email("ann@example.com")), 400);
   }
