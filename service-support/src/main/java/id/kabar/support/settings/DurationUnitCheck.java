@@ -29,7 +29,7 @@ final class DurationUnitCheck
   /** A value this many times below the default was meant in a larger unit. */
   private static final int IMPLAUSIBLE_FACTOR = 20;
 
-  private static final Duration MINIMUM_WITHOUT_DEFAULT = Duration.ofSeconds(1);
+  private static final Duration MINIMUM_WITHOUT_DEFAULT = Duration.ofMinutes(1);
   private static final Pattern LIBRARY_SETTING =
       Pattern.compile("(spring|server|management|resilience4j)\\..*");
 

@@ -18,6 +18,7 @@ import org.apache.commons.logging.Log;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.env.ConfigTreePropertySource;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.boot.origin.OriginLookup;
@@ -82,7 +83,11 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       if (source.getProperty(name) instanceof CharSequence value
           && !VERBATIM.matcher(name).matches()) {
         String decoded = decode(source, name, value.toString());
-        String clean = SettingText.clean(decoded);
+        // A secret file has no syntax: its quotes and number signs belong to the value.
+        String clean =
+            source instanceof ConfigTreePropertySource
+                ? SettingText.trim(decoded)
+                : SettingText.clean(decoded);
         if (!clean.equals(SettingText.trim(decoded))) {
           log.info("Ignoring the quotes or the comment in the value of " + name);
         }

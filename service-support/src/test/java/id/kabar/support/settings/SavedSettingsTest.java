@@ -109,11 +109,11 @@ class SavedSettingsTest {
   }
 
   @Test
-  void readsASecretFileWithExtraLineBreaks() throws IOException {
-    Files.writeString(folder.resolve("shop.name"), "secret\r\n\r\n");
+  void onlyTrimsASecretFile() throws IOException {
+    Files.writeString(folder.resolve("shop.name"), "'secret'  # 1\r\n\r\n");
 
     assertThat(start(Map.of(), "--spring.config.import=configtree:" + folder + "/").name())
-        .isEqualTo("secret");
+        .isEqualTo("'secret'  # 1");
   }
 
   @Test
@@ -137,9 +137,9 @@ class SavedSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"shop.patience", "shop.delay"})
-  void rejectsADurationThatWasNotMeantAsMilliseconds(String name) {
-    assertThatThrownBy(() -> start(Map.of(), "--" + name + "=10"))
+  @CsvSource({"shop.patience, 10", "shop.delay, 1800"})
+  void rejectsADurationThatWasNotMeantAsMilliseconds(String name, int number) {
+    assertThatThrownBy(() -> start(Map.of(), "--" + name + "=" + number))
         .hasStackTraceContaining(name + " has no unit");
   }
 
