@@ -67,8 +67,14 @@ final class SmtpServer {
           || e.report().status() != null) {
         throw e;
       }
-      log.info("Trying the next default SMTP port after: {}", e.report().masked());
-      return connect(candidates.getLast());
+      try {
+        return connect(candidates.getLast());
+      } catch (EmailNotSent second) {
+        throw new EmailNotSent(
+            second
+                .report()
+                .withText(second.report().text() + "; first tried " + e.report().text()));
+      }
     }
   }
 
