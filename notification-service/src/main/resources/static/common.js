@@ -1,17 +1,37 @@
 'use strict';
-// What the operators' pages share
+// What the support page and the dead-letter page share.
+
+const CAUSES = {
+  PROVIDER_UNAVAILABLE: 'Provider unavailable',
+  REJECTED: 'Rejected',
+  CREDENTIALS_REFUSED: 'Account rejected',
+  POISON: 'Unreadable event',
+  OUTCOME_UNKNOWN: 'Outcome unknown',
+  BOUNCED: 'Bounced',
+  NOT_SENT_BY_PROVIDER: 'Not sent by provider',
+  WITHDRAWN: 'Discarded while waiting',
+  UNEXPECTED: 'Internal error',
+};
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
 const byId = id => document.getElementById(id);
+const inWords = constant => constant.toLowerCase().replaceAll('_', ' ');
+const capitalized = text => text.charAt(0).toUpperCase() + text.slice(1);
+const causeName = cause => CAUSES[cause] ?? capitalized(inWords(cause));
 
-// without the credentials that a browser may have been given in the address
-const here = location.origin + location.pathname.replace(/\/$/, '');
+// Keeps a reverse proxy's path prefix and drops credentials in the URL, which fetch rejects.
+const root = location.origin + new URL('.', document.currentScript.src).pathname.slice(0, -1);
 
-async function call(method, path, body) {
-  const answer = await fetch(here + path, {
+async function request(method, path, body) {
+  const response = await fetch(root + path, {
     method, headers: body ? { 'Content-Type': 'application/json' } : {}, body: body && JSON.stringify(body),
     signal: AbortSignal.timeout(15000),
   });
-  const json = await answer.json().catch(() => ({}));
-  if (!answer.ok) throw new Error(json.detail ?? `${method} ${new URL(answer.url).pathname} was answered ${answer.status}`);
+  const json = await response.json().catch(() => ({}));
+  if (!response.ok) {
+    const message = json.detail ?? `${method} ${new URL(response.url).pathname} returned HTTP ${response.status}`;
+    throw Object.assign(new Error(message), { status: response.status });
+  }
   return json;
 }
 
@@ -29,49 +49,71 @@ function button(label, act, className = '') {
   return made;
 }
 
-function tell(text, bad = false) {
-  byId('news').textContent = text;
-  byId('news').className = bad ? 'news bad' : 'news';
-  byId('news').hidden = !text;
+const link = (label, href, className = '') => Object.assign(element('a', className, label), { href });
+
+/** A list of [term, value] pairs, without those that have no value. */
+const definitions = pairs => element('dl', '',
+    ...pairs.filter(([, value]) => value).flatMap(([term, value]) => [element('dt', '', term), element('dd', '', value)]));
+
+function notify(text, bad = false) {
+  byId('notice').textContent = text;
+  byId('notice').className = bad ? 'notice bad' : 'notice';
+  byId('notice').hidden = !text;
 }
 
-/** Shows what is new, or says that nothing is. */
-async function fresh(look) {
+const showProblem = problem => notify(problem.message, true);
+
+/** The style sheet hides what this role may not use. The server enforces it. */
+async function loadRole() {
+  if (!document.body.dataset.role) {
+    const { name, role } = await request('GET', '/me');
+    byId('account').textContent = name === inWords(role) ? name : `${name} (${inWords(role)})`;
+    document.body.dataset.role = role;
+  }
+  return document.body.dataset.role;
+}
+
+let outdated = false;
+
+/** Runs load(role), and shows a notice for as long as it fails. */
+async function update(load) {
   try {
-    await look();
-    if (byId('news').dataset.lost) { delete byId('news').dataset.lost; tell(''); }
+    await load(await loadRole());
+    if (outdated) notify('');
+    outdated = false;
   } catch (problem) {
-    byId('news').dataset.lost = 'yes';
-    tell(`What is shown may be old: ${problem.message}`, true);
+    outdated = true;
+    notify(`This page may be out of date: ${problem.message}`, true);
   }
 }
 
-/** Looks every three seconds, as long as somebody sees it. */
-async function follow(look) {
-  if (!document.hidden) await look();
-  setTimeout(follow, 3000, look);
+/** Polls every three seconds while the page is visible. */
+async function poll(load) {
+  if (!document.hidden) await load();
+  setTimeout(poll, 3000, load);
 }
 
-const moment = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+const dateTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+const formatTime = at => dateTime.format(new Date(at));
 
 function time(at) {
-  const made = element('time', '', moment.format(new Date(at)));
+  const made = element('time', '', formatTime(at));
   made.dateTime = made.title = at;
   return made;
 }
 
-const many = (count, thing) => `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`;
+const plural = (count, thing) => `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`;
 
-// Nothing happens without a second look
+// Every action needs a confirmation.
 
 document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby="act-title">
   <form id="act-form">
     <h2 id="act-title"></h2>
     <p id="act-text"></p>
     <ul id="act-refusals" class="refusals"></ul>
-    <label class="wide" id="act-to-label">To another address (may be left out) <input id="act-to" type="email" autocomplete="off"></label>
+    <label class="wide" id="act-to-label">Different address (optional) <input id="act-to" type="text" inputmode="email" spellcheck="false" autocomplete="off"></label>
     <label class="wide" id="act-reason-label"><span></span> <input id="act-reason" type="text" maxlength="500" autocomplete="off"></label>
-    <label id="act-rate-label">Letters per second <input id="act-rate" type="number" min="1" max="500"></label>
+    <label id="act-rate-label">Emails per second <input id="act-rate" type="number" min="1" max="500"></label>
     <p id="act-problem" class="problem" role="alert" hidden></p>
     <div class="buttons end">
       <button type="button" id="act-cancel">Cancel</button>
@@ -82,16 +124,16 @@ document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby=
 
 let confirmed = null;
 
-/** Asks before act(reason, perSecond, to) is called; of these only what the question asks for is shown. */
-function ask({ title, text, refusals = {}, to = false, reason = null, rate = false, label, danger = false, none = false, act }) {
+/** Calls run({ reason, perSecond, to }) after confirmation, then the page's refresh(). */
+function confirmAction({ title, text, refusals = {}, to = false, reason = null, rate = false, label, danger = false, none = false, run }) {
   byId('act-title').textContent = title;
   byId('act-text').textContent = text.replaceAll(/\s+/g, ' ');
   byId('act-refusals').replaceChildren(...Object.entries(refusals).map(
-      ([why, count]) => element('li', '', `${count.toLocaleString()} refused: ${why.toLowerCase().replaceAll('_', ' ')}`)));
+      ([why, count]) => element('li', '', `${count.toLocaleString()} skipped: ${inWords(why)}`)));
   byId('act-to-label').hidden = !to;
   byId('act-reason-label').hidden = reason === null;
-  byId('act-reason').required = reason === 'needed';
-  byId('act-reason-label').firstChild.textContent = 'Reason, for the record' + (reason === 'needed' ? '' : ' (may be left out)');
+  byId('act-reason').required = reason === 'required';
+  byId('act-reason-label').firstChild.textContent = 'Reason for the audit log' + (reason === 'required' ? '' : ' (optional)');
   byId('act-rate-label').hidden = !rate;
   byId('act-to').value = byId('act-reason').value = '';
   byId('act-rate').value = 50;
@@ -99,7 +141,8 @@ function ask({ title, text, refusals = {}, to = false, reason = null, rate = fal
   byId('act-do').textContent = label;
   byId('act-do').className = danger ? 'danger' : 'main';
   byId('act-do').disabled = none;
-  confirmed = () => act(byId('act-reason').value.trim(), Number(byId('act-rate').value), byId('act-to').value.trim());
+  const valueOf = id => byId(id).value.trim() || undefined;
+  confirmed = () => run({ reason: valueOf('act-reason'), perSecond: Number(valueOf('act-rate')), to: valueOf('act-to') });
   byId('act').showModal();
 }
 

@@ -1,9 +1,11 @@
 package id.kabar.notification;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.testservers.ExternalProgram;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -26,10 +30,11 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import org.springframework.http.HttpHeaders;
 
 /**
- * A real browser for the tests of a class, which are skipped where this machine has none. Its own
- * log is only to be had the old way.
+ * Headless Chromium for the tests of a class. Its console log is available only through a
+ * deprecated API.
  */
 @SuppressWarnings({"deprecation", "removal"})
 final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
@@ -60,7 +65,11 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
             .usingAnyFreePort()
             .build();
     driver = new ChromeDriver(service, options);
-    driver.manage().timeouts().implicitlyWait(Duration.ofSeconds(10));
+    driver
+        .manage()
+        .timeouts()
+        .implicitlyWait(Duration.ofSeconds(40))
+        .scriptTimeout(Duration.ofMinutes(2));
   }
 
   private static Optional<Path> onPath(String... names) {
@@ -85,8 +94,26 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
     }
   }
 
-  void open(String url) {
+  /** Opens a page as this user. Chromium would reuse the cached credentials of another test. */
+  void open(String url, String user, String password) {
+    driver.get("about:blank");
+    driver.executeCdpCommand("Network.enable", Map.of());
+    driver.executeCdpCommand(
+        "Network.setExtraHTTPHeaders",
+        Map.of(
+            "headers",
+            Map.of(
+                "Authorization", "Basic " + HttpHeaders.encodeBasicAuth(user, password, UTF_8))));
     driver.get(url);
+    find("body[data-role]");
+  }
+
+  /** Opens a page with the credentials in its URL, so that the browser itself authenticates. */
+  void open(String url) {
+    driver.get("about:blank");
+    driver.executeCdpCommand("Network.setExtraHTTPHeaders", Map.of("headers", Map.of()));
+    driver.get(url);
+    find("body[data-role]");
   }
 
   void size(int width, int height) {
@@ -105,7 +132,10 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
   }
 
   void click(String css) {
-    find(css).click();
+    // The page may not show the element yet, or replace it while it polls.
+    RunningService.eventually()
+        .ignoreExceptionsInstanceOf(WebDriverException.class)
+        .untilAsserted(() -> find(css).click());
   }
 
   String text(String css) {
@@ -115,6 +145,32 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
   /** Waits until an element holds a text. */
   void shows(String css, String text) {
     RunningService.eventually().untilAsserted(() -> assertThat(text(css)).contains(text));
+  }
+
+  boolean isVisible(String css) {
+    return is("[...document.querySelectorAll('" + css + "')].some(it => it.checkVisibility())");
+  }
+
+  /** Runs axe-core in both color schemes, and saves what it checked in target/screenshots. */
+  void assertAccessible(String name) throws IOException {
+    driver.executeScript(
+        Files.readString(ExternalProgram.nodeModules().resolve("axe-core/axe.min.js")));
+    Path screenshots = Files.createDirectories(Path.of("target", "screenshots"));
+    for (String scheme : List.of("dark", "light")) {
+      driver.executeCdpCommand(
+          "Emulation.setEmulatedMedia",
+          Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+      Files.write(
+          screenshots.resolve(name + "-" + scheme + ".png"),
+          driver.getScreenshotAs(OutputType.BYTES));
+      Object violations =
+          driver.executeScript(
+              """
+      return axe.run({ iframes: false, preload: false }).then(result => result.violations.flatMap(
+          rule => rule.nodes.map(node => `${rule.id} at ${node.target}: ${node.failureSummary}`)))
+      """);
+      assertThat(violations).as("%s, %s", name, scheme).isEqualTo(List.of());
+    }
   }
 
   boolean fitsTheWidth() {

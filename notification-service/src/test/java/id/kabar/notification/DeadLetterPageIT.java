@@ -2,6 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
-/** A person works on dead letters in a browser. */
+/** The dead-letter page in a browser. */
 class DeadLetterPageIT extends RunningService {
 
   @RegisterExtension static final Browser browser = new Browser();
@@ -33,15 +34,17 @@ class DeadLetterPageIT extends RunningService {
     List<UUID> events = rejected(3);
     open();
     assertThat(browser.text("#cause-REJECTED .count")).isEqualTo("3");
-    assertThat(browser.text("#waiting")).isEqualTo("3 open letters");
+    assertThat(browser.text("#waiting")).isEqualTo("3 open dead letters");
     assertThat(browser.all("#letters tr")).hasSize(3);
+    assertThat(browser.text("#letters tr"))
+        .contains("s***@pelanggan.example", "No automatic retry");
 
     long id = idOf(events.getFirst());
     browser.click("#letter-%d button".formatted(id));
-    browser.shows("#letter-body", "Attempt 1: rejected with 422");
+    browser.shows("#letter-body", "Attempt 1: HTTP 422");
     assertThat(browser.text("#letter-body"))
         .contains("s***@pelanggan.example")
-        .doesNotContain(OrderPaidRecords.ADDRESS);
+        .doesNotContain(OrderPaidRecords.ADDRESS, "partition");
 
     browser.click("#letter-full");
     browser.click("#act-do");
@@ -57,9 +60,9 @@ class DeadLetterPageIT extends RunningService {
     browser.click("#letter-replay");
     assertThat(letterOf(event)).isEqualTo("OPEN REJECTED");
     browser.click("#act-do");
-    browser.shows("#news", "is on its way");
+    browser.shows("#notice", "is queued for sending");
     awaitLetter(event, "RESOLVED REJECTED");
-    eventually().until(() -> browser.text("#waiting").equals("Nothing waits."));
+    eventually().until(() -> browser.text("#waiting").equals("No open dead letters"));
   }
 
   @Test
@@ -71,7 +74,7 @@ class DeadLetterPageIT extends RunningService {
     browser.click("#letter-%d button".formatted(id));
     browser.click("#letter-replay");
     browser.click("#act-do");
-    browser.shows("#news", "Letter %d is still open: not a JSON object".formatted(id));
+    browser.shows("#notice", "Dead letter %d is still open: not a JSON object".formatted(id));
   }
 
   @Test
@@ -84,10 +87,11 @@ class DeadLetterPageIT extends RunningService {
         .until(
             () -> browser.find("#cause-REJECTED").getDomAttribute("aria-pressed").equals("true"));
     browser.click("#replay-all");
-    browser.shows("#act-text", "Of 4 open letters of the cause “Rejected” 3 would be sent again.");
-    browser.shows("#act-refusals", "1 refused: too many replays");
+    browser.shows(
+        "#act-text", "3 of 4 open dead letters with the cause “Rejected” will be replayed.");
+    browser.shows("#act-refusals", "1 skipped: too many replays");
     browser.click("#act-do");
-    browser.shows("#jobs", "4 of 4 letters, 1 of them refused, done");
+    browser.shows("#jobs", "4 of 4 dead letters, 1 skipped, done");
     events.subList(0, 3).forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
   }
 
@@ -97,18 +101,18 @@ class DeadLetterPageIT extends RunningService {
     open();
     browser.tabTo("#letter-%d button".formatted(idOf(events.getFirst())));
     browser.press(Keys.ENTER);
-    browser.shows("#letter-title", "Letter " + idOf(events.getFirst()));
+    browser.shows("#letter-title", "Dead letter " + idOf(events.getFirst()));
     browser.press(Keys.ESCAPE);
     eventually().until(() -> !browser.is("document.getElementById('letter').open"));
 
     browser.tabTo("#discard-all");
     browser.press(Keys.ENTER);
-    browser.shows("#act-text", "2 open letters would be closed.");
+    browser.shows("#act-text", "2 open dead letters will be discarded.");
     browser.tabTo("#act-reason");
     browser.press(Keys.ENTER); // without a reason nothing happens
     assertThat(letterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
     browser.press("customers were called", Keys.ENTER);
-    browser.shows("#news", "2 letters discarded.");
+    browser.shows("#notice", "2 dead letters discarded.");
     assertThat(events)
         .allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("DISCARDED REJECTED"));
   }
@@ -121,7 +125,7 @@ class DeadLetterPageIT extends RunningService {
     assertThat(browser.all("#letters tr")).hasSize(3);
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.click("#letter-%d button".formatted(idOf(events.getFirst())));
-    browser.shows("#letter-body", "rejected with 422");
+    browser.shows("#letter-body", "HTTP 422");
     assertThat(browser.fitsTheWidth()).isTrue();
   }
 
@@ -133,8 +137,54 @@ class DeadLetterPageIT extends RunningService {
     browser.click("#letter-replay");
     jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now()").update();
     browser.click("#act-do");
-    browser.shows("#act-problem", "The letter is not open");
+    browser.shows("#act-problem", "already resolved or discarded");
     assertThat(browser.errors()).singleElement().asString().contains("409");
+  }
+
+  @Test
+  void listsAndFiltersByOrderNumber() {
+    rejected();
+    UUID event = UUID.randomUUID();
+    UUID order = ORDERS.paid();
+    PROVIDER.answers(422);
+    records()
+        .value(
+            order.toString(),
+            OrderPaidRecords.json(event, order)
+                .replaceFirst("\\{", "{\"orderNumber\":\"INV/" + order + "\","),
+            "id.kabar.OrderPaid.v1");
+    awaitLetter(event, "OPEN REJECTED");
+    open();
+
+    browser.find("[name=orderId]").sendKeys("INV/" + order, Keys.TAB);
+
+    eventually().until(() -> browser.all("#letters tr").size() == 1);
+    assertThat(browser.text("#letters .order a")).isEqualTo("INV/" + order);
+  }
+
+  @Test
+  void aReaderIsOfferedNoAction() {
+    long id = idOf(rejected());
+
+    browser.open("http://localhost:" + port + "/dead-letters/#" + id, "tamu", "look");
+
+    browser.shows("#letter-body", "HTTP 422");
+    assertThat(
+            browser.isVisible(
+                "#replay-all, #discard-all, #letter-full, #letter-replay, #letter-discard"))
+        .isFalse();
+  }
+
+  @Test
+  void axeCoreReportsNothing() throws IOException {
+    long id = idOf(rejected(2).getFirst());
+    open();
+    browser.assertAccessible("dead-letters");
+    browser.size(360, 1200);
+    browser.assertAccessible("dead-letters-phone");
+    browser.click("#letter-%d button".formatted(id));
+    browser.shows("#letter-body", "HTTP 422");
+    browser.assertAccessible("dead-letter");
   }
 
   private void open() {

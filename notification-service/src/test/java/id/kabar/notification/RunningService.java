@@ -45,6 +45,8 @@ import tools.jackson.databind.JsonNode;
       "operator.password=secret",
       "operator.users.tamu.password={bcrypt}$2a$04$DOsj7hlYcbQW520.kaXjeeMTF723E0eWdjB2bUIr/WHhqXf1iid06",
       "operator.users.tamu.read-only=true",
+      "operator.users.agent.password=secret",
+      "operator.users.agent.role=support",
       "operator.pause-after-failure=0s",
       "notification.listener.backoff=50ms",
       "notification.listener.look-every=500ms",
@@ -80,6 +82,8 @@ abstract class RunningService {
     properties.add("notification.topics.dead-letters", () -> "order.paid-" + context + ".DLT");
     properties.add("notification.listener.group", () -> "notification-" + context);
     properties.add("notification.dead-letters.group", () -> "dead-letters-" + context);
+    TestKafka.shared().createTopic("order.events-" + context, 1);
+    properties.add("notification.topics.order-events", () -> "order.events-" + context);
     properties.add("email.url", PROVIDER::url);
     properties.add("notification.orders.url", ORDERS::url);
   }

@@ -1,0 +1,108 @@
+'use strict';
+// The dialog for one dead letter.
+
+const ACTIONS = {
+  SHOW: 'viewed the customer data', REPLAY: 'replayed it', REPLAY_FILTER: 'replayed it', REDRIVE: 'replayed it automatically',
+  DISCARD: 'discarded it', DISCARD_FILTER: 'discarded it', CANCEL: 'cancelled a replay',
+};
+
+let shown = null;
+
+const orderLink = ({ orderId, orderNumber }) => orderId ? link(orderNumber ?? orderId, '../#' + orderId) : 'Unknown';
+
+function retryOf(letter) {
+  if (letter.state !== 'OPEN') return '';
+  if (!letter.redrivesItself) return letter.quarantined ? 'No automatic retry; every replay failed' : 'No automatic retry';
+  return new Date(letter.nextRetryAt) > Date.now() ? `Automatic retry from ${formatTime(letter.nextRetryAt)}` : 'Automatic retry when the provider recovers';
+}
+
+async function loadDetails(id, full) {
+  shown = await request('GET', `/dead-letters/${id}?full=${full}`);
+  showDetails(shown, full);
+  if (!byId('letter').open) byId('letter').showModal();
+}
+
+const openDetails = id => loadDetails(id, false).catch(showProblem);
+
+function summaryOf(letter) {
+  return definitions([
+    ['State', element('span', 'state ' + letter.state, STATES[letter.state])],
+    ['Cause', `${causeName(letter.cause)}: ${letter.detail}`],
+    ['Retry', retryOf(letter)],
+    ['Order', orderLink(letter)],
+    ['Customer', letter.customer],
+    ['Email', letter.kind],
+    ['First failed', time(letter.firstFailedAt)],
+    ['Last failed', time(letter.lastFailedAt)],
+    ['Replays', `${letter.replays} manual, ${letter.redrives} automatic`]]);
+}
+
+function historyOf({ attempts, history }) {
+  const entries = [
+    ...attempts.map(({ at, number, detail, outcomeUnknown }) => ({
+      at, tone: 'bad', text: `Attempt ${number}: ${detail}` + (outcomeUnknown ? '. The provider may have accepted the email.' : '') })),
+    ...history.map(({ at, operator, action, job, reason }) => ({
+      at, tone: 'act', text: `${operator} ${ACTIONS[action] ?? inWords(action)}` + (job ? ` (replay ${job})` : '') + (reason ? `: ${reason}` : '') }))];
+  entries.sort((a, b) => new Date(a.at) - new Date(b.at));
+  return element('ol', 'history', ...entries.map(entry => element('li', entry.tone, time(entry.at), entry.text)));
+}
+
+function technicalDetailsOf({ letter: { eventId, origin }, payload, payloadBytes, headers }, full) {
+  const block = value => element('pre', '', typeof value === 'string' ? value : JSON.stringify(value, null, 2));
+  const details = element('details', '', element('summary', '', 'Details'),
+      definitions([['Event ID', eventId], ['Kafka record', origin && `${origin.topic}, partition ${origin.partition}, offset ${origin.offset}`]]),
+      element('h3', '', full ? 'Event' : 'Event, with customer data masked'),
+      block(payload ?? (payloadBytes ? `Unreadable, ${plural(payloadBytes, 'byte')}` : 'Not stored')));
+  if (headers) details.append(element('h3', '', 'Headers'), block(headers));
+  details.open = full;
+  return details;
+}
+
+function showDetails(details, full) {
+  const { letter, obstacle } = details;
+  byId('letter-title').textContent = 'Dead letter ' + letter.id;
+  const body = byId('letter-body');
+  body.replaceChildren(summaryOf(letter));
+  if (letter.state === 'OPEN' && obstacle) body.append(element('p', 'problem', obstacle.explanation));
+  if (details.attempts.length + details.history.length > 0) body.append(element('h3', '', 'History'), historyOf(details));
+  body.append(technicalDetailsOf(details, full));
+  byId('letter-full').hidden = full;
+  byId('letter-discard').hidden = letter.state !== 'OPEN';
+  byId('letter-replay').hidden = !['OPEN', 'REPLAYED'].includes(letter.state) || Boolean(obstacle && !obstacle.yieldsToForce);
+  byId('letter-replay').textContent = obstacle ? 'Force replay…' : 'Replay…';
+}
+
+byId('letter-close').addEventListener('click', () => byId('letter').close());
+
+byId('letter-full').addEventListener('click', () => confirmAction({
+  title: `Show the customer data of dead letter ${shown.letter.id}?`, text: 'This access is audited.', label: 'Show data',
+  run: () => loadDetails(shown.letter.id, true),
+}));
+
+byId('letter-replay').addEventListener('click', () => {
+  const { letter: { id }, obstacle } = shown;
+  confirmAction({
+    title: `Replay dead letter ${id}?`,
+    text: obstacle ? obstacle.explanation : 'The email is queued for sending again.',
+    reason: obstacle ? 'required' : null,
+    label: obstacle ? 'Force replay' : 'Replay',
+    danger: Boolean(obstacle),
+    run: async ({ reason }) => {
+      const { state, detail } = await request('POST', `/dead-letters/${id}/replay`, obstacle ? { force: true, reason } : {});
+      byId('letter').close();
+      notify(state === 'OPEN' ? `Dead letter ${id} is still open: ${detail}` : `Dead letter ${id} is queued for sending.`, state === 'OPEN');
+    },
+  });
+});
+
+byId('letter-discard').addEventListener('click', () => {
+  const id = shown.letter.id;
+  confirmAction({
+    title: `Discard dead letter ${id}?`, text: 'The email will not be sent.', reason: 'required', label: 'Discard', danger: true,
+    run: async ({ reason }) => {
+      await request('POST', `/dead-letters/${id}/discard`, { reason });
+      byId('letter').close();
+      notify(`Dead letter ${id} was discarded.`);
+    },
+  });
+});
