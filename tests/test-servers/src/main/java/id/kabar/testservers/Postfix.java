@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.servers.Ports;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,6 +34,9 @@ public final class Postfix implements AutoCloseable {
   private final int port = Ports.free();
   private final List<String> mailboxes;
 
+  /** Postfix is a daemon, and would outlive an interrupted test run. */
+  private final Thread stopOnExit = new Thread(this::stop);
+
   private Postfix(Path home, List<String> mailboxes) {
     this.home = home;
     this.mailboxes = List.copyOf(mailboxes);
@@ -51,6 +56,7 @@ public final class Postfix implements AutoCloseable {
     Postfix postfix = new Postfix(Files.createTempDirectory("kabar-postfix"), mailboxes);
     postfix.install(settings);
     postfix.control("start");
+    Runtime.getRuntime().addShutdownHook(postfix.stopOnExit);
     return postfix;
   }
 
@@ -90,8 +96,17 @@ public final class Postfix implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    control("stop");
+    Runtime.getRuntime().removeShutdownHook(stopOnExit);
+    stop();
     FileSystemUtils.deleteRecursively(home);
+  }
+
+  private void stop() {
+    try {
+      control("stop");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void install(String... settings) throws IOException {
@@ -105,7 +120,7 @@ public final class Postfix implements AutoCloseable {
     write(
         "mailboxes",
         IntStream.range(0, mailboxes.size())
-            .mapToObj(i -> mailboxes.get(i) + " " + i + "/\n")
+            .mapToObj(i -> mailboxes.get(i).toLowerCase(Locale.ROOT) + " " + i + "/\n")
             .collect(Collectors.joining()));
     writeSenderOwner(USERNAME);
     run(PASSWORD, "saslpasswd2", "-p", "-c", "-f", home + "/sasldb", "-u", "toko.example", "shop");
