@@ -31,14 +31,14 @@ class DeadLetterController {
 
   private static final int LARGEST_PAGE = 500;
 
-  private final Letters letters;
+  private final DeadLetterQueries letters;
   private final DeadLetterSummaries summaries;
   private final Replays replays;
   private final DeadLetters store;
   private final AuditLog audit;
 
   DeadLetterController(
-      Letters letters,
+      DeadLetterQueries letters,
       DeadLetterSummaries summaries,
       Replays replays,
       DeadLetters store,
@@ -63,21 +63,21 @@ class DeadLetterController {
   @GetMapping
   Page list(
       @RequestParam @Nullable Cause cause,
-      @RequestParam Letter.@Nullable State state,
+      @RequestParam DeadLetter.@Nullable State state,
       @RequestParam @Nullable UUID orderId,
       @RequestParam @Nullable Instant since,
       @RequestParam @Nullable Instant until,
       @RequestParam @Nullable Long after,
       @RequestParam(defaultValue = "50") int limit) {
     Problems.within("limit", limit, LARGEST_PAGE);
-    var filter = new LetterFilter(cause, state, orderId, since, until, null);
-    List<Letter> found = letters.list(filter, after, limit);
+    var filter = new DeadLetterFilter(cause, state, orderId, since, until, null);
+    List<DeadLetter> found = letters.list(filter, after, limit);
     return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
   }
 
   @Operation(operationId = "countDeadLetters", summary = "Count dead letters by cause and state")
   @GetMapping("/causes")
-  Map<Cause, Map<Letter.State, Long>> causes() {
+  Map<Cause, Map<DeadLetter.State, Long>> causes() {
     return letters.causes();
   }
 
@@ -96,8 +96,8 @@ class DeadLetterController {
       @Nullable Object payload,
       int payloadBytes,
       @Nullable Map<String, String> headers,
-      List<Letter.Attempt> attempts,
-      List<Letter.Act> history,
+      List<DeadLetter.Attempt> attempts,
+      List<DeadLetter.Act> history,
       @Nullable Obstacle obstacle) {}
 
   @Operation(operationId = "getDeadLetter", summary = "Get a dead letter")
@@ -107,12 +107,12 @@ class DeadLetterController {
       @RequestParam(defaultValue = "false") boolean full,
       Principal operator,
       HttpServletRequest request) {
-    Letter letter = existing(id);
+    DeadLetter letter = existing(id);
     if (full) {
       Problems.requireSightOfAddresses(request);
       audit.addressShown(operator.getName(), id, null);
     }
-    LetterContent content = letters.content(id);
+    DeadLetterContent content = letters.content(id);
     Refusal refusal = letter.refusal();
     return new Whole(
         summaries.of(letter),
@@ -133,11 +133,11 @@ class DeadLetterController {
 
   @Operation(operationId = "replayDeadLetter", summary = "Replay a dead letter")
   @PostMapping("/{id}/replay")
-  Letter replay(
+  DeadLetter replay(
       @PathVariable long id,
       @RequestBody(required = false) @Nullable ReplayOne request,
       Principal operator) {
-    Letter letter = existing(id);
+    DeadLetter letter = existing(id);
     String reason =
         request != null && Boolean.TRUE.equals(request.force())
             ? Problems.reason(request.reason(), "force")
@@ -153,7 +153,7 @@ class DeadLetterController {
 
   @Operation(operationId = "discardDeadLetter", summary = "Discard a dead letter")
   @PostMapping("/{id}/discard")
-  Letter discard(@PathVariable long id, @RequestBody Discard request, Principal operator) {
+  DeadLetter discard(@PathVariable long id, @RequestBody Discard request, Principal operator) {
     existing(id);
     String reason = Problems.reason(request.reason(), "discard");
     if (store.discard(List.of(id), operator.getName(), reason, null) == 0) {
@@ -167,7 +167,7 @@ class DeadLetterController {
     return existing(id);
   }
 
-  private Letter existing(long id) {
+  private DeadLetter existing(long id) {
     return letters
         .find(id)
         .orElseThrow(

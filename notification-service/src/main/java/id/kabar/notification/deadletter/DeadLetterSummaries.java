@@ -25,24 +25,24 @@ class DeadLetterSummaries {
   /** Requests to order-service per page. */
   private static final int MAX_LOOKUPS = 50;
 
-  private final Letters letters;
+  private final DeadLetterQueries letters;
   private final EmailKinds kinds;
   private final OrderService orders;
 
-  DeadLetterSummaries(Letters letters, EmailKinds kinds, OrderService orders) {
+  DeadLetterSummaries(DeadLetterQueries letters, EmailKinds kinds, OrderService orders) {
     this.letters = letters;
     this.kinds = kinds;
     this.orders = orders;
   }
 
-  DeadLetterSummary of(Letter letter) {
+  DeadLetterSummary of(DeadLetter letter) {
     return of(List.of(letter)).getFirst();
   }
 
-  List<DeadLetterSummary> of(List<Letter> page) {
+  List<DeadLetterSummary> of(List<DeadLetter> page) {
     List<DeadLetterSummary> summaries = new ArrayList<>();
     int lookups = 0;
-    for (Letter letter : page) {
+    for (DeadLetter letter : page) {
       DeadLetterSummary summary = fromPayload(letter);
       if (summary.customer() == null
           && letter.eventId() != null
@@ -66,7 +66,7 @@ class DeadLetterSummaries {
     return summaries;
   }
 
-  private DeadLetterSummary fromPayload(Letter letter) {
+  private DeadLetterSummary fromPayload(DeadLetter letter) {
     StoredEvent event = StoredEvent.of(letters.content(letter.id()).payload());
     String address = event.text("customerEmail");
     return new DeadLetterSummary(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param customer masked
  */
 record DeadLetterSummary(
-    @JsonUnwrapped Letter letter,
+    @JsonUnwrapped DeadLetter letter,
     @Nullable String kind,
     @Nullable String orderNumber,
     @Nullable String customer) {}

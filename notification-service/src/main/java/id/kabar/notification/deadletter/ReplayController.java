@@ -36,7 +36,7 @@ class ReplayController {
   private static final int LARGEST_PAGE = 100;
   private static final int FASTEST = 500;
 
-  private final Letters letters;
+  private final DeadLetterQueries letters;
   private final Replays replays;
   private final ReplayJobs jobs;
   private final ReplayQueue queue;
@@ -44,7 +44,7 @@ class ReplayController {
   private final NotificationSettings settings;
 
   ReplayController(
-      Letters letters,
+      DeadLetterQueries letters,
       Replays replays,
       ReplayJobs jobs,
       ReplayQueue queue,
@@ -66,7 +66,7 @@ class ReplayController {
    */
   record Many(
       @Nullable Cause cause,
-      Letter.@Nullable State state,
+      DeadLetter.@Nullable State state,
       @Nullable UUID orderId,
       @Nullable Instant since,
       @Nullable Instant until,
@@ -76,8 +76,8 @@ class ReplayController {
       @Nullable String reason,
       @Nullable Boolean dryRun) {
 
-    LetterFilter filter() {
-      return new LetterFilter(cause, state, orderId, since, until, ids);
+    DeadLetterFilter filter() {
+      return new DeadLetterFilter(cause, state, orderId, since, until, ids);
     }
 
     boolean isDryRun() {
@@ -85,8 +85,8 @@ class ReplayController {
     }
   }
 
-  private List<Letter> matching(Many request) {
-    if (request.state() != null && request.state() != Letter.State.OPEN) {
+  private List<DeadLetter> matching(Many request) {
+    if (request.state() != null && request.state() != DeadLetter.State.OPEN) {
       throw Problems.badRequest("state: only OPEN dead letters can be replayed or discarded");
     }
     int largest = settings.deadLetters().largestReplay();
@@ -125,7 +125,7 @@ class ReplayController {
     int perSecond = request.perSecond() == null ? usual : request.perSecond();
     Problems.within("perSecond", perSecond, FASTEST);
     String reason = request.reason() == null ? null : Problems.reason(request.reason(), "replay");
-    List<Letter> found = matching(request);
+    List<DeadLetter> found = matching(request);
     long matched = letters.countUnresolved(request.filter());
     List<Refused> refused = new ArrayList<>(Replays.refused(found));
     ReplayJob job = null;
@@ -161,7 +161,7 @@ class ReplayController {
   Discarded discard(@RequestBody Many request, Principal operator) {
     String reason = request.isDryRun() ? "" : Problems.reason(request.reason(), "discard");
     long matched = letters.countUnresolved(request.filter());
-    List<Long> ids = matching(request).stream().map(Letter::id).toList();
+    List<Long> ids = matching(request).stream().map(DeadLetter::id).toList();
     int discarded =
         request.isDryRun()
             ? ids.size()

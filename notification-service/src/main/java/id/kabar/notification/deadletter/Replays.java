@@ -32,7 +32,7 @@ class Replays {
   /** Refused dead letters that are listed individually; the rest are only counted. */
   static final int EXAMPLES = 100;
 
-  private final Letters letters;
+  private final DeadLetterQueries letters;
   private final ReplayQueue queue;
   private final Resender resender;
   private final DeadLetters store;
@@ -42,7 +42,7 @@ class Replays {
   private final Routes routes;
 
   Replays(
-      Letters letters,
+      DeadLetterQueries letters,
       ReplayQueue queue,
       Resender resender,
       DeadLetters store,
@@ -67,7 +67,8 @@ class Replays {
    * @return the reason if it was not replayed
    */
   @Transactional
-  public Optional<Refusal> replay(Letter letter, String operator, @Nullable String forceReason) {
+  public Optional<Refusal> replay(
+      DeadLetter letter, String operator, @Nullable String forceReason) {
     Refusal refusal = letter.refusal();
     boolean force = forceReason != null && (refusal == null || refusal.yieldsToForce());
     if (refusal != null && !force) {
@@ -93,9 +94,9 @@ class Replays {
   }
 
   /** Replays the dead letters that need a new email, one transaction each; returns the refused. */
-  List<ReplayJob.Refused> replayAsNewEmails(List<Letter> found, ReplayRequest request) {
+  List<ReplayJob.Refused> replayAsNewEmails(List<DeadLetter> found, ReplayRequest request) {
     List<ReplayJob.Refused> refused = new ArrayList<>();
-    for (Letter letter : found) {
+    for (DeadLetter letter : found) {
       if (letter.cause() == Cause.NOT_SENT_BY_PROVIDER
           && letter.refusal() == null
           && !resender.replay(letter, request.by(), request.reason())) {
@@ -107,7 +108,8 @@ class Replays {
 
   /** Replays the other dead letters at the requested rate, and returns the job's id. */
   @Transactional
-  public long replay(List<Letter> found, List<ReplayJob.Refused> refused, ReplayRequest request) {
+  public long replay(
+      List<DeadLetter> found, List<ReplayJob.Refused> refused, ReplayRequest request) {
     List<List<Object>> examples =
         refused.stream()
             .limit(EXAMPLES)
@@ -118,7 +120,7 @@ class Replays {
         found.stream()
             .filter(letter -> letter.cause() != Cause.NOT_SENT_BY_PROVIDER)
             .filter(letter -> letter.refusal() == null && isReadable(letter))
-            .map(Letter::id)
+            .map(DeadLetter::id)
             .toList();
     queue.replay(ids, request, ReplayKind.REPLAY, job, false);
     audit.record(
@@ -136,11 +138,11 @@ class Replays {
   }
 
   /** A record may have become readable, for example through a new kind of email. */
-  private boolean isReadable(Letter letter) {
+  private boolean isReadable(DeadLetter letter) {
     if (letter.eventId() != null) {
       return true;
     }
-    LetterContent content = letters.content(letter.id());
+    DeadLetterContent content = letters.content(letter.id());
     try {
       return queue.identify(letter.id(), kinds.read(content.type(), content.payload()));
     } catch (UnreadableRecord e) {
@@ -149,7 +151,7 @@ class Replays {
     }
   }
 
-  static List<ReplayJob.Refused> refused(List<Letter> found) {
+  static List<ReplayJob.Refused> refused(List<DeadLetter> found) {
     return found.stream()
         .filter(letter -> letter.refusal() != null)
         .map(letter -> new ReplayJob.Refused(letter.id(), letter.refusal()))

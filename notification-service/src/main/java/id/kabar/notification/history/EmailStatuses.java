@@ -2,7 +2,7 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.delivery.SendingState;
 import id.kabar.notification.delivery.SendingStatus;
 import id.kabar.notification.delivery.SuspensionReason;
@@ -44,7 +44,7 @@ class EmailStatuses {
     SendingStatus status = sending.refresh();
     List<EmailStatus> statuses = new ArrayList<>();
     for (StoredEmail email : records.emails()) {
-      Letter letter = records.deadLetterOf(email.eventId()).orElse(null);
+      DeadLetter letter = records.deadLetterOf(email.eventId()).orElse(null);
       Progress now =
           email.dueAt() != null
               ? inInbox(email, email.dueAt(), status)
@@ -127,7 +127,7 @@ class EmailStatuses {
   }
 
   private static Progress finished(
-      StoredEmail email, @Nullable Letter letter, OrderRecords records) {
+      StoredEmail email, @Nullable DeadLetter letter, OrderRecords records) {
     if (letter != null && letter.isUnresolved()) {
       EmailState state =
           letter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER;
@@ -159,7 +159,7 @@ class EmailStatuses {
     };
   }
 
-  static String waitOf(Letter letter) {
+  static String waitOf(DeadLetter letter) {
     return (letter.redrivesItself() ? "an automatic retry of" : "an operator to resolve")
         + " dead letter "
         + letter.id()

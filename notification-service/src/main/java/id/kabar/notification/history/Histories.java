@@ -5,7 +5,7 @@ import id.kabar.notification.customers.Order;
 import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
-import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.operator.MaskedAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,7 +90,7 @@ class Histories {
     if (order != null && order.status().equals("PENDING") && emails.isEmpty()) {
       waits.add(new Wait("its payment", null, null));
     }
-    for (Letter letter : records.deadLetters()) {
+    for (DeadLetter letter : records.deadLetters()) {
       if (letter.eventId() == null && letter.isUnresolved()) {
         waits.add(new Wait(EmailStatuses.waitOf(letter), null, null));
       }

@@ -2,7 +2,7 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.deadletter.Letters;
+import id.kabar.notification.deadletter.DeadLetterQueries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -84,9 +84,9 @@ class HistoryQueries {
   record Minute(Instant minute, long emails) {}
 
   private final JdbcClient jdbc;
-  private final Letters deadLetters;
+  private final DeadLetterQueries deadLetters;
 
-  HistoryQueries(JdbcClient jdbc, Letters deadLetters) {
+  HistoryQueries(JdbcClient jdbc, DeadLetterQueries deadLetters) {
     this.jdbc = jdbc;
     this.deadLetters = deadLetters;
   }

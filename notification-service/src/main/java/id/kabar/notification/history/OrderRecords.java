@@ -1,7 +1,7 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.deadletter.DeadLetter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Everything that this service has stored about the emails of one order. */
 record OrderRecords(
     List<StoredEmail> emails,
-    List<Letter> deadLetters,
+    List<DeadLetter> deadLetters,
     List<Attempt> attempts,
     List<Action> actions,
     List<Report> reports,
@@ -68,7 +68,7 @@ record OrderRecords(
     return emails.stream().filter(each -> each.eventId().equals(id)).findFirst();
   }
 
-  Optional<Letter> deadLetterOf(UUID email) {
+  Optional<DeadLetter> deadLetterOf(UUID email) {
     return deadLetters.stream().filter(each -> email.equals(each.eventId())).findFirst();
   }
 

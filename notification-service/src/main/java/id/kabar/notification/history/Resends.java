@@ -7,7 +7,7 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
-import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.Resender;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.Envelope;
@@ -104,7 +104,7 @@ class Resends implements Resender {
 
   /** The resend limits do not apply: each dead letter allows one replay. */
   @Override
-  public boolean replay(Letter letter, String operator, @Nullable String reason) {
+  public boolean replay(DeadLetter letter, String operator, @Nullable String reason) {
     UUID order = Objects.requireNonNull(letter.orderId());
     UUID failed = Objects.requireNonNull(letter.eventId());
     List<OrderEvent> events = eventsOf(order);
@@ -121,7 +121,7 @@ class Resends implements Resender {
           if (event == null || customerOf(event).equals(OrderService.ERASED)) {
             return false;
           }
-          if (records.deadLetterOf(failed).filter(Letter::isUnresolved).isPresent()) {
+          if (records.deadLetterOf(failed).filter(DeadLetter::isUnresolved).isPresent()) {
             String why = reason == null ? "replay of dead letter " + letter.id() : reason;
             enqueue(order, event, records, replayKey(failed), customerOf(event), operator, why);
           }
@@ -254,12 +254,12 @@ class Resends implements Resender {
             earlier.stream().flatMap(each -> records.deadLetterOf(each.eventId()).stream()),
             unreadable(event, records))
         .filter(letter -> corrected || letter.cause() != Cause.BOUNCED)
-        .map(Letter::id)
+        .map(DeadLetter::id)
         .toList();
   }
 
   /** An unreadable record is attributed to an event by its headers. */
-  private static Stream<Letter> unreadable(OrderEvent event, OrderRecords records) {
+  private static Stream<DeadLetter> unreadable(OrderEvent event, OrderRecords records) {
     return records.deadLetters().stream()
         .filter(letter -> letter.eventId() == null)
         .filter(

@@ -3,7 +3,7 @@ package id.kabar.notification.history;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.Order;
 import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.deadletter.Letter;
+import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -163,7 +163,7 @@ final class Timeline {
     }
   }
 
-  private void deadLetter(Letter letter, OrderRecords records) {
+  private void deadLetter(DeadLetter letter, OrderRecords records) {
     if (letter.cause() == Cause.WITHDRAWN) {
       return; // the operator's discard is its only step
     }

@@ -15,12 +15,12 @@ import org.springframework.stereotype.Component;
 
 /** Reads dead letters, their attempts and their audit trail. */
 @Component
-public class Letters {
+public class DeadLetterQueries {
 
   private final JdbcClient jdbc;
   private final Map<String, Object> rules;
 
-  Letters(JdbcClient jdbc, NotificationSettings settings, EmailProviders providers) {
+  DeadLetterQueries(JdbcClient jdbc, NotificationSettings settings, EmailProviders providers) {
     NotificationSettings.Redrive redrive = settings.redrive();
     this.jdbc = jdbc;
     this.rules =
@@ -33,51 +33,55 @@ public class Letters {
   }
 
   /** Returns the dead letters of an order and of the given events, the oldest first. */
-  public List<Letter> ofOrder(UUID order, UUID[] events) {
-    return jdbc.sql(LetterSql.OF_ORDER)
+  public List<DeadLetter> ofOrder(UUID order, UUID[] events) {
+    return jdbc.sql(DeadLetterSql.OF_ORDER)
         .params(rules)
         .param("order", order)
         .param("events", events)
-        .query(Letter.class)
+        .query(DeadLetter.class)
         .list();
   }
 
   /** Returns the newest first. */
-  List<Letter> list(LetterFilter filter, @Nullable Long before, int limit) {
-    return jdbc.sql(LetterSql.NEWEST)
+  List<DeadLetter> list(DeadLetterFilter filter, @Nullable Long before, int limit) {
+    return jdbc.sql(DeadLetterSql.NEWEST)
         .params(rules)
         .params(filter.parameters())
         .param("before", before)
         .param("limit", limit)
-        .query(Letter.class)
+        .query(DeadLetter.class)
         .list();
   }
 
   /** Returns unresolved dead letters, the oldest failure first. */
-  List<Letter> unresolved(LetterFilter filter, int limit) {
-    return jdbc.sql(LetterSql.OLDEST)
+  List<DeadLetter> unresolved(DeadLetterFilter filter, int limit) {
+    return jdbc.sql(DeadLetterSql.OLDEST)
         .params(rules)
         .params(filter.unresolved().parameters())
         .param("limit", limit)
-        .query(Letter.class)
+        .query(DeadLetter.class)
         .list();
   }
 
   /** Counts the unresolved dead letters that match. */
-  long countUnresolved(LetterFilter filter) {
-    return jdbc.sql(LetterSql.COUNT)
+  long countUnresolved(DeadLetterFilter filter) {
+    return jdbc.sql(DeadLetterSql.COUNT)
         .params(filter.unresolved().parameters())
         .query(Long.class)
         .single();
   }
 
-  Optional<Letter> find(long id) {
-    return jdbc.sql(LetterSql.FIND).params(rules).param("id", id).query(Letter.class).optional();
+  Optional<DeadLetter> find(long id) {
+    return jdbc.sql(DeadLetterSql.FIND)
+        .params(rules)
+        .param("id", id)
+        .query(DeadLetter.class)
+        .optional();
   }
 
   /** Returns the dead letters of an outage whose automatic retry is due. */
   List<Long> dueForRedrive(int limit, boolean probe) {
-    return jdbc.sql(LetterSql.DUE_FOR_REDRIVE)
+    return jdbc.sql(DeadLetterSql.DUE_FOR_REDRIVE)
         .params(rules)
         .param("probe", probe)
         .param("limit", limit)
@@ -85,31 +89,31 @@ public class Letters {
         .list();
   }
 
-  LetterContent content(long id) {
-    return jdbc.sql(LetterSql.CONTENT).param("id", id).query(LetterContent.class).single();
+  DeadLetterContent content(long id) {
+    return jdbc.sql(DeadLetterSql.CONTENT).param("id", id).query(DeadLetterContent.class).single();
   }
 
   /** Counts letters by cause and state. */
-  Map<Cause, Map<Letter.State, Long>> causes() {
-    Map<Cause, Map<Letter.State, Long>> counts = new LinkedHashMap<>();
-    jdbc.sql(LetterSql.CAUSES)
+  Map<Cause, Map<DeadLetter.State, Long>> causes() {
+    Map<Cause, Map<DeadLetter.State, Long>> counts = new LinkedHashMap<>();
+    jdbc.sql(DeadLetterSql.CAUSES)
         .query(
             row -> {
               counts
                   .computeIfAbsent(
                       Cause.valueOf(row.getString("cause")), c -> new LinkedHashMap<>())
-                  .put(Letter.State.valueOf(row.getString("state")), row.getLong("letters"));
+                  .put(DeadLetter.State.valueOf(row.getString("state")), row.getLong("letters"));
             });
     return counts;
   }
 
   /** Returns the failed attempts a letter is about, the oldest first. */
-  List<Letter.Attempt> attempts(long id) {
-    return jdbc.sql(LetterSql.ATTEMPTS).param("id", id).query(Letter.Attempt.class).list();
+  List<DeadLetter.Attempt> attempts(long id) {
+    return jdbc.sql(DeadLetterSql.ATTEMPTS).param("id", id).query(DeadLetter.Attempt.class).list();
   }
 
   /** Returns the latest 200 audit entries, the oldest first. */
-  List<Letter.Act> acts(long id) {
-    return jdbc.sql(LetterSql.ACTS).param("id", id).query(Letter.Act.class).list();
+  List<DeadLetter.Act> acts(long id) {
+    return jdbc.sql(DeadLetterSql.ACTS).param("id", id).query(DeadLetter.Act.class).list();
   }
 }

@@ -1,7 +1,7 @@
 package id.kabar.notification.deadletter;
 
-/** The statements of {@link Letters}. */
-final class LetterSql {
+/** The statements of {@link DeadLetterQueries}. */
+final class DeadLetterSql {
 
   /** A dead letter with what the ledger and the settings allow to be done with it. */
   private static final String LETTERS =
@@ -99,5 +99,5 @@ final class LetterSql {
       order by at
       """;
 
-  private LetterSql() {}
+  private DeadLetterSql() {}
 }

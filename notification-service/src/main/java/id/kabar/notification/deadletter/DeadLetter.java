@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextRetryAt the earliest time of that retry, provided that the provider is available
  * @param refusal what a replay would be refused for; null if nothing
  */
-public record Letter(
+public record DeadLetter(
     long id,
     @Nullable UUID eventId,
     @Nullable UUID orderId,

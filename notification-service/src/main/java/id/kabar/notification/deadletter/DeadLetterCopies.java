@@ -39,9 +39,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  * a crash in between repeats a copy, the other way round would lose it.
  */
 @Component
-class LetterCopies {
+class DeadLetterCopies {
 
-  private static final Logger log = LoggerFactory.getLogger(LetterCopies.class);
+  private static final Logger log = LoggerFactory.getLogger(DeadLetterCopies.class);
 
   private static final int BATCH = 100;
 
@@ -71,7 +71,7 @@ class LetterCopies {
   /** The last id of the previous batch, so that rejected copies do not starve later ones. */
   private long after;
 
-  LetterCopies(
+  DeadLetterCopies(
       JdbcClient jdbc,
       DeadLetters store,
       KafkaTemplate<byte[], byte[]> kafka,

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LetterContentTest {
+class DeadLetterContentTest {
 
   @Test
   void theAddressIsMaskedAndWhatNobodyKnowsIsLeftOut() {
@@ -41,12 +41,12 @@ class LetterContentTest {
   void theWholeIsJsonOrTextOrBytes() {
     assertThat(content("{\"a\":1}").whole()).hasToString("{\"a\":1}");
     assertThat(content("hello").whole()).isEqualTo("hello");
-    assertThat(new LetterContent(null, new byte[] {(byte) 0xff, (byte) 0xfe}, "[]").whole())
+    assertThat(new DeadLetterContent(null, new byte[] {(byte) 0xff, (byte) 0xfe}, "[]").whole())
         .isEqualTo("base64://4=");
-    assertThat(new LetterContent(null, null, "[]").whole()).isNull();
+    assertThat(new DeadLetterContent(null, null, "[]").whole()).isNull();
   }
 
-  private static LetterContent content(String payload) {
-    return new LetterContent(null, payload.getBytes(UTF_8), "[]");
+  private static DeadLetterContent content(String payload) {
+    return new DeadLetterContent(null, payload.getBytes(UTF_8), "[]");
   }
 }

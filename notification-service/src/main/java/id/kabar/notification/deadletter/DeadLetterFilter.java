@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param since the last failure was then or later
  * @param until the last failure was before then
  */
-record LetterFilter(
+record DeadLetterFilter(
     @Nullable Cause cause,
-    Letter.@Nullable State state,
+    DeadLetter.@Nullable State state,
     @Nullable UUID orderId,
     @Nullable Instant since,
     @Nullable Instant until,
@@ -28,11 +28,11 @@ record LetterFilter(
   private static final int IDS_IN_WORDS = 20;
 
   /** Restricts the filter to the state OPEN. */
-  LetterFilter unresolved() {
-    return new LetterFilter(cause, Letter.State.OPEN, orderId, since, until, ids);
+  DeadLetterFilter unresolved() {
+    return new DeadLetterFilter(cause, DeadLetter.State.OPEN, orderId, since, until, ids);
   }
 
-  /** For {@link LetterSql#MATCHES}. */
+  /** For {@link DeadLetterSql#MATCHES}. */
   Map<String, @Nullable Object> parameters() {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("cause", cause == null ? null : cause.name());
