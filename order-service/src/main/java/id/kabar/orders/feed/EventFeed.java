@@ -94,7 +94,7 @@ class EventFeed {
 
   private int number() {
     jdbc.sql(FeedSql.LOCK).query().singleRow();
-    return jdbc.sql(FeedSql.NUMBER).param("limit", MAX_PAGE).update();
+    return jdbc.sql(FeedSql.NUMBER).param("limit", MAX_PAGE).query(Integer.class).single();
   }
 
   private int deleteExpired() {

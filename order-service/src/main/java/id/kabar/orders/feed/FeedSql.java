@@ -19,15 +19,23 @@ final class FeedSql {
    */
   static final String NUMBER =
       """
-      with batch as materialized (
-        select array(select id from event_feed where position is null order by outbox_position limit :limit) as ids,
-          greatest(
-            (select position from event_feed where position is not null order by position desc limit 1),
-            (extract(epoch from clock_timestamp()) * 1000000)::bigint) as base
+      with batch as (
+        delete from event_feed_intake
+        where outbox_position = any (array(
+          select outbox_position from event_feed_intake order by outbox_position limit :limit))
+        returning *
+      ), numbered as (
+        insert into event_feed (position, id, outbox_position, occurred_at, lsn, bucket, discarded, order_id, event_type)
+        select row_number() over (order by outbox_position) + greatest(
+            (select position from event_feed order by position desc limit 1),
+            (select (extract(epoch from statement_timestamp()) * 1000000)::bigint)),
+          id, outbox_position, occurred_at, lsn, bucket, discarded, aggregate_id::uuid, event_type
+        from batch
+        -- other writers may share the outbox, with aggregate ids that are not UUIDs
+        where translate(aggregate_id, '123456789abcdef', '000000000000000') = '00000000-0000-0000-0000-000000000000'
+        on conflict (id) do nothing
       )
-      update event_feed
-      set position = (select base from batch) + array_position((select ids from batch), id)
-      where id = any ((select ids from batch)::uuid[])
+      select count(*) from batch
       """;
 
   static final String HAS_POSITION =

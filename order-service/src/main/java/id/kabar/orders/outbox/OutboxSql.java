@@ -37,7 +37,11 @@ final class OutboxSql {
       """;
 
   static final String DISCARDED =
-      "select id, event_type as type from event_feed where order_id = ? and discarded";
+      """
+      select id, event_type as type from event_feed where order_id = :order and discarded
+      union all
+      select id, event_type from event_feed_intake where discarded and aggregate_id = cast(:order as text)
+      """;
 
   private OutboxSql() {}
 }

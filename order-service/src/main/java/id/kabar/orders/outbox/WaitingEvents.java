@@ -29,7 +29,7 @@ public class WaitingEvents {
   }
 
   public List<Discarded> discarded(UUID aggregateId) {
-    return jdbc.sql(OutboxSql.DISCARDED).param(aggregateId).query(Discarded.class).list();
+    return jdbc.sql(OutboxSql.DISCARDED).param("order", aggregateId).query(Discarded.class).list();
   }
 
   /** The aggregate's unpublished events, oldest first. */

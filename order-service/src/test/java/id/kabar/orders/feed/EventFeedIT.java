@@ -72,11 +72,15 @@ class EventFeedIT {
     assertThat(follow(1000)).contains(paid);
   }
 
-  @Test
-  void distinguishesUnpublishedPublishedAndDiscardedEvents() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void distinguishesUnpublishedPublishedAndDiscardedEvents(boolean alreadyListed) {
     String waiting = pay();
     String published = pay();
     String discarded = pay();
+    if (alreadyListed) {
+      follow(10);
+    }
     shop.sql()
         .update(
             "update outbox_event set attempts = 1, parked_at = now() where aggregate_id = ?",
@@ -129,6 +133,7 @@ class EventFeedIT {
   void prunesOnlyExpiredEvents() {
     String expired = pay();
     String recent = pay();
+    follow(10);
     shop.sql().update("update event_feed set position = 1 where order_id = ?::uuid", expired);
 
     feed.prune();
@@ -151,6 +156,7 @@ class EventFeedIT {
   }
 
   private String eventOf(String order) {
+    follow(1000);
     return shop.sql()
         .queryForObject("select id from event_feed where order_id = ?::uuid", String.class, order);
   }

@@ -53,6 +53,7 @@ class ReplicationSlotIT {
           .query()
           .singleRow();
       UUID ahead = append(service);
+      service.sql(FeedSql.NUMBER).param("limit", 10).query().singleRow();
 
       assertThat(List.of(passed, ahead))
           .map(

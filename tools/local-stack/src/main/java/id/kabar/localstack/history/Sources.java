@@ -99,7 +99,9 @@ public record Sources(
 
   private static final String DISCARDED =
       """
-      select id as "eventId", order_id as "orderId", event_type as type from event_feed where discarded
+      select id as "eventId", order_id::text as "orderId", event_type as type from event_feed where discarded
+      union all
+      select id, aggregate_id, event_type from event_feed_intake where discarded
       """;
 
   private static final String ERASURES =
