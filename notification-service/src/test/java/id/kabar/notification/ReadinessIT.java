@@ -25,7 +25,7 @@ class ReadinessIT extends Impatient {
   @Autowired MeterRegistry meters;
 
   @Autowired
-  @Qualifier("sender")
+  @Qualifier("sendLoop")
   Lifecycle sender;
 
   @Test
