@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,8 @@ class NotificationsTest {
   }
 
   private String run(String command, String response) throws IOException {
-    HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer service =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     service.createContext(
         "/",
         exchange -> {
@@ -68,7 +70,7 @@ class NotificationsTest {
       String line =
           "notifications "
               + command
-              + " --notifications-url http://127.0.0.1:"
+              + " --notifications-url http://localhost:"
               + service.getAddress().getPort();
       CommandRun run = CommandRun.kabar(Map.of("KABAR_PASSWORD", "secret"), line.split(" ", -1));
       assertThat(run.code()).as("%s", run.errors()).isZero();
