@@ -124,7 +124,8 @@ final class Timeline {
         "ACCEPTED",
         name + " accepted by the provider",
         id,
-        "message " + email.messageId() + suffix(", provider ", email.provider()));
+        ("".equals(email.messageId()) ? "no message id" : "message " + email.messageId())
+            + suffix(", provider ", email.provider()));
     add(email.erasedAt(), "ERASED", name + " not sent: the customer was erased", id, null);
   }
 
