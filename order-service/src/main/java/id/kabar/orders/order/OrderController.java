@@ -1,5 +1,7 @@
 package id.kabar.orders.order;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.security.Caller;
@@ -10,6 +12,7 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.net.URI;
+import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -31,6 +34,7 @@ class OrderController {
   private final VisibleOrders orders;
   private final OrderPayments payments;
   private final Caller caller;
+  private final DuplicateQueue duplicates = new DuplicateQueue(Duration.ofSeconds(10));
 
   OrderController(VisibleOrders orders, OrderPayments payments, Caller caller) {
     this.orders = orders;
@@ -51,7 +55,8 @@ class OrderController {
   ResponseEntity<OrderView> reportPayment(
       @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request) {
     caller.requireWholeShop();
-    Recorded<Order> payment = payments.placeAndPay(request);
+    Recorded<Order> payment =
+        duplicates.run(requireNonNull(request.orderNumber()), () -> payments.placeAndPay(request));
     return withLocation(payment.status(), payment.value());
   }
 

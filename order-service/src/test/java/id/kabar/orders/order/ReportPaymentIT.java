@@ -34,9 +34,16 @@ class ReportPaymentIT {
       , "items": [{"name": "Kopi", "quantity": 2, "unitAmount": 250}], "data": {"weight": 1.50, "gift": null}}
       """);
 
-  @Test
-  void fiftyConcurrentReportsAreOnePayment() throws Exception {
-    List<Answer> responses = Shop.atOnce(50, () -> shop.post("/payments", itemized));
+  /**
+   * Requests with a key skip {@link DuplicateQueue} and meet in the database, as those of several
+   * instances do.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"X-Request-Id", "Idempotency-Key"})
+  void fiftyConcurrentReportsAreOnePayment(String header) throws Exception {
+    List<Answer> responses =
+        Shop.atOnce(
+            50, () -> shop.post("/payments", itemized, header, UUID.randomUUID().toString()));
 
     assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
     assertThat(responses.stream().map(Answer::body).distinct()).hasSize(1);
