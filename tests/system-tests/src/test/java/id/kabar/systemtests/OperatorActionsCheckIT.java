@@ -56,7 +56,11 @@ class OperatorActionsCheckIT {
     Purchase discarded = kabar.shop().buy();
     Purchase erased = kabar.shop().buy();
     kabar.awaitPublished();
-    kabar.awaitConsumed();
+    Kabar.patiently("both emails are waiting")
+        .untilAsserted(
+            () ->
+                assertThat(notifications.get("/waiting-emails").toString())
+                    .contains(kabar.eventOf(discarded), kabar.eventOf(erased)));
     notifications.post("/waiting-emails/" + kabar.eventOf(discarded) + "/discard", REASON);
     Script.Run erase = Script.run(kabar, "./kabar", "erase", "--address", erased.email());
     assertThat(erase.code()).as(erase.output()).isZero();
