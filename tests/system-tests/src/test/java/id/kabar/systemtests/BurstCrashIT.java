@@ -66,6 +66,11 @@ class BurstCrashIT {
 
     assertThat(kabar.databases().unsent(purchases.stream().map(Purchase::orderId).toList()))
         .isGreaterThan(10);
+    // Counted before the restart, after which delivery reports can resolve them.
+    long handedOver =
+        purchases.stream().map(kabar::eventOf).filter(kabar.databases()::mayBeSent).count();
+    System.out.println("Recorded as may be sent at the kill: " + handedOver);
+    assertThat(handedOver).isLessThanOrEqualTo(10);
     kabar.provider().works();
     kabar.start(NOTIFICATION);
     return purchases;
