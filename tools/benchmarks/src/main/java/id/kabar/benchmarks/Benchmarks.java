@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 /** Measures the chosen loads and arms in one run, and writes one report of it. */
 @Command(
     name = "bench",
-    description = "Measures Kabar and its rivals on this machine, and writes one report.",
+    description = "Benchmark Kabar and its baselines on this machine, and write a report.",
     mixinStandardHelpOptions = true,
     usageHelpAutoWidth = true)
 final class Benchmarks implements Callable<Integer> {
@@ -52,42 +52,42 @@ final class Benchmarks implements Callable<Integer> {
 
   @Option(
       names = "--full",
-      description = "The whole of each load, three times; without it a subset of five minutes.")
+      description = "Run each workload in full, three times (default: a five-minute subset).")
   private boolean full;
 
   @Option(
       names = "--workloads",
       split = ",",
       paramLabel = "NAME",
-      description = "Only these loads; --list names them.")
+      description = "Run only these workloads; see --list.")
   private List<String> workloads = List.of();
 
   @Option(
-      names = "--arms",
+      names = {"--variants", "--arms"},
       split = ",",
       paramLabel = "NAME",
-      description = "Only these arms, where a load has them.")
+      description = "Run only these variants.")
   private List<String> arms = List.of();
 
   @Option(
       names = "--repeats",
       paramLabel = "N",
-      description = "How often each arm is measured (3; 1 without --full).")
+      description = "Runs per variant (default: 3; 1 without --full).")
   private @Nullable Integer repeats;
 
   @Option(
       names = "--steady",
       paramLabel = "SECONDS",
-      description = "How long a steady load is kept up (60; 10 without --full).")
+      description = "Duration of a steady load (default: 60; 10 without --full).")
   private @Nullable Integer steadySeconds;
 
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
-      description = "Where the report goes (tools/benchmarks/target/run-TIME).")
+      description = "Report folder (default: tools/benchmarks/target/run-TIME).")
   private @Nullable Path out;
 
-  @Option(names = "--list", description = "Names the loads with their arms, and ends.")
+  @Option(names = "--list", description = "List the workloads and their variants.")
   private boolean list;
 
   // Injected by picocli.
@@ -155,7 +155,7 @@ final class Benchmarks implements Callable<Integer> {
         arm,
         bench.repeat(),
         sample.figures(),
-        sample.refusals().isEmpty() ? "" : "REFUSED " + sample.refusals());
+        sample.refusals().isEmpty() ? "" : "REJECTED " + sample.refusals());
     return sample.refusals().isEmpty();
   }
 
@@ -165,8 +165,7 @@ final class Benchmarks implements Callable<Integer> {
     unknown.removeAll(ALL.stream().map(Workload::name).toList());
     if (!unknown.isEmpty()) {
       throw new ParameterException(
-          spec.commandLine(),
-          "There is no load '%s'. --list names them.".formatted(unknown.getFirst()));
+          spec.commandLine(), "Unknown workload '%s'. See --list.".formatted(unknown.getFirst()));
     }
     List<String> wanted =
         full || !workloads.isEmpty() || !arms.isEmpty() ? workloads : QUICK; // empty for all

@@ -49,8 +49,8 @@ public final class Report {
     StringBuilder text = new StringBuilder("# Benchmarks\n\n");
     text.append(
         """
-        One run, the arms of each load one after the other; every figure is the median of the repeats, with [least–most].
-        A repeat in which an event was lost, or came out of order within its key, is refused and has no figures.
+        One run, with the variants of each workload in turns; every figure is the median of the repeats, with [minimum–maximum].
+        A repeat in which an event was lost, or came out of order within its key, is rejected and has no figures.
 
         | | |
         |---|---|
