@@ -65,7 +65,7 @@ final class Shops {
             stubPort,
             Checkout.find().command(Service.EMAIL_STUB, Locale.US),
             Map.of("EMAIL_STUB_PORT", Integer.toString(stubPort)),
-            "email-stub takes emails");
+            "email-stub accepts emails");
     List<String> simple = new ArrayList<>(Java.command());
     simple.addAll(FLAGS);
     simple.addAll(
