@@ -1,7 +1,7 @@
 # A target per deployable: docker build --target order-service .
 # Needs nothing on the host but Docker. The wrapper fetches Maven, a cache mount keeps it and what it fetched.
 
-ARG VERSION=0.1.0
+ARG VERSION=0.2.0
 ARG COMMIT=unknown
 
 # All jars in one Maven run. An image copies only its own, and jars are the same bytes whenever their sources are: a change

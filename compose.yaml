@@ -98,7 +98,7 @@ services:
 
   email-stub:
     <<: *kabar
-    image: kabar/email-stub:0.1.0
+    image: kabar/email-stub:0.2.0
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
       EMAIL_STUB_JOURNAL: /data/journal # else a provider that is started again knows none of its emails
@@ -109,7 +109,7 @@ services:
 
   order-service:
     <<: *kabar
-    image: kabar/order-service:0.1.0
+    image: kabar/order-service:0.2.0
     build: {context: ., target: order-service, args: [COMMIT]}
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders?prepareThreshold=5 # no PgBouncer between
@@ -126,7 +126,7 @@ services:
 
   outbox-relay:
     <<: *kabar
-    image: kabar/outbox-relay:0.1.0
+    image: kabar/outbox-relay:0.2.0
     build: {context: ., target: outbox-relay, args: [COMMIT]}
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders
@@ -145,7 +145,7 @@ services:
 
   notification-service:
     <<: *kabar
-    image: kabar/notification-service:0.1.0
+    image: kabar/notification-service:0.2.0
     build: {context: ., target: notification-service, args: [COMMIT]}
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://notifications-db:5432/notifications

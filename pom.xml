@@ -49,7 +49,7 @@
 
 	<properties>
 		<!-- The one version of all of Kabar. The images have it as their tag; ManifestWiringTest says where a new one is missing. -->
-		<revision>0.1.0</revision>
+		<revision>0.2.0</revision>
 		<java.version>25</java.version>
 		<surefire.skip>false</surefire.skip>
 		<static-analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</static-analysis>

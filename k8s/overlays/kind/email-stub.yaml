@@ -23,7 +23,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: email-stub
-          image: kabar/email-stub:0.1.0
+          image: kabar/email-stub:0.2.0
           ports:
             - {name: http, containerPort: 8089}
           env: # else a pod that takes its place knows none of its emails

@@ -45,9 +45,9 @@ class KindScriptsTest {
         .containsSubsequence(
             "kind create cluster --config k8s/kind/cluster.yaml --wait 120s --quiet",
             "docker compose build --quiet",
-            "kind load docker-image --name kabar --quiet kabar/email-stub:0.1.0"
-                + " kabar/notification-service:0.1.0 kabar/order-service:0.1.0"
-                + " kabar/outbox-relay:0.1.0",
+            "kind load docker-image --name kabar --quiet kabar/email-stub:0.2.0"
+                + " kabar/notification-service:0.2.0 kabar/order-service:0.2.0"
+                + " kabar/outbox-relay:0.2.0",
             kubectl + "apply -k k8s/overlays/kind",
             kubectl + "rollout restart deployment/order-service",
             kubectl + "rollout status statefulset/kafka --timeout 300s",
