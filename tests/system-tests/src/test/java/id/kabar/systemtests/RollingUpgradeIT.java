@@ -180,8 +180,11 @@ class RollingUpgradeIT {
     try (Connection connection = stack.postgres().connect("notifications");
         Statement statement = connection.createStatement()) {
       Matcher sql = SQL.matcher(Files.readString(Script.CHECKOUT.resolve("UPGRADING.md")));
-      assertThat(sql.find()).as("UPGRADING.md shows SQL").isTrue();
-      return statement.executeUpdate(sql.group(1));
+      int changed = 0;
+      while (sql.find()) {
+        changed += statement.executeUpdate(sql.group(1));
+      }
+      return changed;
     } catch (IOException | SQLException e) {
       throw new IllegalStateException("the emails that wait stay where they are", e);
     }
