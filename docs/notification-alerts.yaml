@@ -25,6 +25,11 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations: {summary: "A provider outage is turning waiting emails into dead letters"}
+      - alert: ProviderQuotaSpent
+        expr: max(notification_quota_spent) == 1 and max(notification_fallback_active) == 0
+        for: 10m
+        labels: {severity: critical}
+        annotations: {summary: "The provider's quota is spent and emails are waiting"}
       - alert: EmailsWithoutAddress
         expr: sum(increase(notification_unaddressed_total[5m])) > 0
         for: 10m
