@@ -28,8 +28,10 @@ maven_verify() {
   [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false -Dspotless.skip)
   shift 2
   reports -delete
-  ./mvnw verify -B -ntp -Dmaven.test.failure.ignore "${selection[@]}" "$@"
-  code=$?
+  ./mvnw verify -B -ntp -Dmaven.test.failure.ignore "${selection[@]}" "$@" 2>&1 | tee "$scratch/maven.log"
+  code=${PIPESTATUS[0]}
+  # A test JVM that crashes leaves no report for its remaining classes.
+  ! grep -qE 'SurefireBooterForkException|There was a timeout in the fork' "$scratch/maven.log" || code=1
   reports -exec "$JAVA_HOME/bin/java" tests/test-servers/src/main/java/id/kabar/testservers/TestReports.java {} + >"$scratch/latest" &&
     grep -qv '^SKIPPED' "$scratch/latest" && return "$code"
 }
@@ -45,6 +47,9 @@ verify() {
     awk -F'\t' 'NR == FNR { again[$3]; next } !($3 in again)' "$retry" "$scratch/latest" >>"$results"
     maven_verify "$(cut -f2 "$retry" | sort -u | sed 's/^/:/' | paste -sd,)" "$(cut -f3 "$retry" | sort -u | paste -sd,)" "$@"
     code=$?
+    # A test that did not run again keeps its failure.
+    awk -F'\t' 'FILENAME == ARGV[1] { if ($1 != "SKIPPED") ran[$3]; next } !($3 in ran) { sub(/^RETRY/, "FAILED"); print }' \
+      "$scratch/latest" "$retry" >>"$results"
   fi
   sed 's/^RETRY/FAILED/' "$scratch/latest" >>"$results"
   return "$code"

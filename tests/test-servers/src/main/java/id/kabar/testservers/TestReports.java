@@ -87,7 +87,8 @@ public final class TestReports {
     if (trace.startsWith("org.awaitility.core.ConditionTimeoutException")) {
       return MODULES_WITHOUT_EMAILS.contains(module) || trace.contains(HISTORY_INTACT);
     }
-    return FAILED_START.matcher(trace).find();
+    // In FirstStartIT, a failed start is the race that the test looks for.
+    return FAILED_START.matcher(trace).find() && !trace.contains("FirstStartIT");
   }
 
   private static String oneLine(String text) {
