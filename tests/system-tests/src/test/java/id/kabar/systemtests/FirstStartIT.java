@@ -68,6 +68,8 @@ class FirstStartIT {
             // Topics of their own: the stack's events are not theirs.
             "NOTIFICATION_TOPICS_ORDERPAID",
             "first.order.paid",
+            "NOTIFICATION_TOPICS_ORDEREVENTS",
+            "first.order.events",
             "NOTIFICATION_TOPICS_DEADLETTERS",
             "first.order.paid.DLT",
             "NOTIFICATION_LISTENER_GROUP",

@@ -85,6 +85,7 @@ class ProviderOutageIT {
         "{\"mode\": \"drip\", \"delayMillis\": 5000}"
       })
   void aProviderSlowBelowOrAboveTheDeadlineSendsEachEmailOnce(String fault, Kabar kabar) {
+    awaitAllSent(kabar, buy(kabar, 15)); // ramps concurrency up again after an earlier suspension
     kabar.provider().breaks(fault);
     List<Purchase> purchases = buy(kabar, 15);
     Kabar.patiently("the provider was called")

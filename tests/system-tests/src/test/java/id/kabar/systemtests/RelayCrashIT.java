@@ -69,7 +69,7 @@ class RelayCrashIT {
     }
     // relays that start take processors from a shop that has just begun: it may ask to come back
     assertThat(load.refusals())
-        .allSatisfy(refusal -> assertThat(refusal).containsPattern("answered (408|503)"));
+        .allSatisfy(refusal -> assertThat(refusal).containsPattern("returned HTTP (408|503)"));
     kabar.awaitConsumed();
 
     assertThat(kabar.figures().records()).isGreaterThanOrEqualTo(before + 300);

@@ -114,7 +114,7 @@ final class RunningKabar
         LocalStack.onFreePorts(home)
             .speaking(Locale.of("fa")) // writes other digits wherever text is not for machines
             .withEach(NOTIFICATION_SERVICE, _ -> SHORTER_WAITS)
-            // Two consumers meet an empty database; all tests but this start with one.
+            // Two instances migrate the empty database concurrently.
             .with(NOTIFICATION_SERVICE, 2)
             // Of several instances, the first is told what becomes of emails.
             .withEach(
@@ -135,6 +135,7 @@ final class RunningKabar
       stack.wipe();
       stack.folder().askForTokens(true);
       stack.start();
+      stack.scale(NOTIFICATION_SERVICE, 1); // every test starts with one instance
       return new Kabar(stack);
     } catch (RuntimeException e) {
       stack.close();

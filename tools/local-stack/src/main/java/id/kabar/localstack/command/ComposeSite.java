@@ -60,7 +60,7 @@ final class ComposeSite implements Site {
     Map<String, String> variables = new HashMap<>();
     service("notification-service")
         .path("environment")
-        .forEachEntry((name, value) -> variables.put(name, value.asString("")));
+        .forEachEntry((name, value) -> variables.put(name, value.stringValue("")));
     return ExternalProvider.inVariables(variables).isEmpty();
   }
 

@@ -40,15 +40,17 @@ final class Customers {
   private final URI orders;
   private final Options options;
   private final Queue<Fact> notes;
+  private final boolean releasedApiOnly;
   private final AtomicLong amounts = new AtomicLong(10_000);
 
   /**
    * @param orders where they reach order-service
    */
-  Customers(URI orders, Options options, Queue<Fact> notes) {
+  Customers(URI orders, Options options, Queue<Fact> notes, boolean releasedApiOnly) {
     this.orders = orders;
     this.options = options;
     this.notes = notes;
+    this.releasedApiOnly = releasedApiOnly;
   }
 
   /** So many customers place so many orders in a second, until the threads are shut down. */
@@ -73,6 +75,10 @@ final class Customers {
     boolean givesUp = random.nextInt(10) == 0;
     Call place =
         new Call(name, Action.PLACE, "%s-%s".formatted(options.seed(), amount), null, amount);
+    if (releasedApiOnly) {
+      placeThenPay(place, givesUp, random.nextInt(20));
+      return;
+    }
     String order =
         random.nextInt(3) == 0
             ? retry(givesUp, place.next(Action.PLACE_AND_PAY, "payment", null))

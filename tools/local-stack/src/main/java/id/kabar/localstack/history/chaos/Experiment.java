@@ -47,6 +47,7 @@ public final class Experiment {
   private final Options options;
   private final Consumer<String> live;
   private final Queue<Fact> notes = new ConcurrentLinkedQueue<>();
+  private boolean releasedApiOnly;
 
   /**
    * Takes the stack's folder: a new one, or that of an earlier run, which is emptied.
@@ -71,6 +72,12 @@ public final class Experiment {
     } catch (IOException e) {
       throw new ServerFailed("%s cannot be written: %s".formatted(mark, e), e);
     }
+  }
+
+  /** Limits the run to the routes of version 0.1.0, as required during a rolling upgrade. */
+  public Experiment withReleasedApiOnly() {
+    releasedApiOnly = true;
+    return this;
   }
 
   /** Facts recorded during the run; thread-safe. */
@@ -101,7 +108,7 @@ public final class Experiment {
           });
       long healedNanos; // the machine's clock may be set meanwhile
       try (ExecutorService buying = Executors.newVirtualThreadPerTaskExecutor()) {
-        new Customers(orders, options, notes).buy(buying);
+        new Customers(orders, options, notes, releasedApiOnly).buy(buying);
         event.run();
         healed = Instant.now();
         healedNanos = System.nanoTime();
@@ -137,7 +144,8 @@ public final class Experiment {
   private @Nullable Duration settle(long healed) {
     live.accept("Waiting until all events are processed ...");
     // Until reconciliation has caught up, a lost event looks like a finished one.
-    if (!new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
+    if (!releasedApiOnly
+        && !new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
       live.accept("Reconciliation has not caught up.");
     }
     Duration settled = null;
