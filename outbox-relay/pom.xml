@@ -67,7 +67,7 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<!-- What docs/use-the-relay-alone.md shows of JPA is executed -->
+			<!-- Runs the JPA example of docs/guides/relay-alone.md -->
 			<groupId>org.hibernate.orm</groupId>
 			<artifactId>hibernate-core</artifactId>
 			<scope>test</scope>

@@ -7,7 +7,7 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.Table;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** The Java of docs/use-the-relay-alone.md, which shows the lines between the marks. */
+/** The Java of docs/guides/relay-alone.md, which shows the lines between the marks. */
 final class InvoiceSamples {
 
   private InvoiceSamples() {}
