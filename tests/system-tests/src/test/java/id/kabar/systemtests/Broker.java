@@ -38,7 +38,7 @@ final class Broker implements AutoCloseable {
     var progress = topics.progress();
     return topics.ends().entrySet().stream()
         .filter(end -> end.getKey().topic().startsWith("order.paid"))
-        .mapToLong(end -> end.getValue() - progress.getOrDefault(end.getKey(), 0L))
+        .mapToLong(end -> Math.max(0, end.getValue() - progress.getOrDefault(end.getKey(), 0L)))
         .sum();
   }
 

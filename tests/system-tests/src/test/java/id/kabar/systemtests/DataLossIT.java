@@ -22,8 +22,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,12 +43,14 @@ import org.junit.jupiter.params.provider.ValueSource;
     disabledReason = "./kabar prove data-loss")
 @ParameterizedClass
 @ValueSource(strings = {"http", "smtp"})
+@Execution(ExecutionMode.SAME_THREAD) // both providers share one stack
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DataLossIT {
 
   private static ReplicatedPostgres notifications;
   private static Kabar kabar;
   private static Emails emails;
-  private static Map<String, String> settings = settings("http", true);
+  private static Map<String, String> settings = settings("http", false);
 
   @Parameter private String provider;
 
@@ -88,10 +95,11 @@ class DataLossIT {
 
   @Test
   void synchronousStandbyIsPromoted() throws IOException {
-    notifications.attachStandby(true);
     Instant from = run(true);
+    notifications.attachStandby(true);
     List<Purchase> orders = new ArrayList<>(emails.buy(5));
     emails.awaitSent(orders);
+    emails.awaitWaiting(0);
     emails.pause();
     orders.addAll(emails.buy(20));
     emails.awaitWaiting(20);
@@ -118,10 +126,25 @@ class DataLossIT {
     assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
   }
 
+  /** {@code -Dkabar.postgres.home} runs it on an older PostgreSQL. */
+  @Test
+  void burstOfWaitingEmailsIsSent() {
+    Instant from = run(true);
+    emails.pause();
+    List<Purchase> orders = emails.buy(300);
+    emails.awaitWaiting(300);
+    emails.resume();
+
+    assertThat(emails.awaitBalance(from, 300).required("recovered").asInt()).isZero();
+    assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+  }
+
   /** The consumer is frozen while the log refills, so that it resumes past the new records. */
   @Test
+  @Order(Integer.MAX_VALUE) // skipped records count as lag until the next restart
   void kafkaReturnsTwiceWithAnOlderCopy() {
     Instant from = run(true);
+    kabar.stop(KAFKA);
     copyKafkaStorage("kafka", "kafka-copy");
     List<Purchase> orders = new ArrayList<>();
     for (int restore = 0; restore < 2; restore++) {
@@ -130,6 +153,7 @@ class DataLossIT {
       kabar.freeze(NOTIFICATION);
       orders.addAll(emails.buy(15));
       kabar.awaitPublished();
+      kabar.kill(KAFKA);
       copyKafkaStorage("kafka-copy", "kafka");
       orders.addAll(emails.buy(45));
       kabar.awaitPublished();
@@ -141,14 +165,16 @@ class DataLossIT {
   }
 
   @Test
+  @Order(1) // shares its restart with the change of provider
   void emailsAreLostWhileReconciliationIsOff() throws IOException {
     Instant from = run(false);
     List<Purchase> lost = new ArrayList<>(failOverToLaggingStandby().waiting());
+    emails.awaitWaiting(0); // so that no provider call is frozen
     lost.addAll(dropUnreadRecords());
     emails.awaitSent(emails.buy(1));
 
     patiently("the lost orders have neither an email nor a dead letter")
-        .during(Duration.ofSeconds(20))
+        .during(Duration.ofSeconds(15)) // three reconciliation intervals
         .pollInterval(Duration.ofSeconds(2))
         .until(
             () ->
@@ -182,11 +208,12 @@ class DataLossIT {
     emails.resume();
     sent.addAll(emails.buy(5));
     emails.awaitSent(sent);
+    emails.awaitWaiting(0);
     emails.pause();
     List<Purchase> waiting = emails.buy(20);
     kabar.awaitPublished();
     emails.awaitWaiting(20);
-    patiently("the offsets are committed").until(() -> kabar.broker().lag() <= 0);
+    patiently("the offsets are committed").until(() -> kabar.broker().lag() == 0);
     notifications.failOver();
     emails.resume();
     return new Failover(sent, waiting);
@@ -204,7 +231,6 @@ class DataLossIT {
   }
 
   private void copyKafkaStorage(String from, String to) {
-    kabar.stop(KAFKA);
     Programs.output(kabar.stack().home(), List.of("rm", "-rf", to));
     Programs.output(kabar.stack().home(), List.of("cp", "-a", from, to));
     kabar.start(KAFKA);
@@ -219,6 +245,7 @@ class DataLossIT {
     }
     kabar.start(NOTIFICATION);
     emails.resume();
+    emails.awaitWaiting(0);
     return Instant.now();
   }
 

@@ -5,6 +5,7 @@ import static id.kabar.systemtests.Kabar.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Shop.Purchase;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +20,19 @@ record Emails(Kabar kabar) {
   }
 
   void pause() {
-    kabar.operate(NOTIFICATION, "/provider/pause", Map.of("reason", "test"));
+    command("pause");
+  }
+
+  void resume() {
+    command("resume");
   }
 
   /** Retries, because the service may still be reconnecting to its database. */
-  void resume() {
-    patiently("sending is resumed")
+  private void command(String name) {
+    patiently(name + " is accepted")
         .ignoreExceptions()
         .untilAsserted(
-            () -> kabar.operate(NOTIFICATION, "/provider/resume", Map.of("reason", "test")));
+            () -> kabar.operate(NOTIFICATION, "/provider/" + name, Map.of("reason", "test")));
   }
 
   int sentFor(Purchase purchase) {
@@ -60,6 +65,7 @@ record Emails(Kabar kabar) {
   JsonNode awaitBalance(Instant from, int events) {
     JsonNode balance =
         patiently(events + " events are accounted for")
+            .pollInterval(Duration.ofMillis(500))
             .ignoreExceptions()
             .until(
                 () -> kabar.management(NOTIFICATION).get("/reconciliation?from=" + from),

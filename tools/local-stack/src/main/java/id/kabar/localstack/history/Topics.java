@@ -55,7 +55,7 @@ public final class Topics implements AutoCloseable {
     return new HashMap<>(consumer.endOffsets(partitions));
   }
 
-  /** Where the consumers of each partition go on; of several groups, the foremost. */
+  /** The next offset that the consumers of each partition read; of several groups, the highest. */
   public Map<TopicPartition, Long> progress() {
     Map<TopicPartition, Long> progress = new HashMap<>();
     for (GroupListing group :
@@ -71,6 +71,10 @@ public final class Topics implements AutoCloseable {
                 }
               });
     }
+    // A consumer skips deleted records without committing an offset.
+    beginnings().entrySet().stream()
+        .filter(start -> start.getValue() > 0)
+        .forEach(start -> progress.merge(start.getKey(), start.getValue(), Math::max));
     return progress;
   }
 

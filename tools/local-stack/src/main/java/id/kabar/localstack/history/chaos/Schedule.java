@@ -2,6 +2,7 @@ package id.kabar.localstack.history.chaos;
 
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.history.chaos.Experiment.Options.FaultKind;
 import id.kabar.localstack.history.chaos.FaultInjector.Link;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Derives the faults and their times from a seed. The same seed gives the same schedule, and a
@@ -81,7 +83,7 @@ final class Schedule {
     while (at.compareTo(length) < 0) {
       List<Injection> group = group(random, at);
       if (!groups.isEmpty()) {
-        addStorageFault(group, storage);
+        addStorageFault(group, groups.getLast(), storage);
       }
       // Generated in full and then truncated, so that the length does not affect the draws.
       groups.add(group.stream().filter(it -> it.at().compareTo(length) < 0).toList());
@@ -107,12 +109,18 @@ final class Schedule {
     return group;
   }
 
-  /** Adds data loss to some groups, for as long as their first fault lasts. */
-  private static void addStorageFault(List<Injection> group, RandomGenerator random) {
+  /**
+   * Adds data loss to some groups, for as long as their first fault lasts. Not during or right
+   * after a clock fault: reconciliation requires synchronized clocks.
+   */
+  private static void addStorageFault(
+      List<Injection> group, List<Injection> previous, RandomGenerator random) {
     Fault fault = random.nextBoolean() ? Fault.restore() : Fault.dropRecords();
     Injection first = group.getFirst();
     if (random.nextBoolean()
         && group.size() < 3
+        && Stream.concat(previous.stream(), group.stream())
+            .noneMatch(it -> it.fault().kind() == FaultKind.CLOCK)
         && first.lasts().isPositive()
         && group.stream()
             .allMatch(it -> Collections.disjoint(it.fault().claims(), fault.claims()))) {

@@ -102,6 +102,15 @@ class ScheduleTest {
   }
 
   @Test
+  void noDataIsLostWhileAClockIsWrong() {
+    assertThat(Schedule.of(1, Duration.ofHours(12)))
+        .map(group -> group.stream().map(it -> it.fault().kind()).toList())
+        .filteredOn(kinds -> kinds.contains(FaultKind.CLOCK))
+        .isNotEmpty()
+        .noneMatch(kinds -> kinds.contains(FaultKind.DROP) || kinds.contains(FaultKind.RESTORE));
+  }
+
+  @Test
   void relaysBecomeOneThenFiveAndConsumersStartOnAFullTopic() {
     assertThat(injections(6).map(it -> it.fault().toString()))
         .contains("scale outbox-relay to 1, then 5", "SIGKILL every notification-service");
