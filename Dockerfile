@@ -1,20 +1,19 @@
-# A target per deployable: docker build --target order-service .
-# Needs nothing on the host but Docker. The wrapper fetches Maven, a cache mount keeps it and what it fetched.
+# One target per service: docker build --target order-service .
+# Requires only Docker. A cache mount keeps Maven and the downloaded dependencies.
 
 ARG VERSION=0.2.0
 ARG COMMIT=unknown
 
-# All jars in one Maven run. An image copies only its own, and jars are the same bytes whenever their sources are: a change
-# to one service leaves the other images as they are.
+# Builds all jars in one Maven run. Jars are reproducible, so a change to one service leaves the other images unchanged.
 FROM eclipse-temurin:25-jdk AS jars
 ENV MAVEN_ARGS="--batch-mode --no-transfer-progress --quiet -P image,without-checks"
-# With the optimising compiler: the bill of materials has eight checksums of every library.
+# Enables the optimizing compiler: the bill of materials computes eight checksums per library.
 ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4"
 WORKDIR /build
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub --also-make
-# Apart, as they change seldom: the libraries of others.
+# Third-party libraries change rarely and get their own layer.
 RUN <<EOF
 set -eu
 for service in order-service outbox-relay notification-service; do
@@ -25,7 +24,7 @@ for service in order-service outbox-relay notification-service; do
 done
 EOF
 
-# What the services tell at /actuator/info. The jars do not know their commit: else each commit would change all images.
+# Shown at /actuator/info. The commit is kept out of the jars, so that it does not invalidate their layers.
 FROM scratch AS build-info
 ARG VERSION
 ARG COMMIT
@@ -34,14 +33,14 @@ build.version=$VERSION
 build.commit=$COMMIT
 EOF
 
-# What all images have in common: a Java runtime of the modules we may need, the C libraries it asks for, and nothing else.
-# Why not FROM eclipse-temurin:25-jre, and how to look into a container: docs/decisions/why-images-without-a-base.md
+# The base of all images: a minimal Java runtime and the C libraries that it needs.
+# Rationale and debugging: docs/decisions/why-images-without-a-base.md
 FROM eclipse-temurin:25-jdk AS java
 RUN jlink --output /java --no-header-files --no-man-pages --add-modules \
       java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
-RUN /java/bin/java -Xshare:dump # a quick start for what has no cache of its own, the health check above all
+RUN /java/bin/java -Xshare:dump # speeds up programs without an AOT cache, such as the health check
 COPY <<EOF HealthCheck.java
-/** Succeeds if this container answers 200 at the port and path in HEALTH; neither a shell nor curl is needed. */
+/** Succeeds if this container returns 200 at the port and path in HEALTH; neither a shell nor curl is needed. */
 void main() throws Exception {
   var connection =
       (java.net.HttpURLConnection) java.net.URI.create("http://localhost:" + System.getenv("HEALTH")).toURL().openConnection();
@@ -54,7 +53,7 @@ RUN javac -d /health-check HealthCheck.java
 
 FROM eclipse-temurin:25-jre AS files
 COPY --from=java /java /files/opt/java
-# Each library comes with what Debian or Ubuntu know of its package, where scanners look for it.
+# Includes each library's package metadata for vulnerability scanners.
 RUN <<EOF
 set -eu
 cp "$JAVA_HOME/lib/security/cacerts" /files/opt/java/lib/security/cacerts
@@ -77,10 +76,9 @@ FROM scratch AS runtime
 COPY --from=files /files /
 ENV PATH=/opt/java/bin JAVA_HOME=/opt/java LANG=C.UTF-8
 WORKDIR /app
-# One collector for the training and for the run, else the AOT cache does not fit. The heap is a share of the container's
-# memory; the rest is for threads, classes, code, and what Kafka's client and the health check need. It begins with a fifth,
-# as the objects of the AOT cache must fit in at once: else there is no start. Java 25 mixes up two of the adapters that it
-# caches and says so at each start, so it makes them anew, in no time.
+# The AOT cache requires the same collector in training and at run time, and an initial heap large enough for its objects.
+# Memory outside the heap is for threads, classes, compiled code, the Kafka client and the health check.
+# Adapter caching is off because Java 25 logs an adapter mismatch at every start.
 COPY <<EOF java.options
 -XX:+UseSerialGC
 -XX:MaxRAMPercentage=55
@@ -100,8 +98,7 @@ LABEL org.opencontainers.image.version="$VERSION" \
 HEALTHCHECK --interval=10s --timeout=5s --start-period=120s --start-interval=2s \
   CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx8m", "HealthCheck"]
 
-# What the three services have in common. The training is a start up to the complete context, without a server: what it
-# loads, a real start finds ready to use.
+# Shared by the three services. AOT training refreshes the application context and exits; it needs no database or Kafka.
 FROM runtime AS service
 ENV SPRING_INFO_BUILD_LOCATION=file:build-info.properties
 COPY <<EOF training.options
@@ -114,7 +111,7 @@ ENTRYPOINT ["java", "@java.options", "-XX:AOTCache=app.aot", "-jar", "app.jar"]
 
 FROM service AS order-service
 LABEL org.opencontainers.image.title="order-service" \
-      org.opencontainers.image.description="Takes orders over HTTP; a payment and its outbox event are one transaction."
+      org.opencontainers.image.description="Records orders, payments, refunds and shipments, and writes their events to a transactional outbox."
 COPY --from=jars /layers/order-service/dependencies/ ./
 COPY --from=jars /layers/order-service/own/ ./
 RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options", "-jar", "app.jar"]
@@ -127,7 +124,7 @@ USER 10001:10001
 
 FROM service AS outbox-relay
 LABEL org.opencontainers.image.title="outbox-relay" \
-      org.opencontainers.image.description="Moves committed outbox events to Kafka, in order per key, with any number of replicas."
+      org.opencontainers.image.description="Publishes committed outbox events to Kafka, in order per key."
 COPY --from=jars /layers/outbox-relay/dependencies/ ./
 COPY --from=jars /layers/outbox-relay/own/ ./
 RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options", "-jar", "app.jar"]
@@ -140,7 +137,7 @@ USER 10001:10001
 
 FROM service AS notification-service
 LABEL org.opencontainers.image.title="notification-service" \
-      org.opencontainers.image.description="Sends the customer of each paid order one email, whatever breaks."
+      org.opencontainers.image.description="Sends one email per order event through SMTP or an email API."
 COPY --from=jars /layers/notification-service/dependencies/ ./
 COPY --from=jars /layers/notification-service/own/ ./
 RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options", "-jar", "app.jar"]
@@ -154,15 +151,15 @@ USER 10001:10001
 
 FROM runtime AS email-stub
 LABEL org.opencontainers.image.title="email-stub" \
-      org.opencontainers.image.description="Stands in for the email provider: an inbox that honours Idempotency-Key, and fault switches."
+      org.opencontainers.image.description="Test email provider with an inbox, idempotency keys and fault injection."
 COPY --from=jars /build/email-stub/target/email-stub.jar ./
 ARG COMMIT
 LABEL org.opencontainers.image.revision="$COMMIT"
-# Inside the container, all of its addresses; outside, who publishes the port decides.
+# Listens on all interfaces of the container; the published port determines external access.
 ENV EMAIL_STUB_ADDRESS=0.0.0.0 HEALTH=8089/__admin/health
 EXPOSE 8089
 USER 10001:10001
-# a folder of this user, for a volume with EMAIL_STUB_JOURNAL
+# Creates /data, owned by this user, for a volume with EMAIL_STUB_JOURNAL.
 WORKDIR /data
 WORKDIR /app
 ENTRYPOINT ["java", "@java.options", "-jar", "email-stub.jar"]

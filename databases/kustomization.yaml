@@ -1,4 +1,4 @@
-# The scripts for a cluster that runs its own databases.
+# Initialization scripts for databases that run in the cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:

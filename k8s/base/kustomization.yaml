@@ -1,4 +1,4 @@
-# What runs in every cluster. Where databases, broker and provider are, the overlays say.
+# Resources shared by all clusters. The overlays configure the databases, Kafka and the email provider.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: kabar

@@ -6,7 +6,7 @@ metadata:
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/warn: restricted
 ---
-# Nobody reaches anybody; each deployable's file opens what it needs.
+# Denies all traffic by default; other policies allow the required connections.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

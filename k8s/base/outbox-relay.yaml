@@ -1,4 +1,4 @@
-# Scales freely: the locks of the outbox share the work out.
+# Any number of replicas can run: outbox locks distribute the work.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -53,12 +53,12 @@ spec:
             - name: OPERATOR_PASSWORD
               valueFrom:
                 secretKeyRef: {name: operator, key: password}
-          startupProbe: # leaves five minutes for a slow start
+          startupProbe: # allows five minutes for startup
             httpGet: {path: /actuator/health/liveness, port: management}
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 150
-          livenessProbe: # depends on nobody else: no restart cures another system
+          livenessProbe: # excludes dependencies, because a restart does not fix them
             httpGet: {path: /actuator/health/liveness, port: management}
             periodSeconds: 10
             timeoutSeconds: 3
@@ -68,7 +68,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2
-          resources: # no limit of processor time: it would only slow the start
+          resources: # no CPU limit, which would only slow down startup
             requests: {cpu: 250m, memory: 512Mi}
             limits: {memory: 512Mi}
           securityContext:

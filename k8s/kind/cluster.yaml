@@ -1,4 +1,4 @@
-# One node; what people look at is on this machine's loopback address.
+# A single node that publishes the order API and the stub's inbox on 127.0.0.1.
 apiVersion: kind.x-k8s.io/v1alpha4
 kind: Cluster
 name: kabar

@@ -1,5 +1,5 @@
-# For a cluster with KEDA and Prometheus: as many replicas as the waiting work needs. The queries ask for metrics of the
-# services themselves; where several Kabars are scraped, add a label that tells them apart.
+# Scales the services by their backlog; requires KEDA and Prometheus. If Prometheus scrapes several Kabar deployments,
+# add a label selector to the queries.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

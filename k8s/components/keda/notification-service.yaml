@@ -1,4 +1,4 @@
-# Another instance for every 500 waiting emails. During an outage of the provider more of them do no harm.
+# One replica per 500 waiting emails. Scaling up during a provider outage is harmless.
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata:
@@ -7,7 +7,7 @@ spec:
   scaleTargetRef: {name: notification-service}
   minReplicaCount: 2
   maxReplicaCount: 6
-  advanced: # a lull of five minutes before replicas go; KEDA's cooldownPeriod is only for going down to none
+  advanced: # waits five minutes before scaling down; KEDA's cooldownPeriod applies only to scaling to zero
     horizontalPodAutoscalerConfig:
       behavior:
         scaleDown: {stabilizationWindowSeconds: 300}

@@ -1,4 +1,4 @@
-# Another relay for every ten seconds that the oldest event waits. During an outage of Kafka more of them do no harm.
+# One replica per ten seconds of the oldest event's age. Scaling up during a Kafka outage is harmless.
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata:
@@ -7,13 +7,13 @@ spec:
   scaleTargetRef: {name: outbox-relay}
   minReplicaCount: 2
   maxReplicaCount: 6
-  advanced: # a lull of five minutes before replicas go; KEDA's cooldownPeriod is only for going down to none
+  advanced: # waits five minutes before scaling down; KEDA's cooldownPeriod applies only to scaling to zero
     horizontalPodAutoscalerConfig:
       behavior:
         scaleDown: {stabilizationWindowSeconds: 300}
   triggers:
     - type: prometheus
-      metricType: AverageValue # a relay for each threshold; Value would multiply the relays there are
+      metricType: AverageValue # one replica per threshold; Value would multiply the current replica count
       metadata:
         serverAddress: http://prometheus.monitoring:9090
         query: max(outbox_oldest_age_seconds)

@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/name: email-stub
 spec:
   replicas: 1
-  strategy: {type: Recreate} # one journal has one writer
+  strategy: {type: Recreate} # the journal allows only one writer
   selector:
     matchLabels: *labels
   template:
@@ -14,7 +14,7 @@ spec:
       labels: *labels
     spec:
       automountServiceAccountToken: false
-      enableServiceLinks: false # their variables would begin with EMAIL_STUB_, as its settings do
+      enableServiceLinks: false # service link variables would clash with the EMAIL_STUB_ settings
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -26,7 +26,7 @@ spec:
           image: kabar/email-stub:0.2.0
           ports:
             - {name: http, containerPort: 8089}
-          env: # else a pod that takes its place knows none of its emails
+          env: # the journal keeps emails and idempotency keys across restarts
             - {name: EMAIL_STUB_JOURNAL, value: /data/journal}
           startupProbe:
             httpGet: &healthy {path: /__admin/health, port: http}

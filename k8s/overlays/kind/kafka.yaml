@@ -14,7 +14,7 @@ spec:
       labels: *labels
     spec:
       automountServiceAccountToken: false
-      enableServiceLinks: false # their variables begin with KAFKA_, and the image would take them for settings
+      enableServiceLinks: false # the image would read the KAFKA_ service link variables as settings
       terminationGracePeriodSeconds: 60
       securityContext: # the image's user appuser
         runAsNonRoot: true
@@ -33,7 +33,7 @@ spec:
             - {name: KAFKA_PROCESS_ROLES, value: "broker,controller"}
             - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@localhost:9093"}
             - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
-            # HOST is for `kubectl port-forward statefulset/kafka 29092`, and for nobody in the cluster
+            # HOST is only for `kubectl port-forward statefulset/kafka 29092`
             - {name: KAFKA_LISTENERS, value: "INTERNAL://:9092,CONTROLLER://localhost:9093,HOST://localhost:29092"}
             - {name: KAFKA_ADVERTISED_LISTENERS, value: "INTERNAL://kafka:9092,HOST://localhost:29092"}
             - {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: "INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT,HOST:PLAINTEXT"}
@@ -50,7 +50,7 @@ spec:
           startupProbe:
             tcpSocket: {port: kafka}
             periodSeconds: 2
-            failureThreshold: 150 # after a crash it reads its logs again
+            failureThreshold: 150 # allows time for crash recovery
           livenessProbe:
             tcpSocket: {port: kafka}
             periodSeconds: 10
@@ -64,7 +64,7 @@ spec:
             limits: {memory: 1Gi}
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: false # the image writes its settings into itself
+            readOnlyRootFilesystem: false # the image writes its configuration at startup
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/kafka/data}

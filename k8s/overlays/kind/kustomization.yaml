@@ -36,7 +36,7 @@ configMapGenerator:
       - SPRING_DATASOURCE_USERNAME=notification_service
       - SPRING_KAFKA_BOOTSTRAP_SERVERS=kafka:9092
       - EMAIL_URL=http://email-stub:8089
-secretGenerator: # for a cluster on this machine alone
+secretGenerator: # for local use only
   - name: postgres
     literals: [password=postgres]
   - name: order-service
@@ -49,9 +49,9 @@ secretGenerator: # for a cluster on this machine alone
     literals: [password=operator]
 patches:
   - target: {kind: Deployment, name: order-service|outbox-relay|notification-service}
-    patch: |- # a node of two processors has one left for all of this, and a rollout runs one more of each
+    patch: |- # fits all pods and a rollout into the one free CPU of a two-CPU node
       - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 50m}
   - target: {kind: Service, name: order-service}
-    patch: |- # the cluster's node has this port on the machine's loopback address
+    patch: |- # k8s/kind/cluster.yaml publishes this port on 127.0.0.1
       - {op: add, path: /spec/type, value: NodePort}
       - {op: add, path: /spec/ports/0/nodePort, value: 30080}

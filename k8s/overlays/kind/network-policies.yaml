@@ -1,4 +1,4 @@
-# Who calls whom; whatever is not here is refused.
+# Allowed connections; all others are denied.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -125,7 +125,7 @@ spec:
       ports:
         - {port: 9092}
 ---
-# It has a page for people, at the machine's loopback address.
+# Open to all sources, because the inbox page is published on 127.0.0.1.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

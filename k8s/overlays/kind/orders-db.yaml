@@ -37,11 +37,11 @@ spec:
             - name: OUTBOX_RELAY_PASSWORD
               valueFrom:
                 secretKeyRef: {name: outbox-relay, key: password}
-          startupProbe: # by TCP: the server that runs the script listens on its socket alone
+          startupProbe: # uses TCP, because the server listens only on its Unix socket during initialization
             exec: {command: &ready [pg_isready, --quiet, --host=127.0.0.1, --username=postgres]}
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 150 # after a crash it reads its logs again
+            failureThreshold: 150 # allows time for crash recovery
           livenessProbe:
             tcpSocket: {port: postgres}
             periodSeconds: 10

@@ -3,32 +3,32 @@
 apiVersion: v1
 kind: Secret
 metadata: {name: order-service}
-stringData: {password: "of the database role order_service"}
+stringData: {password: "the password of the database role order_service"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: outbox-relay}
-stringData: {password: "of the database role outbox_relay"}
+stringData: {password: "the password of the database role outbox_relay"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: notification-service}
-stringData: {password: "of the database role notification_service"}
+stringData: {password: "the password of the database role notification_service"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: email-provider}
-stringData: {EMAIL_HTTP_CREDENTIALS: "or your provider's own settings, such as SPRING_MAIL_PASSWORD"}
+stringData: {EMAIL_HTTP_CREDENTIALS: "the HTTP provider's credentials; other providers use other keys, such as SPRING_MAIL_PASSWORD"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: orders-client}
-stringData: {NOTIFICATION_ORDERS_OAUTH2_CLIENTSECRET: "of notification-service's client at the token issuer"}
+stringData: {NOTIFICATION_ORDERS_OAUTH2_CLIENTSECRET: "the secret of notification-service's client at the token issuer"}
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: operator}
-stringData: {password: "of the user operator"}
+stringData: {password: "the password of the user operator"}
 ---
 apiVersion: v1
 kind: Secret

@@ -1,5 +1,5 @@
-# Kafka knows its clients by certificate. It is read at the start: when it has been renewed, `kubectl -n kabar rollout restart
-# deployment outbox-relay notification-service`, before the old one ends. No email is lost or sent twice by that.
+# Mutual TLS for Kafka. The client certificate is read at startup. After renewing it, and before the old one expires, run
+# `kubectl -n kabar rollout restart deployment outbox-relay notification-service`.
 - op: add
   path: /spec/template/spec/volumes/-
   value:

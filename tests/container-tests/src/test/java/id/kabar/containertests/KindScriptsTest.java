@@ -72,7 +72,7 @@ class KindScriptsTest {
 
     fake("kind", "");
     fake("kubectl", "");
-    assertThat(failed("up.sh")).startsWith("up.sh: no Docker engine answers");
+    assertThat(failed("up.sh")).startsWith("up.sh: cannot connect to Docker");
   }
 
   @Test
