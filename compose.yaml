@@ -1,12 +1,11 @@
-# docker compose up            everything; in a checkout, it builds the images first
-# docker compose up -d --wait  the same in the background, until all of it is healthy
-# docker compose --profile observe up -d   with Prometheus and a dashboard, http://localhost:3000
-# docker compose down          stops it and keeps the data; down -v forgets the data
-# COMMIT=$(git rev-parse HEAD) docker compose build   images that tell which commit they are of
-# Passwords and ports: .env.example
+# docker compose up -d --wait              start everything; in a checkout, this builds the images first
+# docker compose --profile observe up -d   add Prometheus and Grafana (http://localhost:3000)
+# docker compose down                      stop and keep the data; add -v to delete it
+# COMMIT=$(git rev-parse HEAD) docker compose build   record the commit in the images
+# Passwords, ports and email settings: .env.example
 name: kabar
 
-x-kabar: &kabar # what our own containers have in common
+x-kabar: &kabar # shared container settings
   restart: unless-stopped
   read_only: true
   tmpfs: "/tmp:size=64m"
@@ -23,7 +22,7 @@ x-database: &database
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 30s
   healthcheck:
-    # by TCP: the server that runs the script below listens on its socket alone
+    # uses TCP, because the server listens only on its Unix socket during initialization
     test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=postgres]
     interval: 10s
     timeout: 5s
@@ -57,7 +56,7 @@ services:
     ports: ["127.0.0.1:${NOTIFICATIONS_DB_PORT:-25433}:5432"]
     mem_limit: 384m
 
-  kafka: # its image writes its settings into itself, so its root file system is writable
+  kafka: # the image writes its configuration at startup and needs a writable root file system
     image: apache/kafka:4.2.1
     restart: unless-stopped
     cap_drop: [ALL]
@@ -75,12 +74,12 @@ services:
       KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
       KAFKA_LOG_DIRS: /var/lib/kafka/data
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
-      KAFKA_LOG_RETENTION_HOURS: 168 # dead letters are kept for longer: their topic says how long
+      KAFKA_LOG_RETENTION_HOURS: 168 # the dead-letter topic sets its own, longer retention
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
       KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
-      # After a crash the broker comes back in half the time: its dead session ends sooner.
+      # A short session timeout halves the broker's restart time after a crash.
       KAFKA_BROKER_SESSION_TIMEOUT_MS: 2000
       KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: 500
     volumes: ["kafka:/var/lib/kafka/data"]
@@ -88,7 +87,7 @@ services:
     ports: ["127.0.0.1:${KAFKA_PORT:-29092}:29092"]
     mem_limit: 1g
     healthcheck:
-      # its own tools take two seconds of a processor each time
+      # Kafka's CLI tools would use two CPU seconds per check
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/localhost/9092"]
       interval: 10s
       timeout: 5s
@@ -101,7 +100,7 @@ services:
     image: kabar/email-stub:0.2.0
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
-      EMAIL_STUB_JOURNAL: /data/journal # else a provider that is started again knows none of its emails
+      EMAIL_STUB_JOURNAL: /data/journal # keeps emails and idempotency keys across restarts
     volumes: ["email-stub:/data"]
     networks: [provider]
     ports: ["127.0.0.1:${EMAIL_STUB_PORT:-8089}:8089"]
@@ -112,17 +111,18 @@ services:
     image: kabar/order-service:0.2.0
     build: {context: ., target: order-service, args: [COMMIT]}
     environment:
-      SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders?prepareThreshold=5 # no PgBouncer between
+      SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders?prepareThreshold=5 # safe without PgBouncer
       SPRING_DATASOURCE_USERNAME: order_service
       SPRING_DATASOURCE_PASSWORD: *order-service-password
       OPERATOR_PASSWORD: &operator-password ${OPERATOR_PASSWORD:-operator}
+      ORDERS_EVENTS_CANCELLATIONS: # passed through from .env or the shell if set
     depends_on:
       orders-db: {condition: service_healthy}
     networks: [orders, questions, metrics]
     ports:
       - "127.0.0.1:${ORDER_SERVICE_PORT:-8080}:8080"
       - "127.0.0.1:${ORDER_SERVICE_MANAGEMENT_PORT:-9080}:9080"
-    mem_limit: 512m
+    mem_limit: 768m
 
   outbox-relay:
     <<: *kabar
@@ -135,13 +135,13 @@ services:
       SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka:9092
       OPERATOR_PASSWORD: *operator-password
     depends_on:
-      order-service: {condition: service_healthy} # it makes the outbox's tables
+      order-service: {condition: service_healthy} # creates the outbox tables
       kafka: {condition: service_healthy}
     networks: [orders, events, metrics]
-    ports: ["127.0.0.1::9081"] # a free one for each: docker compose port --index 1 outbox-relay 9081
+    ports: ["127.0.0.1::9081"] # a free port per replica: docker compose port --index 1 outbox-relay 9081
     mem_limit: 512m
     deploy:
-      replicas: 2 # any number will do: docker compose up -d --scale outbox-relay=4
+      replicas: 2 # to scale: docker compose up -d --scale outbox-relay=4
 
   notification-service:
     <<: *kabar
@@ -152,16 +152,56 @@ services:
       SPRING_DATASOURCE_USERNAME: notification_service
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
       SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka:9092
-      EMAIL_URL: http://email-stub:8089
+      EMAIL_URL: ${EMAIL_URL:-http://email-stub:8089}
       NOTIFICATION_ORDERS_URL: http://order-service:8080
       OPERATOR_PASSWORD: *operator-password
+      # Passed through from .env or the shell if set. Put other settings into compose.override.yaml.
+      EMAIL_FROM:
+      EMAIL_REPLY_TO:
+      EMAIL_SHOP_NAME:
+      EMAIL_SHOP_LOGO_URL:
+      EMAIL_SHOP_COLOR:
+      EMAIL_SHOP_SUPPORT_EMAIL:
+      EMAIL_LANGUAGE:
+      EMAIL_TIME_ZONE:
+      EMAIL_KINDS_RECEIPT_COPY_TO:
+      EMAIL_KINDS_REFUND_COPY_TO:
+      EMAIL_KINDS_SHIPMENT_COPY_TO:
+      EMAIL_KINDS_CANCELLATION_COPY_TO:
+      EMAIL_PROVIDER:
+      EMAIL_FALLBACK_PROVIDER:
+      EMAIL_TIMEOUT:
+      EMAIL_RATE_LIMIT:
+      EMAIL_IDEMPOTENCY_KEYS:
+      EMAIL_RETRY_UNKNOWN_AFTER:
+      SPRING_MAIL_HOST:
+      SPRING_MAIL_PORT:
+      SPRING_MAIL_PROTOCOL:
+      SPRING_MAIL_USERNAME:
+      SPRING_MAIL_PASSWORD:
+      SPRING_MAIL_PROPERTIES_MAIL_SMTP_STARTTLS_REQUIRED:
+      EMAIL_SMTP_KEY_HEADER:
+      EMAIL_SMTP_VENDOR:
+      EMAIL_RESEND_API_KEY:
+      EMAIL_SES_REGION:
+      EMAIL_SES_CONFIGURATION_SET:
+      EMAIL_SES_ACCESS_KEY_ID:
+      EMAIL_SES_SECRET_ACCESS_KEY:
+      EMAIL_POSTMARK_SERVER_TOKEN:
+      EMAIL_POSTMARK_MESSAGE_STREAM:
+      EMAIL_SENDGRID_API_KEY:
+      EMAIL_SENDGRID_URL:
+      EMAIL_HTTP_PATH:
+      EMAIL_HTTP_CREDENTIALS_HEADER:
+      EMAIL_HTTP_CREDENTIALS:
     depends_on:
       notifications-db: {condition: service_healthy}
       kafka: {condition: service_healthy}
       email-stub: {condition: service_healthy}
     networks: [notifications, events, provider, questions, metrics]
     ports: ["127.0.0.1:${NOTIFICATION_SERVICE_PORT:-9082}:9082"]
-    mem_limit: 512m
+    mem_limit: 640m
+    stop_grace_period: 90s # shutdown waits up to email.smtp.timeout (60 s) for emails in flight
 
   prometheus:
     <<: *kabar
@@ -180,7 +220,7 @@ services:
     <<: *kabar
     image: grafana/grafana:12.1.0
     profiles: [observe]
-    environment: # whoever reaches the port may look; it asks nothing outside this machine
+    environment: # anonymous read access, no outbound requests
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
@@ -195,8 +235,8 @@ services:
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
     mem_limit: 512m
 
-# One network per need: who is not on it does not reach it. None of them leads out of this machine, and what is published
-# can still be reached from it (an `internal` network would allow neither).
+# Separate networks limit which services can reach each other. Disabling masquerading blocks internet access but,
+# unlike `internal`, keeps the published ports working.
 x-network: &network
   driver_opts: {com.docker.network.bridge.enable_ip_masquerade: "false"}
 
@@ -205,7 +245,7 @@ networks:
   events: *network
   notifications: *network
   provider: *network
-  questions: *network # of notification-service to order-service
+  questions: *network # from notification-service to order-service
   metrics: *network
 
 volumes:

@@ -1,4 +1,4 @@
-# Every replica sends emails, also one that has no partition of the topic to read.
+# Every replica sends emails, even if it has no Kafka partition assigned.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -21,7 +21,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 90 # shutdown waits up to email.smtp.timeout (60 s) for emails in flight
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -53,12 +53,12 @@ spec:
             - name: OPERATOR_PASSWORD
               valueFrom:
                 secretKeyRef: {name: operator, key: password}
-          startupProbe: # leaves five minutes for the database to come and for migrations
+          startupProbe: # allows five minutes for the database connection and migrations
             httpGet: {path: /actuator/health/liveness, port: management}
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 150
-          livenessProbe: # depends on nobody else: no restart cures another system
+          livenessProbe: # excludes dependencies, because a restart does not fix them
             httpGet: {path: /actuator/health/liveness, port: management}
             periodSeconds: 10
             timeoutSeconds: 3
@@ -68,9 +68,9 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2
-          resources: # no limit of processor time: it would only slow the start
-            requests: {cpu: 250m, memory: 512Mi}
-            limits: {memory: 512Mi}
+          resources: # no CPU limit, which would only slow down startup
+            requests: {cpu: 250m, memory: 640Mi}
+            limits: {memory: 640Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

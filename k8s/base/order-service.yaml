@@ -1,4 +1,4 @@
-# Its number of replicas is free: an overlay sets it, or an autoscaler.
+# An overlay or an autoscaler sets the number of replicas.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -53,12 +53,12 @@ spec:
             - name: OPERATOR_PASSWORD
               valueFrom:
                 secretKeyRef: {name: operator, key: password}
-          startupProbe: # leaves five minutes for the database to come and for migrations
+          startupProbe: # allows five minutes for the database connection and migrations
             httpGet: {path: /actuator/health/liveness, port: management}
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 150
-          livenessProbe: # depends on nobody else: no restart cures another system
+          livenessProbe: # excludes dependencies, because a restart does not fix them
             httpGet: {path: /actuator/health/liveness, port: management}
             periodSeconds: 10
             timeoutSeconds: 3
@@ -69,11 +69,11 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           lifecycle:
-            preStop: # customers are still sent here until every node has heard of the end
+            preStop: # requests keep arriving until the endpoint's removal has reached every node
               sleep: {seconds: 5}
-          resources: # no limit of processor time: it would only slow the start
-            requests: {cpu: 250m, memory: 512Mi}
-            limits: {memory: 512Mi}
+          resources: # no CPU limit, which would only slow down startup
+            requests: {cpu: 250m, memory: 768Mi}
+            limits: {memory: 768Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

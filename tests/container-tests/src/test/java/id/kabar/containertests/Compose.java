@@ -37,6 +37,7 @@ final class Compose implements AutoCloseable {
 
   Compose() {
     settings.putAll(ComposeFile.variables());
+    settings.remove("EMAIL_URL"); // the default selects email-stub
     settings.replaceAll(
         (name, value) -> name.endsWith("_PORT") ? "" + Ports.free() : name + PECULIAR);
     settingsFile = written(settings);

@@ -39,6 +39,7 @@ final class ComposeFile {
     service(service)
         .path("environment")
         .propertyStream()
+        .filter(each -> !each.getValue().isNull()) // passed through only if the user sets it
         .forEach(each -> environment.put(each.getKey(), withDefaults(each.getValue().asString())));
     return environment;
   }

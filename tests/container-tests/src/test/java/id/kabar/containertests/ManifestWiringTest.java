@@ -109,6 +109,19 @@ class ManifestWiringTest {
   }
 
   @Test
+  void gracePeriodCoversAnSmtpCall() {
+    Duration smtpTimeout = Duration.ofSeconds(60);
+    Duration earlierPhases =
+        Settings.of("notification-service")
+            .getDuration("spring.lifecycle.timeout-per-shutdown-phase")
+            .multipliedBy(3);
+    JsonNode pod = Manifests.rendered(Manifests.PRODUCTION).workload("notification-service").pod();
+
+    assertThat(Duration.ofSeconds(pod.required("terminationGracePeriodSeconds").asLong()))
+        .isGreaterThan(earlierPhases.plus(smtpTimeout));
+  }
+
+  @Test
   void clusterAndComposeGiveTheSameMemory() {
     Manifests kind = Manifests.rendered(Manifests.KIND);
     for (String service : ComposeFile.services()) {
