@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ServerProcess implements AutoCloseable {
 
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90); // covers an SMTP call
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration READY_POLL = Duration.ofMillis(50);
   private static final long LOG_LIMIT = 20_000_000;
