@@ -147,7 +147,7 @@ public abstract class ServerProcess implements AutoCloseable {
     }
   }
 
-  /** Ends it in order; a server that does not end within half a minute is killed. */
+  /** Stops the server gracefully, and kills it after the stop timeout. */
   public final synchronized void stop() {
     ifAlive(
         running -> {
