@@ -53,8 +53,8 @@
 		<java.version>25</java.version>
 		<surefire.skip>false</surefire.skip>
 		<static-analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</static-analysis>
-		<!-- C1 alone: what runs for seconds has no time to optimise itself, and less to do without -->
-		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.options>
+		<!-- Test JVMs are short-lived and mostly load classes, so these options favor startup time -->
+		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
 		<project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
 		<!-- Boot's own 4.2.2 lacks artifacts we need; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -92,17 +93,20 @@ public final class Checkout {
     }
     boolean spring = service != Service.EMAIL_STUB; // which is one plain jar
     // Measured: SerialGC and C1 start a service in half the time and two thirds of the memory of
-    // the defaults. An AOT cache saves another half, about 2 s of CPU per start, but costs 40 s and
-    // 90 MB per service after every build; it does not pay here.
-    return Java.command(
-        spring ? language : Locale.US,
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-Xshare:auto",
-        "-XX:+ExitOnOutOfMemoryError",
-        spring ? "-Xmx256m" : "-Xmx128m",
-        "-jar",
-        (spring ? extracted(jar) : jar).toString());
+    // the defaults.
+    List<String> options =
+        List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
+            spring ? "-Xmx256m" : "-Xmx128m");
+    Path executable = spring ? extracted(jar) : jar;
+    // Another version's services, as in an upgrade test, start too seldom for a cache.
+    boolean cached = spring && root.equals(find().root);
+    List<String> command = new ArrayList<>(Java.command(spring ? language : Locale.US));
+    command.addAll(cached ? StartupCache.addTo(options, executable) : options);
+    command.addAll(List.of("-jar", executable.toString()));
+    return command;
   }
 
   /**
