@@ -193,7 +193,7 @@ byId('replay-all').addEventListener('click', async () => {
           + (dry.notLookedAt ? `, ${dry.notLookedAt.toLocaleString()} exceed the limit of one request.` : '.'),
       refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
       run: async ({ reason, perSecond }) => {
-        const report = await request('POST', '/dead-letters/replay', { ...wanted, perSecond, reason });
+        const report = await request('POST', '/dead-letters/replay', { ...wanted, perSecond, reason, limit: dry.matched - dry.notLookedAt });
         notify(report.job ? `Replay ${report.job.id} started for ${plural(report.job.letters, 'dead letter')}.` : 'No dead letters were left to replay.');
       },
     });
@@ -211,7 +211,8 @@ byId('discard-all').addEventListener('click', async () => {
       text: `${plural(dry.discarded, 'open dead letter')} ${filterInWords(wanted)} will be discarded. Their emails will not be sent.`,
       reason: 'required', label: 'Discard', danger: true, none: dry.discarded === 0,
       run: async ({ reason }) => {
-        const done = await request('POST', '/dead-letters/discard', { ...wanted, reason });
+        // The oldest are taken first, so the limit spares those that failed while the dialog was open.
+        const done = await request('POST', '/dead-letters/discard', { ...wanted, reason, limit: dry.discarded });
         notify(`${plural(done.discarded, 'dead letter')} discarded.`);
       },
     });

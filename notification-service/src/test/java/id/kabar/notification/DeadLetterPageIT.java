@@ -108,11 +108,13 @@ class DeadLetterPageIT extends RunningService {
     browser.tabTo("#discard-all");
     browser.press(Keys.ENTER);
     browser.shows("#act-text", "2 open dead letters will be discarded.");
+    UUID unconfirmed = rejected();
     browser.tabTo("#act-reason");
     browser.press(Keys.ENTER); // without a reason nothing happens
     assertThat(letterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
     browser.press("customers were called", Keys.ENTER);
     browser.shows("#notice", "2 dead letters discarded.");
+    assertThat(letterOf(unconfirmed)).isEqualTo("OPEN REJECTED");
     assertThat(events)
         .allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("DISCARDED REJECTED"));
   }
