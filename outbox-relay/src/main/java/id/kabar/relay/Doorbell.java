@@ -144,7 +144,7 @@ final class Doorbell implements Runnable {
       log.warn(
           "The relay does not receive its own test notification within {} ms: the workers poll more"
               + " often until it does. A proxy that pools transactions cannot deliver notifications:"
-              + " connect the relay directly, or set relay.doorbell.enabled to false",
+              + " connect the relay directly, or set relay.wake-up.enabled to false",
           settings.doorbell().patience().toMillis());
     }
   }

@@ -48,7 +48,7 @@ public final class PromptSocketFactory extends SocketFactory {
   }
 
   private static IOException connected() {
-    return new IOException("whoever wants a socket connects it");
+    return new IOException("Only unconnected sockets are supported");
   }
 
   private static final class PromptSocket extends Socket {

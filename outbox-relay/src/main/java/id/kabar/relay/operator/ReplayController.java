@@ -153,6 +153,6 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
     return problem(
         HttpStatus.BAD_REQUEST,
         "too-many-events",
-        "More than " + settings.most() + " events (relay.replay.most): narrow the filter");
+        "More than " + settings.most() + " events (relay.replay.max-events): narrow the filter");
   }
 }

@@ -97,7 +97,7 @@ public final class DebeziumRelay implements AutoCloseable {
         each.get();
       }
     } catch (ExecutionException e) {
-      throw new IllegalStateException("Kafka has refused a record", e.getCause());
+      throw new IllegalStateException("Kafka rejected a record", e.getCause());
     }
     for (RecordChangeEvent<SourceRecord> each : batch) {
       committer.markProcessed(each);

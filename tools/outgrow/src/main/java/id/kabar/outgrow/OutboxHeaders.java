@@ -79,7 +79,7 @@ public final class OutboxHeaders<R extends ConnectRecord<R>> implements Transfor
 
   private static DataException notFlat(@Nullable Exception cause) {
     return new DataException(
-        "The column headers of outbox_event must hold a flat JSON object of texts", cause);
+        "The column headers of outbox_event must hold a flat JSON object of strings", cause);
   }
 
   private static String text(Headers headers, String name) {

@@ -54,7 +54,7 @@ class OutboxHeadersTest {
   void headersThatAreNotFlatAreRefused() {
     assertThatThrownBy(() -> transformation.apply(routed("{\"a\":1}")))
         .isInstanceOf(DataException.class)
-        .hasMessageContaining("flat JSON object of texts");
+        .hasMessageContaining("flat JSON object of strings");
   }
 
   private static SourceRecord routed(String json) {

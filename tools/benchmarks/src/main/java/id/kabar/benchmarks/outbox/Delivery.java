@@ -89,7 +89,7 @@ final class Delivery {
       sample.refuse("%s of %s events did not arrive".formatted(lost, appended.length));
     }
     if (strangers > 0) {
-      sample.refuse("%s records nobody has written".formatted(strangers));
+      sample.refuse("%s unexpected records".formatted(strangers));
     }
     if (inversions > 0) {
       sample.refuse("%s events out of order within their key".formatted(inversions));

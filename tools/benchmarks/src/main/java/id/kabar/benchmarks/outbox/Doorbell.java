@@ -74,7 +74,7 @@ final class Doorbell implements AutoCloseable {
     try {
       ringing.get();
     } catch (ExecutionException e) {
-      throw new SQLException("the doorbell did not ring", e);
+      throw new SQLException("Failed to send a wake-up notification", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -154,7 +154,7 @@ final class RelayRun implements AutoCloseable {
           .mapToLong(each -> each.offset())
           .sum();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("the broker does not tell its offsets", e);
+      throw new IllegalStateException("Failed to read the end offsets", e);
     }
   }
 

@@ -47,9 +47,9 @@ public final class Pipeline implements Workload {
   @Override
   public String description() {
     return """
-    Orders are placed, paid and mailed by processes with the flags of ./kabar up, all on this machine. First %d callers, \
-    each with its next order as soon as the last is paid: orders/s counts until the last email, and their \
-    processor time is divided by the orders. Then %d orders a second, whoever keeps up: how long from the payment's answer \
+    Orders are placed, paid and mailed by processes with the flags of ./kabar up, all on this machine. First, %d clients \
+    submit orders back to back: orders/s is measured up to the last email, and \
+    CPU time is per order. Then, at a fixed %d orders per second, latency is measured from the payment's response \
     to the provider's acceptance. `simple` is one application with a scheduled relay and one email at a time per \
     partition, `before` the checkout in KABAR_BENCH_BEFORE.\
     """
@@ -131,7 +131,7 @@ public final class Pipeline implements Workload {
     }
     double latest = new Latencies(late).at(0.99);
     if (latest > LATEST_MILLIS) {
-      sample.refuse("a hundredth of the orders began %.0f ms late or later".formatted(latest));
+      sample.refuse("1%% of the orders started at least %.0f ms late".formatted(latest));
     }
   }
 

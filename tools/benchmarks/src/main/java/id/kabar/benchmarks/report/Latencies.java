@@ -29,6 +29,6 @@ public final class Latencies {
         .put("p50 ms", at(0.5))
         .put("p95 ms", at(0.95))
         .put("p99 ms", at(0.99))
-        .put("longest ms", at(1));
+        .put("max ms", at(1));
   }
 }

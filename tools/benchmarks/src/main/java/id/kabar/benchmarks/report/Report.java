@@ -49,8 +49,8 @@ public final class Report {
     StringBuilder text = new StringBuilder("# Benchmarks\n\n");
     text.append(
         """
-        One run, with the variants of each workload in turns; every figure is the median of the repeats, with [minimum–maximum].
-        A repeat in which an event was lost, or came out of order within its key, is rejected and has no figures.
+        The variants of each workload alternate; every figure is the median of its runs, with [minimum–maximum].
+        A run in which an event was lost, or came out of order within its key, is rejected and has no figures.
 
         | | |
         |---|---|

@@ -48,7 +48,7 @@ class DeliveryTest {
   @Test
   void recordNobodyHasWrittenIsAStranger() {
     assertThat(judge(IntStream.concat(IntStream.of(inOrder), IntStream.of(-1, 2 * KEYS))))
-        .containsExactly("2 records nobody has written");
+        .containsExactly("2 unexpected records");
   }
 
   @Test

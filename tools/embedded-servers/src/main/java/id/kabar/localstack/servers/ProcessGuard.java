@@ -83,7 +83,7 @@ public final class ProcessGuard {
               .start();
       return new PrintStream(shell.getOutputStream(), false, StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new UncheckedIOException("no shell to guard the servers", e);
+      throw new UncheckedIOException("Failed to start the shell that monitors the servers", e);
     }
   }
 }

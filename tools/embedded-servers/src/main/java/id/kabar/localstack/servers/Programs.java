@@ -61,7 +61,7 @@ public final class Programs {
                 .start();
         if (!process.waitFor(longest)) {
           process.destroyForcibly();
-          throw new ServerFailed("`%s` does not answer.".formatted(String.join(" ", command)));
+          throw new ServerFailed("`%s` timed out.".formatted(String.join(" ", command)));
         }
         return new Result(process.exitValue(), Files.readString(output), Files.readString(errors));
       } finally {

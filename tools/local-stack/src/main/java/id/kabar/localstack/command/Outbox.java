@@ -60,7 +60,9 @@ final class Outbox {
         description = "Published before this time.")
     @Nullable Instant publishedBefore;
 
-    @Option(names = "--first-id", description = "The first id of a range.")
+    @Option(
+        names = "--first-id",
+        description = "The first id of a range. Ids do not sort by time; use --from for a period.")
     @Nullable UUID firstId;
 
     @Option(names = "--last-id", description = "The last id of a range.")

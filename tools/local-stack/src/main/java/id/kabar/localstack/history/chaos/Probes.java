@@ -79,7 +79,7 @@ record Probes(Sources sources, Queue<Fact> notes) {
       Polling.pause(Duration.ofMillis(late));
       if (commits) {
         outcome = Outcome.UNKNOWN; // until the database says more
-        answer = "no answer to the commit";
+        answer = "no response to the commit";
         connection.commit();
         outcome = Outcome.OK;
         answer = "committed";

@@ -38,7 +38,7 @@ public record SoakRun(LocalStack stack, Options options, Consumer<String> live) 
       String circumstances =
           String.format(
               Locale.ROOT,
-              "%.0f minutes, %,d orders, %,d of them paid (%.0f a second were wished for), %d"
+              "%.0f minutes, %,d orders, %,d of them paid (target: %.0f per second), %d"
                   + " relays and as many consumers, %d processors.",
               options.length().toSeconds() / 60.0,
               figures.orders(),
@@ -80,17 +80,17 @@ public record SoakRun(LocalStack stack, Options options, Consumer<String> live) 
 
         %s
 
-        The first third, at most 10 minutes, is warm-up and is not judged. A figure *grows* if the median of its last quarter is above
+        The first third, at most 10 minutes, is warm-up and is not evaluated. A figure *grows* if the median of its last quarter is above
         that of its first by more than its allowance, and most pairs of readings rise (Kendall's tau over 0.4). Memory is private
-        memory, after a full collection that each reading asks for; PostgreSQL's is that of all its processes, without its buffers.
-        *Kept* is what grows because it is there for it: rows that stay until their retention ends (orders, answers to repeated
-        requests, archive, ledger of emails), and the stub's memory of keys. What such a row costs is judged instead.
+        memory, after a full collection before each reading; PostgreSQL's is that of all its processes, without its buffers.
+        *Kept* marks expected growth: rows that stay until their retention ends (orders, responses to idempotent
+        requests, archive, ledger of emails), and the stub's idempotency keys. Their size per row is evaluated instead.
 
         | | figure | after warm-up | at the end | per hour | |
         |---|---|---|---|---|---|
         %s
 
-        %s more figures of tables ended as they began.
+        %s other table figures did not change.
         """
             .formatted(circumstances, String.join("\n", rows), trends.size() - rows.size()));
     return trends.stream().filter(Trend::isBad).map(Trend::toString).toList();

@@ -98,7 +98,7 @@ class TrendTest {
         .contains("orders.outbox_event", "**grows**");
     assertThat(folder.resolve("soak.md"))
         .content()
-        .contains("30 minutes.", "| orders.outbox_event |", "**grows**", "1 more figures")
+        .contains("30 minutes.", "| orders.outbox_event |", "**grows**", "1 other table figures")
         .doesNotContain("outbox_audit");
     assertThat(folder.resolve("soak.csv")).content().hasLineCount(1 + 2 * READINGS);
   }
