@@ -13,7 +13,10 @@ class LinksTest {
 
   @Test
   void everyLinkOfEveryPageHasATarget() throws IOException {
-    assertThat(MarkdownLinks.brokenIn(Script.CHECKOUT)).isEmpty();
+    // The links of the archive's README start at the archive's root, where InstallIT checks them.
+    assertThat(MarkdownLinks.brokenIn(Script.CHECKOUT))
+        .filteredOn(link -> !link.startsWith("release/src/archive/README.md: "))
+        .isEmpty();
   }
 
   @Test
