@@ -2,6 +2,7 @@
 // The state of sending, the chart and the reconciliation balance.
 
 function sendingState(provider) {
+  if (provider.verifyingLedger && provider.reason !== 'MANUAL') return 'Sending is suspended until the ledger is verified, which requires Kafka';
   const response = provider.lastFailure ? `: ${provider.lastFailure}` : '';
   switch (provider.reason) {
     case 'MANUAL': return `Sending was paused by ${provider.manualBy}: ${provider.manualReason}`;
@@ -19,7 +20,7 @@ function duration(millis) {
 
 function showProvider(provider) {
   const fallback = provider.fallback?.active ? ` (the fallback provider ${provider.fallback.name} is sending)` : '';
-  showState('provider', provider.reason || provider.orderServiceFailure ? 'bad' : 'good', sendingState(provider) + fallback);
+  showState('provider', provider.reason || provider.verifyingLedger || provider.orderServiceFailure ? 'bad' : 'good', sendingState(provider) + fallback);
   byId('waiting').textContent = provider.waiting.toLocaleString();
   byId('oldest').textContent = provider.waiting ? duration(provider.oldestMillis) : '–';
 }

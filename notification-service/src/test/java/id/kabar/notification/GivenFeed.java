@@ -28,6 +28,7 @@ final class GivenFeed implements AutoCloseable {
     final UUID id = UUID.randomUUID();
     final UUID order = UUID.randomUUID();
     volatile Instant occurredAt = Instant.now();
+    volatile boolean rebuildFails;
     volatile String state = "PUBLISHED";
     volatile String payload = OrderPaidRecords.json(id, order);
 
@@ -69,6 +70,11 @@ final class GivenFeed implements AutoCloseable {
 
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
+      String path = exchange.getRequestURI().getPath();
+      if (entries.stream().anyMatch(each -> each.rebuildFails && path.endsWith("/" + each.id))) {
+        exchange.sendResponseHeaders(500, -1);
+        return;
+      }
       Map<String, ?> body = body(exchange.getRequestURI().toString());
       exchange.getResponseHeaders().add("Content-Type", "application/json");
       exchange.sendResponseHeaders(forbidden ? 403 : body.isEmpty() ? 404 : 200, 0);

@@ -49,6 +49,21 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
+  void eventMayBeLostWhileReconciliationIsOff() {
+    // The constraint keeps this instance from switching verification on again.
+    jdbc.sql(
+            "alter table ledger_checkpoint add constraint held check (server is null) not valid; update ledger_checkpoint set server = null")
+        .update();
+    try {
+      assertThat(waits(ORDERS.order(Instant.now()))).contains("or lost; reconciliation is off");
+    } finally {
+      jdbc.sql(
+              "alter table ledger_checkpoint drop constraint held; update ledger_checkpoint set server = ledger_server()")
+          .update();
+    }
+  }
+
+  @Test
   void deadLetterWaitsForAPerson() {
     PROVIDER.answers(422);
     UUID order = paidOrder(event);

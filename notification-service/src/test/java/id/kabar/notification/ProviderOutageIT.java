@@ -219,9 +219,9 @@ class ProviderOutageIT extends Impatient {
     JsonNode provider = get("/provider");
     assertThat(provider.propertyNames())
         .contains("gate", "reason", "since", "refusal", "manual", "manualBy", "manualReason")
-        .contains("paused", "givingUp", "oldestMillis", "orders")
+        .contains("paused", "givingUp", "verifyingLedger", "oldestMillis", "orders")
         .contains("provider", "quota", "lastFailure", "fallback", "orderServiceFailure")
-        .hasSize(18);
+        .hasSize(19);
     assertThat(provider.get("waiting").asInt()).isEqualTo(1);
     assertThat(provider.get("throttledMillis").asLong()).isBetween(0L, 3_000L);
     PROVIDER.accepts();

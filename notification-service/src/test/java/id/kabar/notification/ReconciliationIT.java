@@ -96,6 +96,65 @@ class ReconciliationIT extends SeveralInstances {
   }
 
   @Test
+  void eventsThatCannotBeRebuiltDoNotBlockLaterOnes() {
+    List<Entry> failing =
+        Stream.generate(() -> feed.add(each -> each.rebuildFails = true)).limit(100).toList();
+    try {
+      awaitBalance(Map.of("missing", 100));
+      lost();
+
+      awaitBalance(Map.of("missing", 100, "sent", 1));
+      eventually().until(() -> report().path("problem").asString("").contains("HTTP 500"));
+    } finally {
+      failing.forEach(each -> each.rebuildFails = false);
+    }
+    awaitBalance(Map.of("missing", 0, "sent", 101));
+  }
+
+  @Test
+  void emailThatTheProviderDidNotSendCountsAsADeadLetter() {
+    Entry event = delivered();
+    awaitBalance(Map.of("sent", 1));
+
+    long id =
+        jdbc.sql(
+                """
+                insert into dead_letter
+                    (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at, headers)
+                values (?, ?, ?, 'NOT_SENT_BY_PROVIDER', 'suppressed', 'OPEN', 1, now(), now(), '[]')
+                returning id
+                """)
+            .params("event:" + event.id, event.id, event.order)
+            .query(Long.class)
+            .single();
+    awaitBalance(Map.of("sent", 0, "deadLetters", 1));
+
+    operator.post("/dead-letters/" + id + "/discard", Map.of("reason", "test"));
+    awaitBalance(Map.of("sent", 0, "deadLetters", 0, "discarded", 1));
+  }
+
+  @Test
+  void statusAndHistoryNameAnUnverifiedLedger() {
+    // The constraint keeps the verification from completing.
+    jdbc.sql(
+            "alter table ledger_checkpoint add constraint held check (server = '') not valid; update ledger_checkpoint set server = ''")
+        .update();
+    try {
+      Entry event = delivered();
+      awaitBalance(Map.of("queued", 1));
+
+      assertThat(operator.get("/provider").toString())
+          .contains("\"verifyingLedger\":true", "\"paused\":true");
+      assertThat(operator.get("/orders/" + event.order).toString())
+          .contains("the ledger to be verified");
+    } finally {
+      jdbc.sql("alter table ledger_checkpoint drop constraint held").update();
+    }
+    awaitBalance(Map.of("sent", 1));
+    assertThat(operator.get("/provider").required("verifyingLedger").asBoolean()).isFalse();
+  }
+
+  @Test
   void unreadBacklogIsNotMissing() {
     instances.forEach(each -> each.getBean(KafkaListenerEndpointRegistry.class).stop());
     try {

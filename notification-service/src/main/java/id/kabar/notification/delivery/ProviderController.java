@@ -7,6 +7,8 @@ import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.Backlog;
 import id.kabar.notification.store.Inbox;
+import id.kabar.notification.store.LedgerCheckpoints;
+import id.kabar.notification.store.LedgerState;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
@@ -25,6 +27,8 @@ class ProviderController {
   /**
    * The sending state of all instances.
    *
+   * @param verifyingLedger whether no email is sent, whatever the gate, until the ledger is
+   *     verified
    * @param waiting emails in the inbox
    * @param oldestMillis how long the oldest of them has waited
    * @param orderServiceFailure why this instance's latest request to order-service failed
@@ -34,6 +38,7 @@ class ProviderController {
       @JsonUnwrapped SendingStatus status,
       boolean paused,
       boolean givingUp,
+      boolean verifyingLedger,
       long throttledMillis,
       long waiting,
       long oldestMillis,
@@ -53,6 +58,7 @@ class ProviderController {
   private final Routes routes;
   private final EmailProviders providers;
   private final Inbox inbox;
+  private final LedgerCheckpoints ledger;
   private final OrderServiceClient orderService;
 
   ProviderController(
@@ -61,12 +67,14 @@ class ProviderController {
       Routes routes,
       EmailProviders providers,
       Inbox inbox,
+      LedgerCheckpoints ledger,
       OrderServiceClient orderService) {
     this.table = table;
     this.sending = sending;
     this.routes = routes;
     this.providers = providers;
     this.inbox = inbox;
+    this.ledger = ledger;
     this.orderService = orderService;
   }
 
@@ -76,11 +84,13 @@ class ProviderController {
     SendingStatus status = sending.refresh();
     Backlog backlog = inbox.backlog();
     boolean givingUp = routes.isGivingUp();
+    boolean verifyingLedger = ledger.state() == LedgerState.UNVERIFIED;
     return new ProviderStatus(
         providers.primary().name(),
         status,
-        status.reason() != null && !givingUp,
+        verifyingLedger || (status.reason() != null && !givingUp),
         givingUp,
+        verifyingLedger,
         status.throttled().toMillis(),
         backlog.emails(),
         backlog.oldest().toMillis(),

@@ -8,6 +8,8 @@ import id.kabar.notification.delivery.SendingStatus;
 import id.kabar.notification.delivery.SuspensionReason;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.LedgerCheckpoints;
+import id.kabar.notification.store.LedgerState;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,13 +31,19 @@ class EmailStatuses {
 
   private final EmailKinds kinds;
   private final SendingState sending;
+  private final LedgerCheckpoints ledger;
   private final NotificationSettings settings;
   private final Clock clock;
 
   EmailStatuses(
-      EmailKinds kinds, SendingState sending, NotificationSettings settings, Clock clock) {
+      EmailKinds kinds,
+      SendingState sending,
+      LedgerCheckpoints ledger,
+      NotificationSettings settings,
+      Clock clock) {
     this.kinds = kinds;
     this.sending = sending;
+    this.ledger = ledger;
     this.settings = settings;
     this.clock = clock;
   }
@@ -93,7 +101,13 @@ class EmailStatuses {
     }
     return at.plus(settings.ledger().retention()).isBefore(clock.instant())
         ? new Progress(EmailState.PRUNED, at)
-        : new Progress(EmailState.WAITING, at, "notification-service to read it from Kafka", null);
+        : new Progress(EmailState.WAITING, at, unread(), null);
+  }
+
+  private String unread() {
+    return ledger.state() == LedgerState.RECONCILIATION_OFF
+        ? "its event, which is either unread in Kafka or lost; reconciliation is off, so a lost event is not recovered"
+        : "notification-service to read it from Kafka";
   }
 
   private Progress inInbox(StoredEmail email, Instant due, SendingStatus status) {
@@ -107,6 +121,10 @@ class EmailStatuses {
               ? clock.instant().plus(status.throttled())
               : null;
       return new Progress(EmailState.WAITING, at, suspension(status.reason(), status), until);
+    }
+    if (ledger.state() == LedgerState.UNVERIFIED) {
+      return new Progress(
+          EmailState.WAITING, at, "the ledger to be verified, which requires Kafka", null);
     }
     if (email.blocked()) {
       return new Progress(EmailState.WAITING, at, "an earlier email of this order", null);

@@ -1,6 +1,9 @@
 package id.kabar.notification.reconciliation;
 
-/** Where the email of an expected event stands. The last three values are final. */
+/**
+ * Where the email of an expected event stands. The last three values are final, except that a
+ * delivery report can reopen SENT.
+ */
 enum EventStatus {
   /** Still in the outbox. */
   UNPUBLISHED,

@@ -9,7 +9,12 @@ final class ExpectedEventSql {
       coalesce(
         (select case
            when p.state = 'ERASED' or p.provider_message_id = 'erased' then 'ERASED'
-           when p.state = 'SENT' then 'SENT'
+           when p.state = 'SENT' then coalesce(
+                      (select case d.cause || ' ' || d.state
+                                  when 'NOT_SENT_BY_PROVIDER OPEN' then 'DEAD_LETTER'
+                                  when 'NOT_SENT_BY_PROVIDER DISCARDED' then 'DISCARDED' end
+                       from dead_letter d where d.event_id = p.event_id limit 1),
+                      'SENT')
            when p.state = 'SENDING' then 'QUEUED' end
          from processed_event p where p.event_id = e.event_id),
         (select 'QUEUED' from inbox i where i.event_id = e.event_id),
@@ -65,6 +70,16 @@ final class ExpectedEventSql {
       update expected_event
       set status = (select statuses from changed) ->> event_id::text, status_at = now()
       where event_id = any ((select ids from changed)::uuid[]) and status = :status
+      """;
+
+  static final String REOPEN =
+      """
+      update expected_event
+      set status = 'DEAD_LETTER', status_at = now()
+      where status = 'SENT' and event_id = any (array(
+          select event_id from dead_letter
+          where state = 'OPEN' and cause = 'NOT_SENT_BY_PROVIDER'
+          order by event_id))
       """;
 
   static final String MARK_RECOVERED =

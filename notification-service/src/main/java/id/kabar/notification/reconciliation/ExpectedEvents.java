@@ -68,6 +68,11 @@ class ExpectedEvents {
         ExpectedEventSql.UPDATE, Map.of("status", status.name(), "events", Rows.of(rows)));
   }
 
+  /** Reopens sent events whose provider has since reported that it did not send the email. */
+  void reopenUnsent() {
+    statements.update(ExpectedEventSql.REOPEN, Map.of());
+  }
+
   /** Returns those that are still missing. The caller must queue them in the same transaction. */
   Set<UUID> markRecovered(List<UUID> ids) {
     return Set.copyOf(

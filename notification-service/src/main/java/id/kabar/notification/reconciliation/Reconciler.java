@@ -73,6 +73,7 @@ class Reconciler {
               EventStatus.UNPUBLISHED)) {
         repeat(() -> review(status));
       }
+      expected.reopenUnsent();
       repeat(this::followFeed);
       detectMissing(started);
       repeat(() -> recovery.recoverBatch(started));

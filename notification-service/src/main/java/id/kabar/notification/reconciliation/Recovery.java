@@ -48,6 +48,9 @@ class Recovery {
   private final Duration maxAge;
   private final Counter recovered;
 
+  /** Where the next batch starts, so that events that keep failing do not block later ones. */
+  private @Nullable ExpectedEvent after;
+
   Recovery(
       ExpectedEvents expected,
       FeedClient feed,
@@ -71,17 +74,19 @@ class Recovery {
   }
 
   /**
-   * Recovers the oldest missing events, and returns whether there may be more.
+   * Recovers the next batch of missing events, and returns whether there may be more.
    *
    * @throws OrderServiceException if some could not be fetched and none was recovered
    */
   boolean recoverBatch(Instant now) {
     List<Fetched> batch =
-        expected.withStatus(EventStatus.MISSING, null, BATCH).stream()
+        expected.withStatus(EventStatus.MISSING, after, BATCH).stream()
             .gather(Gatherers.mapConcurrent(CONCURRENT_REQUESTS, this::fetch))
             .toList();
+    boolean skipping = after != null || batch.stream().anyMatch(each -> each.failure() != null);
+    after = skipping && batch.size() == BATCH ? batch.getLast().event() : null;
     if (batch.isEmpty()) {
-      return false;
+      return skipping;
     }
     List<Fetched> stored = transaction.execute(_ -> store(batch, now));
     recovered.increment(stored.size());

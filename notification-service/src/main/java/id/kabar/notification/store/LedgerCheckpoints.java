@@ -45,6 +45,15 @@ public class LedgerCheckpoints {
   private static final String READ =
       "select position, ledger_server() as server, coalesce(server, '') as verified from ledger_checkpoint";
 
+  private static final String STATE =
+      """
+      select case when server is null then 'RECONCILIATION_OFF'
+                  when server = ledger_server() then 'VERIFIED'
+                  else 'UNVERIFIED'
+             end
+      from ledger_checkpoint
+      """;
+
   private static final String CONFIRM =
       """
       update ledger_checkpoint
@@ -95,6 +104,12 @@ public class LedgerCheckpoints {
   /** The highest committed position that this instance has seen; zero if none. */
   public long highestSeen() {
     return highestSeen.get();
+  }
+
+  public LedgerState state() {
+    return statements
+        .query(STATE, Map.of(), (row, _) -> LedgerState.valueOf(row.getString(1)))
+        .getFirst();
   }
 
   public Checkpoint read() {

@@ -94,6 +94,7 @@ class ReconciliationCostIT {
         EventStatus.QUEUED,
         expected.withStatus(EventStatus.QUEUED, null, NEW_EVENTS).stream()
             .collect(toMap(ExpectedEvent::eventId, _ -> EventStatus.DISCARDED)));
+    expected.reopenUnsent();
     expected.prune();
     expected.balance(Instant.now().minus(Duration.ofDays(2)), Instant.now());
     return expected.balance(null, null);

@@ -104,6 +104,10 @@ final class Notifications {
 
   /** Whether emails are sent, as a sentence. */
   static String state(JsonNode provider) {
+    if (provider.path("verifyingLedger").asBoolean(false)
+        && !text(provider, "manual").equals("PAUSED")) {
+      return "Sending is suspended until the ledger is verified, which requires Kafka.";
+    }
     boolean active = text(provider, "gate").equals("OPEN");
     String words =
         switch (text(provider, "manual")) {

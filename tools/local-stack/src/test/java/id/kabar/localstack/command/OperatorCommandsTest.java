@@ -83,6 +83,7 @@ class OperatorCommandsTest {
       textBlock =
           """
           {"gate":"OPEN","manual":"AUTOMATIC"} | Sending is active.
+          {"gate":"OPEN","manual":"FORCED","verifyingLedger":true} | Sending is suspended until the ledger is verified, which requires Kafka.
           {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they move"} | Sending is paused by dewi: they move
           {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | Sending is forced by dewi: it works
           {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: the provider is unavailable.
