@@ -25,7 +25,8 @@ reports() { find . -path '*/target/*-reports/TEST-*.xml' "$@"; }
 # Maven continues after a failed test, so that a retryable failure does not skip the modules that depend on it.
 maven_verify() {
   local selection=() code
-  [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false -Dspotless.skip)
+  [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false -Dspotless.skip
+    -Dmaven.compiler.useIncrementalCompilation=false) # the first stage has compiled and checked everything
   shift 2
   reports -delete
   ./mvnw verify -B -ntp -Dmaven.test.failure.ignore "${selection[@]}" "$@" 2>&1 | tee "$scratch/maven.log"
