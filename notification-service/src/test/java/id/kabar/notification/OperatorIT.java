@@ -69,7 +69,7 @@ class OperatorIT extends RunningService {
           POST | /dead-letters/replay           | {"cause":"BAD"}  | 400 | bad-request        | cause: expected one of [POISON
           POST | /dead-letters/replay           | {"limit":10001}  | 400 | bad-request        | between 1 and 10000
           POST | /dead-letters/replay           | {"perSecond":0}  | 400 | bad-request        | between 1 and 500
-          POST | /dead-letters/replay           | {"ids":[]}       | 400 | bad-request        | ids: between 1
+          POST | /dead-letters/replay           | {"ids":[]}       | 400 | bad-request        | ids: must be between 1
           POST | /dead-letters/discard          | {}               | 400 | bad-request        | reason
           GET  | /dead-letters/jobs?limit=0     |                  | 400 | bad-request        | between 1 and 100
           GET  | /dead-letters/jobs/9999999     |                  | 404 | no-such-replay     | 9999999

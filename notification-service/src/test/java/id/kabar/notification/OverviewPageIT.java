@@ -139,6 +139,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
 
   @Test
   void showsTheBalanceOfAChosenPeriod() {
+    jdbc.sql("truncate expected_event, expected_event_count").update(); // rows of other tests
     jdbc.sql(
             """
             insert into expected_event (event_id, order_id, occurred_at, type, status)

@@ -36,7 +36,7 @@ class CannotSettleIT {
       awaitRoundsInVain(relay);
 
       assertThat(topic.ids()).doesNotHaveDuplicates();
-      assertThat(relay.database.outage().reason()).contains("nothing is published", reason);
+      assertThat(relay.database.outage().reason()).contains("publishing is suspended", reason);
 
       outbox.execute(mends);
       outbox.awaitPublished();

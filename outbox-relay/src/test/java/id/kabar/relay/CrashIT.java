@@ -74,7 +74,7 @@ class CrashIT {
       outbox.awaitPublished();
 
       frozen.thaw();
-      await().until(() -> frozen.hasLogged("PostgreSQL does not answer"));
+      await().until(() -> frozen.hasLogged("PostgreSQL is unavailable"));
     }
     assertThat(topic.ids()).containsExactly(event);
     assertThat(outbox.archived()).isEqualTo(1);
