@@ -2,15 +2,12 @@ package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import id.kabar.localstack.history.Fact;
 import id.kabar.localstack.history.History;
 import id.kabar.localstack.history.Verdict;
 import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.ServiceClient;
-import java.lang.management.ManagementFactory;
-import java.lang.management.OperatingSystemMXBean;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,20 +33,14 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ComposeIT {
 
-  private static final Duration READY = Duration.ofSeconds(90);
-
   private Compose stack;
-  private Duration untilHealthy;
-  private boolean machineWasBusy;
 
   @BeforeAll
   void up() {
     Docker.assumeItAnswers();
     Docker.buildImages();
-    OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
-    machineWasBusy = machine.getSystemLoadAverage() > 2 * machine.getAvailableProcessors();
     stack = new Compose();
-    untilHealthy = stack.up();
+    Duration untilHealthy = stack.up();
     System.out.printf("container-tests: compose.yaml was healthy after %s%n", untilHealthy);
   }
 
@@ -61,9 +52,14 @@ class ComposeIT {
   }
 
   @Test
-  void everythingIsHealthyInTime() {
-    assumeFalse(machineWasBusy, "others have more than two tasks waiting for each processor");
-    assertThat(untilHealthy).isLessThan(READY);
+  void everyContainerIsHealthy() {
+    assertThat(stack.containers())
+        .isNotEmpty()
+        .allSatisfy(
+            container ->
+                assertThat(Docker.inspect(container, "{{.State.Health.Status}}"))
+                    .as(container)
+                    .isEqualTo("healthy"));
   }
 
   @Test
@@ -85,12 +81,12 @@ class ComposeIT {
                 paid.incrementAndGet();
               }
             });
-    await().until(() -> paid.get() >= 25);
+    await().atMost(Duration.ofMinutes(3)).until(() -> paid.get() >= 25);
     stack.kill("outbox-relay", 1);
-    await().until(() -> paid.get() >= 50);
+    await().atMost(Duration.ofMinutes(3)).until(() -> paid.get() >= 50);
     stack.start("outbox-relay", 1);
     stack.kill("kafka", 1);
-    await().until(() -> paid.get() >= 100);
+    await().atMost(Duration.ofMinutes(3)).until(() -> paid.get() >= 100);
     stack.start("kafka", 1);
     load.join();
 

@@ -21,7 +21,11 @@ class ChaosIT {
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .contains("is killed", "8 orders, 8 paid", "8 emails: 8 sent", "PASS kill-relay on local");
+        .contains(
+            "Killed outbox-relay#1",
+            "8 orders, 8 paid",
+            "8 emails: 8 sent",
+            "PASS kill-relay on local");
     assertThat(kabar.stack().instance(RELAY).isAlive()).isTrue();
   }
 

@@ -143,7 +143,9 @@ final class Kabar implements AutoCloseable {
   void heal() {
     stack.instances().values().forEach(ServerProcess::thaw);
     for (Service service : Service.values()) {
-      stack.start(service.label());
+      if (!service.scalable()) {
+        stack.start(service.label());
+      }
     }
     scale(RELAY, 2);
     scale(NOTIFICATION, 1);

@@ -7,16 +7,21 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Customers who place and pay orders in the background, at a steady rate and whether or not earlier
- * ones were served, until it is closed. An order or a payment that is refused is not tried again.
+ * Places and pays orders in the background until it is closed, without retries. It slows down on a
+ * busy machine, so that a failed request is caused by the injected fault and not by overload.
  */
 final class Load implements AutoCloseable {
 
+  /** Fewer than order-service has database connections. */
+  private static final int MAX_IN_FLIGHT = 6;
+
   private final Shop shop;
+  private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
   private final AtomicInteger paid = new AtomicInteger();
   private final Collection<String> refusals = new ConcurrentLinkedQueue<>();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
@@ -48,11 +53,16 @@ final class Load implements AutoCloseable {
   }
 
   private void buy() {
+    if (!permits.tryAcquire()) {
+      return;
+    }
     try {
       shop.buy();
       paid.incrementAndGet();
     } catch (ServerFailed refusal) {
       refusals.add(String.valueOf(refusal.getMessage()));
+    } finally {
+      permits.release();
     }
   }
 }

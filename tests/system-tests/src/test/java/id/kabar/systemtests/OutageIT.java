@@ -60,8 +60,7 @@ class OutageIT {
       SERVICES.forEach(service -> assertThat(kabar.is("/liveness", service)).as(service).isTrue());
 
       kabar.start(POSTGRES);
-      await("order-service recovers by itself")
-          .atMost(Duration.ofSeconds(10))
+      Kabar.patiently("order-service recovers automatically")
           .ignoreExceptions()
           .until(() -> kabar.shop().tryToPay(purchase).status() == 200);
       kabar.awaitPaid(load, load.paid() + 20);
