@@ -129,7 +129,7 @@ final class Broker {
     try {
       return paused.getAsBoolean();
     } catch (DataAccessException e) {
-      log.debug("Whether the outbox is paused cannot be read: {}", e.getMessage());
+      log.debug("Failed to read the outbox's pause state: {}", e.getMessage());
       return false; // most likely a first start, whose tables are still to come
     }
   }

@@ -114,7 +114,9 @@ final class Doorbell implements Runnable {
         }
       }
     } catch (SQLException e) {
-      log.debug("No notifications arrive, the workers poll meanwhile: {}", e.getMessage());
+      log.debug(
+          "Failed to listen for wake-up notifications; falling back to polling: {}",
+          e.getMessage());
     }
     return received;
   }
@@ -126,7 +128,7 @@ final class Doorbell implements Runnable {
       awaitsTest = true;
     } catch (DataAccessException e) {
       awaitsTest = false;
-      log.debug("The test notification could not be sent: {}", e.getMessage());
+      log.debug("Failed to send the test notification: {}", e.getMessage());
     }
   }
 

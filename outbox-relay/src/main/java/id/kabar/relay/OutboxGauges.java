@@ -23,20 +23,20 @@ record OutboxGauges(OutboxMonitor monitor, Doorbell doorbell) implements MeterBi
         .baseUnit("seconds")
         .register(meters);
     gauge("outbox.paused", status -> status.pausedSince() == null ? 0 : 1)
-        .description("Whether an operator has stopped all relays")
+        .description("1 while an operator has paused all relays")
         .register(meters);
     gauge("outbox.replays", OutboxStatus::replays).description("Running replays").register(meters);
     gauge("outbox.dead.tuples", OutboxStatus::deadRows)
         .description("Rows of published events that PostgreSQL has not vacuumed yet")
         .register(meters);
     gauge("outbox.oldest.xmin.age", OutboxStatus::oldestXminAge)
-        .description("Transactions since the oldest one or the oldest snapshot began")
+        .description("Age of the oldest open transaction or snapshot, in transactions")
         .register(meters);
     gauge("outbox.archive.days.ahead", OutboxStatus::archiveDaysAhead)
         .description("Days after today that have an archive partition")
         .register(meters);
     Gauge.builder("outbox.doorbell.deaf", doorbell, bell -> bell.isDeaf() ? 1 : 0)
-        .description("Whether the relay does not receive its own test notification")
+        .description("1 while wake-up notifications do not arrive")
         .register(meters);
   }
 

@@ -45,15 +45,15 @@ record RelayHealthIndicator(
     if (deaf) {
       health.withDetail(
           "doorbell",
-          "The relay does not receive its own test notification: new events wait for the poll, see"
-              + " relay.doorbell");
+          "The relay does not receive its own test notification: new events wait for the next poll; see"
+              + " relay.wake-up.*");
     }
     if (outbox != null && outbox.archiveDaysAhead() < FEW_DAYS) {
       health.withDetail(
           "archive",
           "only "
               + outbox.archiveDaysAhead()
-              + " days have partitions: published events will go to its default partition");
+              + " days have partitions: published events will go to the archive's default partition");
     }
     return health.build();
   }
@@ -69,7 +69,7 @@ record RelayHealthIndicator(
           .down()
           .withDetail(
               "reason",
-              "Work is due for "
+              "Events have been due for "
                   + outbox.oldestDue().toSeconds()
                   + " s, but nothing was published for "
                   + idle.toSeconds()

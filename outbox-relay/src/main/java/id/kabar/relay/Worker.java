@@ -98,7 +98,7 @@ final class Worker implements Runnable {
       database.answered();
       return pace;
     } catch (Outbox.SettlementMismatch e) {
-      log.error("Rolled back, the events will be sent again: {}", e.getMessage());
+      log.error("Rolled back the batch; its events will be published again: {}", e.getMessage());
     } catch (SQLException e) {
       if (stop.getCount() > 0) {
         database.missed(reason(e));
@@ -162,7 +162,7 @@ final class Worker implements Runnable {
       try {
         lost.close();
       } catch (SQLException e) {
-        log.debug("A lost session could not be closed", e);
+        log.debug("Failed to close a broken database session", e);
       }
     }
   }

@@ -37,7 +37,7 @@ class RelayHealthIndicatorTest {
 
     assertThat(health.getStatus()).isEqualTo(Status.DOWN);
     assertThat(health.getDetails().get("reason"))
-        .isEqualTo("Work is due for 80 s, but nothing was published for 90 s");
+        .isEqualTo("Events have been due for 80 s, but nothing was published for 90 s");
   }
 
   @Test

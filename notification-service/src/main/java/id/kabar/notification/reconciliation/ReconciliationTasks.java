@@ -84,7 +84,7 @@ class ReconciliationTasks implements SmartLifecycle {
     try {
       task.run();
       if (failures.remove(name) != null) {
-        log.info("Able to {} again", name);
+        log.info("Reconciliation task recovered: {}", name);
       }
     } catch (RuntimeException e) {
       String failure = "Failed to " + name + ": " + Reconciler.causeOf(e);

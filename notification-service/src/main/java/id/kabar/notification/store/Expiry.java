@@ -54,7 +54,7 @@ public class Expiry {
            origin_topic, origin_partition, origin_offset, origin_at, record_key, payload, headers)
       select 'event:' || event_id, event_id, order_id,
              case when unsafe then 'OUTCOME_UNKNOWN' else 'PROVIDER_UNAVAILABLE' end,
-             'the provider was unavailable for longer than notification.outage.hold', 'OPEN',
+             'the provider was unavailable for longer than notification.outage.dead-letter-after', 'OPEN',
              attempts, first_failed_at, now(),
              origin_topic, origin_partition, origin_offset, origin_at, record_key, payload, headers
       from removed

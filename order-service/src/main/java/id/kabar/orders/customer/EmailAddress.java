@@ -129,7 +129,7 @@ public record EmailAddress(@JsonValue String value) {
     if (!quoted && (name.startsWith(".") || name.contains(".."))) {
       throw new InvalidValue(
           "must not have a dot at its start, or two in a row, before the @; if the mailbox is"
-              + " really called so, put that part in quotes: \"ani..wijaya\"@example.com");
+              + " spelled that way, put that part in quotes: \"ani..wijaya\"@example.com");
     }
   }
 

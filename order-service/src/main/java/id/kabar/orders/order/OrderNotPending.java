@@ -25,7 +25,7 @@ final class OrderNotPending extends ErrorResponseException {
     }
     ProblemDetail problem =
         Problem.ORDER_ALREADY_PAID.detail(
-            "Order %s is PAID since %s. This request changed nothing."
+            "Order %s has been PAID since %s. This request changed nothing."
                 .formatted(order.id(), order.paidAt()));
     problem.setProperty("paidAt", order.paidAt());
     return problem;

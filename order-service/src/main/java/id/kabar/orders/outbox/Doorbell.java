@@ -163,7 +163,8 @@ class Doorbell {
     } catch (SQLException | RuntimeException lost) {
       if (working) {
         log.warn(
-            "Failed to send a wake-up notification; relays poll meanwhile: {}", lost.getMessage());
+            "Failed to send a wake-up notification; relays fall back to polling: {}",
+            lost.getMessage());
       }
       working = false;
       losses.increment();

@@ -86,7 +86,7 @@ class OrderPaymentsIT {
     assertThat(again.status()).isEqualTo(409);
     assertThat(again.type()).isEqualTo("order-already-paid");
     assertThat(again.text("paidAt")).isEqualTo(paidAt);
-    assertThat(again.text("detail")).contains("is PAID since " + paidAt);
+    assertThat(again.text("detail")).contains("has been PAID since " + paidAt);
     assertThat(shop.cancel(cancelled).type()).isEqualTo("order-already-cancelled");
     assertThat(shop.pay(cancelled).type()).isEqualTo("order-not-pending");
     assertThat(shop.cancel(paid).type()).isEqualTo("order-not-pending");

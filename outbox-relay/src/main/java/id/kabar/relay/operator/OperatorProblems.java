@@ -37,7 +37,7 @@ class OperatorProblems {
    */
   static String requireReason(@Nullable String reason, String why) {
     if (reason == null || reason.isBlank()) {
-      throw problem(HttpStatus.BAD_REQUEST, "reason-missing", why + ": give a reason");
+      throw problem(HttpStatus.BAD_REQUEST, "reason-missing", why + ": a reason is required");
     }
     return reason;
   }
@@ -57,13 +57,13 @@ class OperatorProblems {
     String text =
         switch (e.getCause()) {
           case UnrecognizedPropertyException unknown ->
-              "There is no field "
+              "Unknown field "
                   + unknown.getPropertyName()
-                  + "; there are "
+                  + "; the known fields are "
                   + unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
           case MismatchedInputException wrong when !wrong.getPath().isEmpty() ->
               wrong.getPath().getLast().getPropertyName()
-                  + " must be like "
+                  + " must be a value such as "
                   + example(wrong.getTargetType());
           case null, default -> "The body must be a JSON object, such as {\"dryRun\": true}";
         };

@@ -47,13 +47,13 @@ enum Mode {
         case "containers" -> new Decision(CONTAINERS, reason);
         default ->
             throw new IllegalArgumentException(
-                "-D%s=%s is unknown: say embedded or containers".formatted(PROPERTY, wanted));
+                "-D%s=%s is unknown: use embedded or containers".formatted(PROPERTY, wanted));
       };
     }
     return dockerAnswers.getAsBoolean()
         ? new Decision(
-            CONTAINERS, "a Docker engine answers; -D%s=embedded avoids it".formatted(PROPERTY))
-        : new Decision(EMBEDDED, "no Docker engine answers");
+            CONTAINERS, "Docker is available; -D%s=embedded avoids it".formatted(PROPERTY))
+        : new Decision(EMBEDDED, "Docker is unavailable");
   }
 
   /** A cheap look, because Testcontainers searches long and loudly where there is no engine. */

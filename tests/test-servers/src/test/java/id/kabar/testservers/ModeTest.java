@@ -12,11 +12,11 @@ class ModeTest {
     assertThat(Mode.decide(null, () -> true).announce("Kafka", "localhost:1"))
         .isEqualTo(
             "test-servers: Kafka is a container at localhost:1"
-                + " (a Docker engine answers; -Dkabar.test-servers=embedded avoids it)");
+                + " (Docker is available; -Dkabar.test-servers=embedded avoids it)");
     assertThat(Mode.decide("", () -> false).announce("Kafka", "localhost:1"))
         .isEqualTo(
             "test-servers: Kafka is a process of its own at localhost:1"
-                + " (no Docker engine answers)");
+                + " (Docker is unavailable)");
   }
 
   @Test
@@ -24,7 +24,7 @@ class ModeTest {
     assertThat(Mode.decide("embedded", ModeTest::unexpected).mode()).isEqualTo(Mode.EMBEDDED);
     assertThat(Mode.decide("containers", ModeTest::unexpected).mode()).isEqualTo(Mode.CONTAINERS);
     assertThatThrownBy(() -> Mode.decide("docker", ModeTest::unexpected))
-        .hasMessage("-Dkabar.test-servers=docker is unknown: say embedded or containers");
+        .hasMessage("-Dkabar.test-servers=docker is unknown: use embedded or containers");
   }
 
   private static boolean unexpected() {

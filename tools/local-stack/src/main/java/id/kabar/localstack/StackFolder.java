@@ -99,7 +99,7 @@ public record StackFolder(Path home) {
           try (Stream<Path> entries = Files.list(home)) {
             if (entries.findAny().isPresent()) {
               throw new ServerFailed(
-                  "%s is not empty and holds no data of Kabar. Choose another folder with --data."
+                  "%s is not empty and is not a Kabar data folder. Choose another folder with --data."
                       .formatted(home));
             }
           }
@@ -110,7 +110,7 @@ public record StackFolder(Path home) {
   /** Deletes the folder; one that was never claimed is left alone. */
   void wipe() {
     if (Files.exists(home) && !Files.exists(home.resolve(MARK))) {
-      throw new ServerFailed("%s holds no data of Kabar; nothing was deleted.".formatted(home));
+      throw new ServerFailed("%s is not a Kabar data folder; nothing was deleted.".formatted(home));
     }
     with("", PathUtils::delete);
   }

@@ -35,7 +35,7 @@ class StackFolderTest {
     StackFolder folder = new StackFolder(home);
 
     assertThatThrownBy(folder::claim)
-        .hasMessageContaining("is not empty and holds no data of Kabar");
+        .hasMessageContaining("is not empty and is not a Kabar data folder");
     assertThatThrownBy(folder::wipe).hasMessageContaining("nothing was deleted");
     assertThat(letter).exists();
   }

@@ -86,7 +86,7 @@ public final class OutboxHeaders<R extends ConnectRecord<R>> implements Transfor
     Header header = headers.lastWithName(name);
     if (header == null || header.value() == null) {
       throw new DataException(
-          "No header '%s': give the event router the placements that connector.json has"
+          "No header '%s': configure the event router's field placements as in connector.json"
               .formatted(name));
     }
     return header.value().toString();
@@ -106,7 +106,7 @@ public final class OutboxHeaders<R extends ConnectRecord<R>> implements Transfor
             ConfigDef.Type.LIST,
             List.of(),
             ConfigDef.Importance.LOW,
-            "Each event type's ce_type, as the relay's settings relay.types have it: TYPE=CE_TYPE,…");
+            "The ce_type of each event type, as in the setting relay.types: TYPE=CE_TYPE,…");
   }
 
   @Override

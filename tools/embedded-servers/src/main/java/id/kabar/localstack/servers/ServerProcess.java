@@ -138,11 +138,11 @@ public abstract class ServerProcess implements AutoCloseable {
       Process ours = child;
       String code = ours == null ? "" : " with exit code " + ours.onExit().join().exitValue();
       throw new ServerStartFailed(
-          "%s ended while starting%s. %s".formatted(name, code, LogTail.quote(log)));
+          "%s failed to start%s. %s".formatted(name, code, LogTail.quote(log)));
     }
     if (!ready) {
       throw new ServerStartFailed(
-          "%s (process %s) runs but is not ready after %s s. %s"
+          "%s (process %s) is running but is not ready after %s s. %s"
               .formatted(name, started.pid(), READY_TIMEOUT.toSeconds(), LogTail.quote(log)));
     }
   }

@@ -30,7 +30,7 @@ class ServerProcessTest {
 
     assertThatThrownBy(server::start)
         .isInstanceOf(ServerFailed.class)
-        .hasMessageContaining("shell ended while starting with exit code 7")
+        .hasMessageContaining("shell failed to start with exit code 7")
         .hasMessageContaining("no luck today")
         .hasMessageContaining(folder.resolve("shell.log").toString());
   }

@@ -129,7 +129,7 @@ final class Notifications {
 
   private static String whyTheyWait(JsonNode provider) {
     if (provider.path("givingUp").asBoolean(false)) {
-      return "The provider has been unavailable since {since}, longer than notification.outage.hold. Waiting emails become dead letters and are sent automatically when it recovers.";
+      return "The provider has been unavailable since {since}, longer than notification.outage.dead-letter-after. Waiting emails become dead letters and are sent automatically when it recovers.";
     }
     String reason =
         switch (text(provider, "reason")) {

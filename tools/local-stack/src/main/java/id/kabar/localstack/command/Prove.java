@@ -115,8 +115,7 @@ final class Prove implements Callable<Integer> {
     Proof proof = PROOFS.get(name);
     if (proof == null) {
       throw new IllegalArgumentException(
-          "There is no proof '%s'. There are: %s."
-              .formatted(name, String.join(", ", PROOFS.keySet())));
+          "Unknown proof '%s'. Available: %s.".formatted(name, String.join(", ", PROOFS.keySet())));
     }
     return proof;
   }

@@ -36,7 +36,7 @@ class UpIT {
 
     assertThat(up.code()).isEqualTo(1);
     assertThat(up.errors())
-        .contains("email-stub ended while starting with exit code 1", "corrupt jarfile")
+        .contains("email-stub failed to start with exit code 1", "corrupt jarfile")
         .contains(data().resolve("logs/email-stub.log").toString());
     assertNothingRuns();
   }
