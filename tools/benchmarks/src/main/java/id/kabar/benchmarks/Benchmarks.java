@@ -136,6 +136,7 @@ final class Benchmarks implements Callable<Integer> {
             proven &= measure(load.getKey(), arm, bench, report);
           }
         }
+        load.getKey().finish();
       }
     }
     System.out.printf("Report: %s, logs: %s%n", folder.resolve("report.md"), logs);

@@ -27,7 +27,7 @@ import org.apache.kafka.common.config.TopicConfig;
 public final class Servers implements AutoCloseable {
 
   /** Beside fsync and synchronous_commit, which are on; the same for every arm. */
-  static final Map<String, String> SETTINGS =
+  public static final Map<String, String> SETTINGS =
       Map.of(
           "shared_buffers", "2GB",
           "max_wal_size", "4GB",
@@ -54,6 +54,7 @@ public final class Servers implements AutoCloseable {
     kafka =
         new KafkaServer(
             folder.resolve("kafka"), Ports.free(), Ports.free(), folder.resolve("kafka.log"));
+    kafka.useOptimizingCompiler();
     List.of(postgres, decoding, kafka).forEach(ServerProcess::diesWithThisJvm);
   }
 

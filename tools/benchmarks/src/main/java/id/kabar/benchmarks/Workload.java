@@ -1,6 +1,7 @@
 package id.kabar.benchmarks;
 
 import id.kabar.benchmarks.report.Sample;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,4 +32,7 @@ public interface Workload {
 
   /** Measures the arm once; databases that it takes from the servers are dropped afterwards. */
   Sample run(String arm, Bench bench) throws Exception;
+
+  /** Stops whatever was kept running between the runs. */
+  default void finish() throws IOException {}
 }

@@ -1,43 +1,32 @@
 package id.kabar.benchmarks.payments;
 
 import id.kabar.benchmarks.Bench;
-import id.kabar.benchmarks.CpuTime;
 import id.kabar.benchmarks.Workload;
-import id.kabar.benchmarks.report.Latencies;
 import id.kabar.benchmarks.report.Sample;
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.localstack.servers.OsProcess;
+import id.kabar.localstack.servers.Programs;
+import id.kabar.localstack.servers.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The whole way of an order: how many a second, what each costs, and how long its email takes. */
+/** Throughput, cost and latency from order to email. A variant stays warm between its runs. */
 public final class Pipeline implements Workload {
 
-  /** A checkout of another version whose services are built: one more arm. */
+  /** A checkout of another version, with its services built. */
   private static final @Nullable String BEFORE = System.getenv("KABAR_BENCH_BEFORE");
 
-  private static final int CALLERS = 16;
-  private static final int STEADY_RATE = 100;
+  private static final Duration WARM_UP_STEP = Duration.ofSeconds(20);
+  private static final int SLOW_PROVIDER_MILLIS = 100;
 
-  /** A generator later than this sends bursts, and no rate. */
-  private static final double LATEST_MILLIS = 20;
-
-  private static final Duration RUN_IN = Duration.ofSeconds(20);
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private final Map<Variant, Shop> shops = new EnumMap<>(Variant.class);
 
   @Override
   public String name() {
@@ -47,145 +36,136 @@ public final class Pipeline implements Workload {
   @Override
   public String description() {
     return """
-    Orders are placed, paid and mailed by processes with the flags of ./kabar up, all on this machine. First, %d clients \
-    submit orders back to back: orders/s is measured up to the last email, and \
-    CPU time is per order. Then, at a fixed %d orders per second, latency is measured from the payment's response \
-    to the provider's acceptance. `simple` is one application with a scheduled relay and one email at a time per \
-    partition, `before` the checkout in KABAR_BENCH_BEFORE.\
+    wrk places and pays orders on 16 connections; rates are measured up to the last email. Latency runs from an order's \
+    `paid_at` to the provider's acceptance, at half of the variant's own saturation rate and for lone orders. `slow` is a \
+    provider that takes %d ms. `before` is the checkout in KABAR_BENCH_BEFORE.\
     """
-        .formatted(CALLERS, STEADY_RATE);
+        .formatted(SLOW_PROVIDER_MILLIS);
   }
 
   @Override
   public List<String> arms() {
-    return BEFORE == null ? List.of("kabar", "simple") : List.of("kabar", "before", "simple");
+    return Stream.of(Variant.values())
+        .filter(variant -> variant != Variant.BEFORE || BEFORE != null)
+        .map(Variant::label)
+        .toList();
   }
 
   @Override
   public int seconds(Plan plan) {
-    return (int) plan.steady().multipliedBy(2).plus(RUN_IN).toSeconds() + 60;
+    return (int) plan.steady().multipliedBy(7).toSeconds() + 120;
   }
 
   @Override
   public Sample run(String arm, Bench bench) throws Exception {
-    try (Shop shop = open(arm, bench)) {
-      closedLoop(shop, RUN_IN);
-      awaitMailed(shop, Map.of());
-      Sample sample = new Sample();
-      throughput(shop, bench.steady(), sample);
-      latency(shop, bench.steady(), sample);
-      return sample;
+    Sample sample = new Sample();
+    if (!Programs.isInstalled("wrk")) {
+      return sample.refuse("this workload needs wrk; install it and put it on the PATH");
     }
+    Shop shop = warm(Variant.named(arm), bench);
+    shop.delayProvider(0);
+    Sample twoCalls = throughput(bench, shop, 2, "two-calls");
+    sample.include("two calls", twoCalls);
+    if (shop.hasPaymentsRoute()) {
+      sample.include("one call", throughput(bench, shop, 1, "one-call"));
+    }
+    sample.include("half load", latency(bench, shop, Load.at(twoCalls.figure("orders/s") / 2)));
+    sample.include("lone orders", latency(bench, shop, Load.LONE_ORDERS));
+    shop.delayProvider(SLOW_PROVIDER_MILLIS);
+    Sample slow = throughput(bench, shop, 2, "slow");
+    sample.include("slow", slow);
+    sample.include("slow, half load", latency(bench, shop, Load.at(slow.figure("orders/s") / 2)));
+    return sample.include("memory MB", memory(shop));
   }
 
-  private static Shop open(String arm, Bench bench) throws Exception {
-    return switch (arm) {
-      case "simple" -> Shops.simple(bench);
-      case "before" -> Shops.kabar(bench, Path.of(String.valueOf(BEFORE)));
-      default -> Shops.kabar(bench, null);
-    };
+  private Shop warm(Variant variant, Bench bench) throws Exception {
+    Shop shop = shops.get(variant);
+    if (shop == null) {
+      Path services =
+          variant == Variant.BEFORE && BEFORE != null ? Path.of(BEFORE) : bench.checkout();
+      shop = new ShopLauncher(bench, variant, services).start();
+      shops.put(variant, shop);
+      warmUp(bench, shop);
+    }
+    return shop;
   }
 
-  private static void throughput(Shop shop, Duration length, Sample sample) throws Exception {
-    double before = CpuTime.of(shop.processes());
+  private static void warmUp(Bench bench, Shop shop) {
+    WarmUp warmUp = new WarmUp();
+    for (int step = 0; step < bench.full(20, 1) && !warmUp.isSteady(); step++) {
+      if (shop.hasPaymentsRoute()) {
+        rate(bench, shop, Load.saturating(1), WARM_UP_STEP.dividedBy(4));
+      }
+      warmUp.add(rate(bench, shop, Load.saturating(2), WARM_UP_STEP));
+    }
+    System.out.printf(
+        "Warm-up of %s in orders/s, %s: %s%n",
+        shop.variant().label(), warmUp.isSteady() ? "steady" : "not yet steady", warmUp);
+  }
+
+  /** Ignores failed requests: a cold service may reject some. */
+  private static double rate(Bench bench, Shop shop, Load load, Duration length) {
+    shop.clearEmails();
     Instant start = Instant.now();
-    Map<String, Instant> paid = closedLoop(shop, length);
-    Map<String, Instant> mailed = awaitMailed(shop, paid);
-    Instant last =
-        paid.keySet().stream().map(mailed::get).max(Instant::compareTo).orElse(Instant.MAX);
-    sample.put("orders/s", paid.size() / (Duration.between(start, last).toMillis() / 1e3));
-    double seconds = CpuTime.of(shop.processes()) - before;
-    sample.put("CPU ms/order", seconds * 1e3 / paid.size());
+    shop.awaitEmails(load.run(bench.checkout(), shop, length).paid());
+    return shop.awaitMailedSince(start).perSecond();
   }
 
-  /** Orders come when they are due, whether or not earlier ones were served. */
-  private static void latency(Shop shop, Duration length, Sample sample) throws Exception {
-    double[] late = new double[(int) (STEADY_RATE * length.toSeconds())];
-    Map<String, Instant> paid = new ConcurrentHashMap<>();
-    ServiceClient orders = ServiceClient.of(shop.orders());
-    long start = System.nanoTime();
-    try (ExecutorService customers = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < late.length; i++) {
-        int number = i;
-        long due = start + number * 1_000_000_000L / STEADY_RATE;
-        Polling.pauseUntil(due);
-        var _ =
-            customers.submit(
-                () -> {
-                  late[number] = (System.nanoTime() - due) / 1e6;
-                  return paid.put(buy(orders, address(number)), Instant.now());
-                });
-      }
-    }
-    Map<String, Instant> mailed = awaitMailed(shop, paid);
-    Latencies emails =
-        new Latencies(
-            paid.entrySet().stream()
-                .mapToDouble(
-                    one -> Duration.between(one.getValue(), mailed.get(one.getKey())).toNanos())
-                .map(nanos -> Math.max(0, nanos / 1e6)) // the email may be there before the answer
-                .toArray());
-    sample.put("pay to email p50 ms", emails.at(0.5)).put("pay to email p99 ms", emails.at(0.99));
-    if (paid.size() < late.length) {
-      sample.refuse("%d of %d orders failed".formatted(late.length - paid.size(), late.length));
-    }
-    double latest = new Latencies(late).at(0.99);
-    if (latest > LATEST_MILLIS) {
-      sample.refuse("1%% of the orders started at least %.0f ms late".formatted(latest));
-    }
+  private static Sample throughput(Bench bench, Shop shop, int calls, String profile)
+      throws SQLException, IOException {
+    shop.awaitReconciled();
+    shop.clearEmails();
+    StatementCounts statements = StatementCounts.fromNow(shop.postgres());
+    Map<String, Double> before = shop.cpuSeconds();
+    Instant start = Instant.now();
+
+    Load.Result client = Load.saturating(calls).run(bench.checkout(), shop, bench.steady());
+    shop.awaitEmails(client.paid());
+    shop.awaitReconciled();
+
+    Map<String, Double> cpu = shop.cpuSeconds();
+    before.forEach((role, seconds) -> cpu.merge(role, -seconds, Double::sum));
+    cpu.put("client", client.cpuSeconds());
+    cpu.put("total", cpu.values().stream().mapToDouble(Double::doubleValue).sum());
+    Shop.Mailed mailed = shop.awaitMailedSince(start);
+    Sample sample = sample(client, mailed);
+    cpu.forEach(
+        (role, seconds) -> sample.put(role + " CPU ms/order", seconds * 1e3 / mailed.orders()));
+    statements.report(mailed.orders(), sample, shop.folder().resolve(profile + ".csv"));
+    return sample;
   }
 
-  /** Places an order and pays it; returns its id. */
-  static String buy(ServiceClient orders, String address) {
-    Map<String, Object> order = Map.of("customerEmail", address, "totalAmount", 15_000_000);
-    String id = orders.post("/orders", order).required("id").asString();
-    orders.post("/orders/%s/pay".formatted(id), null);
-    return id;
+  private static Sample latency(Bench bench, Shop shop, Load load) {
+    shop.clearEmails();
+    Instant start = Instant.now();
+    Load.Result client = load.run(bench.checkout(), shop, bench.steady());
+    shop.awaitEmails(client.paid());
+    Shop.Mailed mailed = shop.awaitMailedSince(start);
+    return sample(client, mailed)
+        .put("p50 ms", mailed.latencies().at(0.5))
+        .put("p99 ms", mailed.latencies().at(0.99));
   }
 
-  private static String address(int customer) {
-    return "customer%d@example.com".formatted(customer);
+  private static Sample sample(Load.Result client, Shop.Mailed mailed) {
+    Sample sample = new Sample().put("orders/s", mailed.perSecond());
+    return client.failed() == 0 ? sample : sample.refuse(client.failed() + " requests failed");
   }
 
-  /** Returns when each order was paid. */
-  private static Map<String, Instant> closedLoop(Shop shop, Duration length)
-      throws ExecutionException, InterruptedException {
-    Map<String, Instant> paid = new ConcurrentHashMap<>();
-    AtomicInteger numbers = new AtomicInteger();
-    ServiceClient orders = ServiceClient.of(shop.orders());
-    long end = System.nanoTime() + length.toNanos();
-    List<Future<?>> callers = new ArrayList<>();
-    try (ExecutorService threads = Executors.newFixedThreadPool(CALLERS)) {
-      for (int caller = 0; caller < CALLERS; caller++) {
-        callers.add(
-            threads.submit(
-                () -> {
-                  while (System.nanoTime() < end) {
-                    paid.put(buy(orders, address(numbers.incrementAndGet())), Instant.now());
-                  }
-                  return null;
-                }));
-      }
+  /** Of the largest instance in each role, without shared memory and mapped files. */
+  private static Sample memory(Shop shop) {
+    Sample sample = new Sample();
+    for (ServerProcess server : shop.processes()) {
+      long bytes = server.process().map(OsProcess::privateMemory).orElseThrow();
+      sample.figures().merge(server.name(), bytes / 1_048_576.0, Math::max);
     }
-    for (Future<?> caller : callers) {
-      caller.get(); // a failure ends the measurement
-    }
-    return paid;
+    return sample;
   }
 
-  /** Waits until all of these have their email; with none of them, until no more emails come. */
-  private static Map<String, Instant> awaitMailed(Shop shop, Map<String, Instant> paid)
-      throws SQLException, InterruptedException, IOException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    Map<String, Instant> mailed = Map.of();
-    while (System.nanoTime() < deadline) {
-      int earlier = mailed.size();
-      mailed = shop.mailed();
-      if (paid.isEmpty() ? mailed.size() == earlier : mailed.keySet().containsAll(paid.keySet())) {
-        return mailed;
-      }
-      TimeUnit.MILLISECONDS.sleep(paid.isEmpty() ? 2_000 : 500);
+  @Override
+  public void finish() throws IOException {
+    for (Shop shop : shops.values()) {
+      shop.close();
     }
-    throw new IOException("emails are missing after " + PATIENCE.toMinutes() + " minutes");
+    shops.clear();
   }
 }

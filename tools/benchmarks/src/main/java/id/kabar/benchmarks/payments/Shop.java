@@ -1,46 +1,137 @@
 package id.kabar.benchmarks.payments;
 
+import id.kabar.benchmarks.CpuTime;
+import id.kabar.benchmarks.report.Latencies;
+import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.localstack.servers.ServiceClient;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.apache.commons.io.file.PathUtils;
 
 /**
- * Takes orders over HTTP, and sends the customer of each paid one an email.
+ * A running system that takes orders over HTTP and sends an email for each payment.
  *
- * @param processes all it consists of
- * @param results of the database that remembers the emails, with its user
- * @param stop ends all that was started for it
+ * @param processes named by their role, which replicas share
  */
 record Shop(
-    URI orders, Collection<ServerProcess> processes, String results, String user, Runnable stop)
+    Variant variant,
+    URI orders,
+    ServiceClient provider,
+    PostgresServer postgres,
+    List<ServerProcess> processes,
+    Path folder)
     implements AutoCloseable {
 
-  /** When the provider accepted the email of each order. */
-  Map<String, Instant> mailed() throws SQLException {
-    Map<String, Instant> mailed = new HashMap<>();
-    try (Connection connection = DriverManager.getConnection(results, user, user);
-        Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "select order_id, sent_at from processed_event where state = 'SENT'")) {
-      while (rows.next()) {
-        mailed.put(rows.getObject(1, UUID.class).toString(), rows.getTimestamp(2).toInstant());
-      }
-    }
-    return mailed;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /** The orders that were paid in a period, all of them mailed. */
+  record Mailed(int orders, double perSecond, Latencies latencies) {}
+
+  boolean hasPaymentsRoute() {
+    return ServiceClient.of(orders).call("POST", "/payments", Map.of()).status() != 404;
   }
 
+  void delayProvider(int millis) {
+    Object faults = millis == 0 ? List.of() : Map.of("mode", "delay", "delayMillis", millis);
+    provider.call("PUT", "/__admin/faults", faults).orFail();
+  }
+
+  void clearEmails() {
+    provider.call("DELETE", "/__admin/inbox", null).orFail();
+  }
+
+  int emails() {
+    return provider.get("/__admin/inbox?countsOnly=true").required("accepted").asInt();
+  }
+
+  void awaitEmails(int count) {
+    await(count + " emails", () -> emails() >= count);
+  }
+
+  /** Reconciliation runs some seconds behind, and its cost belongs to the same orders. */
+  void awaitReconciled() {
+    if (variant == Variant.KABAR) {
+      Instant now = Instant.now();
+      String sql =
+          """
+          select 'done', succeeded_at from reconciliation
+          where succeeded_at >= ? and not exists (select from expected_event where open)
+          """;
+      await("reconciliation", () -> !times("notifications", sql, now).isEmpty());
+    }
+  }
+
+  Map<String, Double> cpuSeconds() {
+    Map<String, Double> seconds = new LinkedHashMap<>();
+    processes.forEach(each -> seconds.merge(each.name(), CpuTime.of(List.of(each)), Double::sum));
+    return seconds;
+  }
+
+  /** Scans whole tables, so call it outside the measured period. */
+  Mailed awaitMailedSince(Instant start) {
+    Map<String, Instant> paid = new HashMap<>();
+    Map<String, Instant> sent = new HashMap<>();
+    await(
+        "exactly one email per payment",
+        () -> {
+          paid.putAll(times("orders", "select id, paid_at from orders where paid_at >= ?", start));
+          sent.putAll(
+              times(
+                  variant == Variant.SIMPLE ? "orders" : "notifications",
+                  "select order_id, sent_at from processed_event where sent_at >= ?",
+                  start));
+          return sent.keySet().containsAll(paid.keySet()) && emails() == sent.size();
+        });
+    Duration took = Duration.between(start, Collections.max(sent.values()));
+    double[] millis =
+        paid.entrySet().stream()
+            .map(order -> Duration.between(order.getValue(), sent.get(order.getKey())))
+            .mapToDouble(latency -> latency.toNanos() / 1e6)
+            .toArray();
+    return new Mailed(paid.size(), paid.size() * 1e3 / took.toMillis(), new Latencies(millis));
+  }
+
+  private Map<String, Instant> times(String database, String sql, Instant since) {
+    Map<String, Instant> times = new HashMap<>();
+    try (Connection connection = postgres.connect(database);
+        PreparedStatement query = connection.prepareStatement(sql)) {
+      query.setTimestamp(1, Timestamp.from(since));
+      ResultSet rows = query.executeQuery();
+      while (rows.next()) {
+        times.put(rows.getString(1), rows.getTimestamp(2).toInstant());
+      }
+      return times;
+    } catch (SQLException e) {
+      throw new IllegalStateException("Failed to query " + database, e);
+    }
+  }
+
+  private static void await(String what, BooleanSupplier condition) {
+    if (!Polling.until(TIMEOUT, Duration.ofMillis(500), condition)) {
+      throw new IllegalStateException("Timed out waiting for " + what);
+    }
+  }
+
+  /** Keeps the logs. */
   @Override
-  public void close() {
-    stop.run();
+  public void close() throws IOException {
+    processes.reversed().forEach(ServerProcess::stop);
+    PathUtils.delete(folder.resolve("data"));
   }
 }

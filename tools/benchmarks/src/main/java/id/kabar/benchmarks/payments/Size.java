@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** What people wait for, with the usual data and with ten times as much. */
@@ -138,7 +139,9 @@ public final class Size implements Workload {
     double[] millis = new double[20];
     for (int n = 0; n < millis.length; n++) {
       String address = "new%d@example.com".formatted(n);
-      Pipeline.buy(shop, address);
+      Object order = Map.of("customerEmail", address, "totalAmount", 15_000_000);
+      shop.post(
+          "/orders/%s/pay".formatted(shop.post("/orders", order).required("id").asString()), null);
       long paid = System.nanoTime();
       awaitEmail(stack, address);
       millis[n] = (System.nanoTime() - paid) / 1e6;

@@ -72,11 +72,11 @@ public final class Report {
     if (of(section).findAny().isEmpty()) {
       return text.append("Not measured in this run.\n").toString();
     }
-    text.append("| | ").append(String.join(" | ", figures)).append(" |\n|---|");
-    text.append("---|".repeat(figures.size())).append('\n');
-    for (String arm : section.arms()) {
-      text.append("| ").append(arm).append(" |");
-      for (String figure : figures) {
+    text.append("| | ").append(String.join(" | ", section.arms())).append(" |\n|---|");
+    text.append("---|".repeat(section.arms().size())).append('\n');
+    for (String figure : figures) {
+      text.append("| ").append(figure).append(" |");
+      for (String arm : section.arms()) {
         text.append(' ').append(spread(section, arm, figure)).append(" |");
       }
       text.append('\n');
@@ -86,7 +86,7 @@ public final class Report {
         .forEach(
             entry ->
                 text.append(
-                    "\nRefused: %s, repeat %s: %s.\n"
+                    "\nRejected: %s, repeat %s: %s.\n"
                         .formatted(
                             entry.arm(),
                             entry.repeat(),

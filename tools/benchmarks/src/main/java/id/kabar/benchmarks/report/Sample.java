@@ -46,6 +46,13 @@ public final class Sample {
     return this;
   }
 
+  /** Adds the figures and rejections of a part of the run, prefixed with its name. */
+  public Sample include(String name, Sample part) {
+    part.figures.forEach((figure, value) -> put(name + ": " + figure, value));
+    part.refusals.forEach(reason -> refuse(name + ": " + reason));
+    return this;
+  }
+
   /** NaN where it was not measured. */
   public double figure(String name) {
     return figures.getOrDefault(name, Double.NaN);

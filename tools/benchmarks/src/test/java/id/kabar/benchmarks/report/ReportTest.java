@@ -33,7 +33,7 @@ class ReportTest {
 
     assertThat(folder.resolve("report.md"))
         .content()
-        .contains("| machine | any |", "| kabar | 200 [101–300] |", "| rival | – |");
+        .contains("| machine | any |", "| | kabar | rival |", "| events/s | 200 [101–300] | – |");
     assertThat(folder.resolve("results.csv"))
         .content()
         .contains("load,kabar,1,\"events/s\",300.0,", "load,kabar,2,\"events/s\",100.5,");
@@ -45,7 +45,7 @@ class ReportTest {
     report.add("load", "kabar", 2, sample(9_999).refuse("7 of 10 did not arrive"));
 
     assertThat(Files.readString(folder.resolve("report.md")))
-        .contains("| kabar | 300 |", "Refused: kabar, repeat 2: 7 of 10 did not arrive.")
+        .contains("| events/s | 300 |", "Rejected: kabar, repeat 2: 7 of 10 did not arrive.")
         .doesNotContain("9,999");
   }
 

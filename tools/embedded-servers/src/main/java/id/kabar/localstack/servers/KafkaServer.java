@@ -21,6 +21,7 @@ public final class KafkaServer extends ServerProcess {
   private final Path home;
   private final List<Listener> listeners;
   private Map<String, String> overrides = Map.of();
+  private boolean optimizing;
 
   /**
    * Where clients reach the broker; other ports differ where something is in between.
@@ -52,6 +53,11 @@ public final class KafkaServer extends ServerProcess {
   /** Overrides broker settings from the next start on, for example to form a cluster. */
   public void configure(Map<String, String> settings) {
     overrides = Map.copyOf(settings);
+  }
+
+  /** Trades a slower start for the throughput of a production broker. */
+  public void useOptimizingCompiler() {
+    optimizing = true;
   }
 
   public String bootstrapServers() {
@@ -115,7 +121,7 @@ public final class KafkaServer extends ServerProcess {
         "-Xms64m",
         "-Xmx256m",
         "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
+        "-XX:TieredStopAtLevel=" + (optimizing ? 4 : 1),
         "-Xshare:auto",
         "-Dlogback.configurationFile=id/kabar/localstack/servers/kafka-logback.xml",
         KafkaMain.class.getName(),

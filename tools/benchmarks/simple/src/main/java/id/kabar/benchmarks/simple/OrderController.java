@@ -1,5 +1,6 @@
 package id.kabar.benchmarks.simple;
 
+import java.time.Instant;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Transactional;
@@ -48,6 +49,7 @@ class OrderController {
   public OrderView pay(@PathVariable UUID id) {
     Order order = orders.findById(id).orElseThrow();
     order.status = "PAID";
+    order.paidAt = Instant.now();
     OutboxMessage message = new OutboxMessage();
     message.orderId = id.toString();
     message.payload = json.writeValueAsString(OrderView.of(order));

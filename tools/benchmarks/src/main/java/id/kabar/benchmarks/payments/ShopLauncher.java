@@ -1,0 +1,248 @@
+package id.kabar.benchmarks.payments;
+
+import id.kabar.benchmarks.Bench;
+import id.kabar.benchmarks.Servers;
+import id.kabar.localstack.servers.Java;
+import id.kabar.localstack.servers.KafkaServer;
+import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.localstack.servers.Provisioning;
+import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.localstack.servers.ServiceClient;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/** Starts one variant with its own PostgreSQL, Kafka and provider. */
+final class ShopLauncher {
+
+  /** The options of the images, in a container of 512 MB. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:MaxRAM=512m",
+          "-XX:MaxRAMPercentage=55",
+          "-XX:InitialRAMPercentage=20",
+          "-XX:+ExitOnOutOfMemoryError");
+
+  private static final String TOPIC = "order.paid";
+
+  private final Bench bench;
+  private final Variant variant;
+  private final Path services;
+  private final Path folder;
+  private final PostgresServer postgres;
+  private final KafkaServer kafka;
+  private final URI orders = URI.create("http://127.0.0.1:" + Ports.free());
+  private final URI provider = URI.create("http://127.0.0.1:" + Ports.free());
+  private final List<ServerProcess> processes = new ArrayList<>();
+
+  /**
+   * @param services the checkout in which Kabar's three services are built
+   */
+  ShopLauncher(Bench bench, Variant variant, Path services) {
+    this.bench = bench;
+    this.variant = variant;
+    this.services = services;
+    folder = bench.servers().folder().resolve("pipeline-" + variant.label());
+    Map<String, String> settings = new HashMap<>(Servers.SETTINGS);
+    settings.putAll(StatementCounts.SETTINGS);
+    settings.put("wal_level", variant == Variant.DEBEZIUM ? "logical" : "replica");
+    postgres =
+        new PostgresServer(
+            folder.resolve("data/postgres"),
+            Ports.free(),
+            folder.resolve("postgres.log"),
+            settings);
+    kafka =
+        new KafkaServer(
+            folder.resolve("data/kafka"), Ports.free(), Ports.free(), folder.resolve("kafka.log"));
+    kafka.useOptimizingCompiler();
+  }
+
+  Shop start() throws Exception {
+    try {
+      startServers();
+      switch (variant) {
+        case KABAR, BEFORE -> launchKabar();
+        case DEBEZIUM -> launchDebezium();
+        case SIMPLE -> launchSimple();
+      }
+      awaitReady();
+      return new Shop(variant, orders, ServiceClient.of(provider), postgres, processes, folder);
+    } catch (Exception e) {
+      ServerProcess.stopAll(processes);
+      throw e;
+    }
+  }
+
+  private void startServers() throws SQLException {
+    launch(postgres);
+    launch(kafka);
+    launchJava(
+        "provider",
+        "email-stub accepts emails",
+        Map.of("EMAIL_STUB_PORT", provider.getPort()),
+        "-jar",
+        bench.checkout().resolve("email-stub/target/email-stub.jar").toString());
+    awaitReady();
+    try (Connection superuser = postgres.connect("postgres")) {
+      Provisioning.all(superuser);
+    }
+    execute("postgres", "create extension pg_stat_statements");
+  }
+
+  private void launchKabar() {
+    startOrderService(true);
+    for (int replica = 0; replica < 2; replica++) {
+      launchJava(
+          "relay",
+          "Started OutboxRelayApplication",
+          Map.of("SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders")),
+          jarOf("outbox-relay"));
+    }
+    launchJava(
+        "consumer",
+        "Started NotificationServiceApplication",
+        Map.of(
+            "SPRING_DATASOURCE_URL",
+            postgres.jdbcUrl("notifications"),
+            "EMAIL_PROVIDER",
+            "http",
+            "EMAIL_FALLBACK_PROVIDER",
+            "",
+            "EMAIL_URL",
+            provider,
+            "NOTIFICATION_ORDERS_URL",
+            orders),
+        jarOf("notification-service"));
+  }
+
+  private void launchDebezium() throws SQLException, ExecutionException, InterruptedException {
+    startOrderService(false);
+    createTopic();
+    // This baseline does not reconcile, so it does not pay for the event feed.
+    execute("orders", "alter table outbox_event disable trigger order_event_appended");
+    execute(
+        "orders",
+        "create publication kabar_outbox for table outbox_event with (publish = 'insert')");
+    execute("orders", "select pg_create_logical_replication_slot('kabar_outbox', 'pgoutput')");
+    execute(
+        "notifications",
+        """
+        set role notification_service;
+        create table processed_event (event_id uuid primary key, order_id uuid not null, sent_at timestamptz not null)
+        """);
+    launchJava(
+        "relay",
+        "Debezium streams",
+        Map.of(
+            "DATABASE_PORT",
+            postgres.port(),
+            "DATABASE_NAME",
+            "orders",
+            "DATABASE_USER",
+            PostgresServer.SUPERUSER,
+            "DATABASE_PASSWORD",
+            PostgresServer.SUPERUSER,
+            "KAFKA",
+            kafka.bootstrapServers(),
+            "TOPIC",
+            TOPIC,
+            "OFFSETS",
+            folder.resolve("data/offsets")),
+        "-cp",
+        bench.classPath("tools/outgrow", "outgrow.jar"),
+        "id.kabar.outgrow.DebeziumRelay",
+        bench.checkout().resolve("tools/benchmarks/debezium.properties").toString());
+    launchBaseline("consumer", "consumer.PlainConsumer", "notifications", 0);
+  }
+
+  private void launchSimple() throws ExecutionException, InterruptedException {
+    createTopic();
+    launchBaseline("order-service", "simple.SimpleShop", "orders", orders.getPort());
+  }
+
+  private void launchBaseline(String role, String mainClass, String database, int port) {
+    launchJava(
+        role,
+        "Started " + mainClass.substring(mainClass.indexOf('.') + 1),
+        Map.of(
+            "SERVER_PORT", port,
+            "SPRING_DATASOURCE_URL", postgres.jdbcUrl(database),
+            "TOPIC", TOPIC,
+            "PROVIDER", provider),
+        "-cp",
+        bench.classPath("tools/benchmarks/simple", "benchmark-simple.jar"),
+        "id.kabar.benchmarks." + mainClass);
+  }
+
+  private void startOrderService(boolean wakeUps) {
+    launchJava(
+        "order-service",
+        "Started OrderServiceApplication",
+        Map.of(
+            "SERVER_PORT",
+            orders.getPort(),
+            "MANAGEMENT_SERVER_ADDRESS",
+            "127.0.0.1",
+            "MANAGEMENT_SERVER_PORT",
+            Ports.free(),
+            "OUTBOX_DOORBELL_ENABLED",
+            wakeUps,
+            "SPRING_DATASOURCE_URL",
+            postgres.jdbcUrl("orders") + "?prepareThreshold=5"),
+        jarOf("order-service"));
+    awaitReady();
+  }
+
+  private String[] jarOf(String service) {
+    return new String[] {"-jar", services.resolve(service, "target", service + ".jar").toString()};
+  }
+
+  private void launchJava(
+      String role, String started, Map<String, Object> variables, String... program) {
+    List<String> command = new ArrayList<>(Java.command());
+    command.addAll(JVM_OPTIONS);
+    command.addAll(List.of(program));
+    Map<String, String> environment = new HashMap<>();
+    environment.put("SERVER_ADDRESS", "127.0.0.1");
+    environment.put("SERVER_PORT", "0");
+    environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", kafka.bootstrapServers());
+    variables.forEach((name, value) -> environment.put(name, value.toString()));
+    Path log = folder.resolve("%s-%d.log".formatted(role, processes.size()));
+    launch(ServerProcess.of(role, List.of(), log, command, environment, started));
+  }
+
+  private void launch(ServerProcess process) {
+    processes.add(process);
+    process.diesWithThisJvm();
+    process.launch();
+  }
+
+  private void awaitReady() {
+    processes.forEach(ServerProcess::awaitReady);
+  }
+
+  private void createTopic() throws ExecutionException, InterruptedException {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()))) {
+      admin.createTopics(List.of(new NewTopic(TOPIC, Servers.PARTITIONS, (short) 1))).all().get();
+    }
+  }
+
+  private void execute(String database, String sql) throws SQLException {
+    try (Connection superuser = postgres.connect(database);
+        Statement statement = superuser.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}
