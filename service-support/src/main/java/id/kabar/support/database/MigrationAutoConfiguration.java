@@ -1,5 +1,6 @@
 package id.kabar.support.database;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.callback.BaseCallback;
@@ -21,8 +22,12 @@ class MigrationAutoConfiguration {
     return flyway -> flyway.dataSource(new LongRunningDataSource(pool));
   }
 
+  /**
+   * Uses the pool's connection to start the pool. Spring Boot registers the gauges
+   * jdbc.connections.active and jdbc.connections.idle only for a pool that has started.
+   */
   @Bean
-  Callback postgresVersionCheck() {
+  Callback postgresVersionCheck(DataSource pool) {
     return new BaseCallback() {
       @Override
       public boolean supports(Event event, Context context) {
@@ -31,8 +36,8 @@ class MigrationAutoConfiguration {
 
       @Override
       public void handle(Event event, Context context) {
-        try {
-          PostgresVersion.requireSupported(context.getConnection());
+        try (Connection connection = pool.getConnection()) {
+          PostgresVersion.requireSupported(connection);
         } catch (SQLException e) {
           throw new IllegalStateException(e.getMessage(), e);
         }

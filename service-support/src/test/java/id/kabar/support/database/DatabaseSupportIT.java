@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
@@ -42,6 +43,14 @@ class DatabaseSupportIT {
             "spring.flyway.connect-retries=5",
             "spring.flyway.locations=classpath:slow-migration")
         .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void poolHasStartedBeforeItsMetricsAreRegistered() {
+    service
+        .withConfiguration(
+            AutoConfigurations.of(FlywayAutoConfiguration.class, MigrationAutoConfiguration.class))
+        .run(context -> assertThat(context.getBean(HikariDataSource.class).isRunning()).isTrue());
   }
 
   @Test
