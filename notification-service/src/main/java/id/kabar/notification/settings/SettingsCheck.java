@@ -81,7 +81,7 @@ class SettingsCheck {
             "redrive.batch", settings.redrive().batch())
         .forEach(
             (name, count) ->
-                require(count >= 1, "notification." + name, count, "It must be at least 1."));
+                require(count >= 1, "notification." + name, count, "Set it to at least 1."));
   }
 
   private static void require(boolean valid, String property, Object value, String reason) {

@@ -87,8 +87,8 @@ class SettingsCheckTest {
           email.from=a@toko.example, b@toko.example                | email.from                         | Set one sender
           email.from=Toko <a@toko..example>                        | email.from                         | invalid domain
           email.url=mail.example:8089                              | email.url                          | https://
-          notification.redrive.rate=0                              | notification.redrive.rate          | set at least 1
-          notification.in-flight=0                                 | notification.in-flight             | set at least 1
+          notification.redrive.rate=0                              | notification.redrive.rate          | Set it to at least 1
+          notification.in-flight=0                                 | notification.in-flight             | Set it to at least 1
           email.rate-limit=-1                                      | email.rate-limit                   | or 0 for no limit
           notification.dead-letters.publish-timeout=10ms           | notification.dead-letters.publish-timeout | set at least 1s
           notification.ledger.retention=36d                        | notification.ledger.retention      | for 37 days
