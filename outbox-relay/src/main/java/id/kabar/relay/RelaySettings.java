@@ -93,7 +93,7 @@ record RelaySettings(
    * @param maxBlock Timeout for handing one record to the producer. Must be shorter than
    *     relay.timeouts.delivery.
    * @param delivery Timeout for Kafka's acknowledgment of a record, including retries. Must be
-   *     shorter than relay.timeouts.round.
+   *     shorter than relay.timeouts.batch.
    * @param round Timeout for all acknowledgments of a batch. Must be shorter than
    *     relay.timeouts.session.
    * @param session Idle transaction timeout, after which PostgreSQL releases the buckets of a
