@@ -136,6 +136,20 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
+  void resendDoesNotMapTheCorrectedDomainToAnother() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    UUID key = UUID.randomUUID();
+
+    post(
+        "/orders/" + order + "/emails",
+        "{\"to\":\"ani@straße.example\",\"reason\":\"mistyped\",\"key\":\"%s\"}".formatted(key));
+
+    awaitSent(key);
+    assertThat(PROVIDER.callsOf(key).getFirst().getBodyAsString()).contains("ani@straße.example");
+  }
+
+  @Test
   void sendingAgainHasLimitsThatNameTheirCure() {
     UUID order = paidOrder(event);
     awaitSent(event);

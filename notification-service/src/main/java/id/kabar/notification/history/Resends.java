@@ -14,10 +14,10 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.Resend;
 import id.kabar.notification.store.ResendQueue;
-import java.net.IDN;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -271,17 +271,16 @@ class Resends implements Resender {
             });
   }
 
-  /** Converts an international domain to Punycode. */
+  /** Returns the address as it is written in an SMTP envelope. */
   private static String address(String typed) {
     String text = typed.strip();
     if (!Addresses.isValid(text)) {
       throw Problems.badRequest("to: must be one address, such as ani@example.com");
     }
-    int domain = text.lastIndexOf('@') + 1;
     try {
-      return text.substring(0, domain) + IDN.toASCII(text.substring(domain), IDN.ALLOW_UNASSIGNED);
+      return Mailbox.ofAddress(text).address();
     } catch (IllegalArgumentException e) {
-      throw Problems.badRequest("to: the part after the @ is not a valid domain name");
+      throw Problems.badRequest("to: has an invalid domain or an invalid character before the @");
     }
   }
 }
