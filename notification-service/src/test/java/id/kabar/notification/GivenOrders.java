@@ -76,6 +76,12 @@ final class GivenOrders {
     serveEvents(order);
   }
 
+  /** Changes the address in the order's payment event. */
+  void hasCustomer(UUID order, String address) {
+    ((ObjectNode) events.get(order).get(0).get("data")).put("customerEmail", address);
+    serveEvents(order);
+  }
+
   /** Adds a published event to the order. */
   void published(UUID order, String type, String json) {
     add(order, type, Instant.now(), json);

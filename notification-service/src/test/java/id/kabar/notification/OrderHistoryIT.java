@@ -197,6 +197,24 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
+  void correctingADottedCapitalIDiscardsTheBounce() {
+    PROVIDER.answers(422);
+    UUID order = paidOrder(event);
+    awaitLetter(event, "OPEN REJECTED");
+    jdbc.sql("update dead_letter set cause = 'BOUNCED' where event_id = ?").param(event).update();
+    ORDERS.hasCustomer(order, "İpek@example.com");
+    PROVIDER.reset();
+    UUID key = UUID.randomUUID();
+
+    post(
+        "/orders/" + order + "/emails",
+        "{\"to\":\"ipek@example.com\",\"reason\":\"mistyped\",\"key\":\"%s\"}".formatted(key));
+
+    awaitSent(key);
+    assertThat(letterOf(event)).isEqualTo("DISCARDED BOUNCED");
+  }
+
+  @Test
   void nothingIsSentAgainWhileTheFirstIsOnItsWay() {
     PROVIDER.asksForAPause(429, "60");
     UUID order = paidOrder(event);

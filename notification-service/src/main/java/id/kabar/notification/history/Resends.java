@@ -18,6 +18,7 @@ import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.Resend;
 import id.kabar.notification.store.ResendQueue;
+import id.kabar.operators.StoredAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -153,7 +154,8 @@ class Resends implements Resender {
       String recipient,
       String operator,
       String reason) {
-    boolean corrected = !recipient.equalsIgnoreCase(customerOf(event));
+    boolean corrected =
+        !StoredAddress.fold(recipient).equals(StoredAddress.fold(customerOf(event)));
     List<StoredEmail> earlier =
         records.emails().stream().filter(each -> each.isAbout(event)).toList();
     UUID original =
