@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** "Where is my email?", and sending it again. */
 class OrderHistoryIT extends RunningService {
@@ -244,6 +246,12 @@ class OrderHistoryIT extends RunningService {
 
     assertThat(post("/dead-letters/" + idOf(key) + "/replay", "{}").status()).isEqualTo(200);
     awaitLetter(key, "RESOLVED REJECTED");
+  }
+
+  @Test
+  void examplePreviewKeepsDecimalsAsWritten(@Autowired JsonMapper requestBodies) {
+    assertThat(requestBodies.readValue("{\"total\":15000000.00}", Object.class))
+        .hasToString("{total=15000000.00}");
   }
 
   private JsonNode history(UUID order) {

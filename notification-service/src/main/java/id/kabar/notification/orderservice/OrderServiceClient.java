@@ -17,10 +17,13 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.converter.HttpMessageConversionException;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads from order-service with the configured credentials, and reports why that fails. */
 @Component
@@ -30,6 +33,11 @@ public class OrderServiceClient {
 
   private static final Duration ISSUER_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_CONNECTIONS = 64;
+
+  /** Templates show a decimal as the shop wrote it; as a double, 15000000.00 would be 1.5E7. */
+  private static final JacksonJsonHttpMessageConverter JSON =
+      new JacksonJsonHttpMessageConverter(
+          JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS));
 
   private final OrderServiceSettings settings;
   private final @Nullable ClientCredentials credentials;
@@ -83,7 +91,7 @@ public class OrderServiceClient {
   private <T> T request(Class<T> type, Duration timeout, String uri, Object... variables) {
     try {
       return clientsByTimeout
-          .computeIfAbsent(timeout, _ -> http(timeout).build())
+          .computeIfAbsent(timeout, OrderServiceClient::jsonClient)
           .get()
           .uri(uri, variables)
           .headers(headers -> authenticate(headers, timeout))
@@ -162,6 +170,13 @@ public class OrderServiceClient {
     if (!e.getMessage().equals(failure.getAndSet(e.getMessage()))) {
       log.warn("Request to order-service failed: {}", e.getMessage());
     }
+  }
+
+  private static RestClient jsonClient(Duration timeout) {
+    return http(timeout)
+        .configureMessageConverters(
+            converters -> converters.registerDefaults().withJsonConverter(JSON))
+        .build();
   }
 
   /** Not Spring Boot's builder, whose observations would record URLs that contain addresses. */

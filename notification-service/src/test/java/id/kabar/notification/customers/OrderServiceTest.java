@@ -101,6 +101,18 @@ class OrderServiceTest {
         .hasMessageContaining("notification.orders.url");
   }
 
+  @Test
+  void keepsDecimalsAsWritten() {
+    String fields = "{\"data\":{\"total\":15000000.00}}";
+    orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
+
+    assertThat(orders().personalFields(ORDER, EVENT)).hasToString(fields);
+  }
+
+  private OrderService orders() {
+    return new OrderService(GivenClient.with(Map.of("orders.url", orderService.baseUrl())));
+  }
+
   private EmailComposer composer(String token) throws IOException {
     Path file = Files.write(folder.resolve("token"), List.of(token));
     return composer(
