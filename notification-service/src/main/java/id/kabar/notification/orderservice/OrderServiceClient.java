@@ -22,6 +22,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.UnknownContentTypeException;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -109,13 +111,20 @@ public class OrderServiceClient {
               + e.getMostSpecificCause()
               + "); check it and notification.orders.url");
     } catch (RestClientException | HttpMessageConversionException | IllegalStateException e) {
-      // Not the message: a JSON parser quotes the body, which contains customer data.
       throw new OrderServiceException(
-          0,
-          "order-service returned an empty or unreadable response ("
-              + NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName()
-              + "); check notification.orders.url");
+          0, "the response of order-service " + describe(e) + "; check notification.orders.url");
     }
+  }
+
+  /** Omits the exception's message: a JSON parser quotes the body, which contains customer data. */
+  private static String describe(RuntimeException unreadable) {
+    return switch (NestedExceptionUtils.getMostSpecificCause(unreadable)) {
+      case IllegalStateException _ -> "is empty";
+      case UnknownContentTypeException _ -> "is not JSON";
+      case StreamReadException _ -> "contains invalid JSON";
+      case IOException _ -> "was interrupted or timed out";
+      case Throwable other -> "has unexpected content (" + other.getClass().getSimpleName() + ")";
+    };
   }
 
   private void authenticate(HttpHeaders headers, Duration timeout) {

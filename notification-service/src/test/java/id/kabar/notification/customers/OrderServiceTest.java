@@ -5,6 +5,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okForContentType;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.unauthorized;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Emails of events that omit their personal fields. */
 class OrderServiceTest {
@@ -107,6 +110,21 @@ class OrderServiceTest {
     orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
 
     assertThat(orders().personalFields(ORDER, EVENT)).hasToString(fields);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "application/json, '', is empty",
+    "text/html, <p>private</p>, is not JSON",
+    "application/json, private, contains invalid JSON",
+    "application/json, '[\"private\"]', has unexpected content"
+  })
+  void describesAnUnreadableResponseWithoutQuotingIt(String type, String body, String cause) {
+    orderService.stubFor(get(anyUrl()).willReturn(okForContentType(type, body)));
+
+    assertThatThrownBy(() -> orders().order(ORDER))
+        .hasMessageContaining(cause)
+        .hasMessageNotContaining("private");
   }
 
   private OrderService orders() {
