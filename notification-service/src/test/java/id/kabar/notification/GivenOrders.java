@@ -104,6 +104,14 @@ final class GivenOrders {
     answers(order + "/events", "{\"events\":" + events.get(order) + "}");
   }
 
+  /** Responds to this search with HTTP 400. */
+  void rejectsSearch(String parameter, String value) {
+    server.stubFor(
+        get(urlPathEqualTo("/orders"))
+            .withQueryParam(parameter, equalTo(value))
+            .willReturn(okJson("{}").withStatus(400)));
+  }
+
   /** Nobody tells of it any more. */
   void forget(UUID order) {
     server.stubFor(get(urlPathEqualTo("/orders/" + order)).willReturn(serverError()));

@@ -101,6 +101,18 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
+  void searchThatOrderServiceRejectsIsABadRequest() {
+    ORDERS.rejectsSearch("customerEmail", "ani@example.com.");
+    ORDERS.rejectsSearch("orderNumber", "invalid");
+
+    Answer byAddress = operator().call("GET", "/orders?customer=ani@example.com.", null);
+
+    assertThat(byAddress.status()).isEqualTo(400);
+    assertThat(byAddress.text()).contains("customer: must be an email address");
+    assertThat(operator().call("GET", "/orders?orderNumber=invalid", null).status()).isEqualTo(400);
+  }
+
+  @Test
   void addressIsShownToWhoAsksForItAndThatIsNoted() {
     UUID order = paidOrder(event);
 

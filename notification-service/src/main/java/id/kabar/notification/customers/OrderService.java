@@ -1,6 +1,7 @@
 package id.kabar.notification.customers;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import java.time.Duration;
@@ -49,7 +50,9 @@ public class OrderService {
   /** Returns the order with the shop's own number, if there is one. */
   public List<Order> ordersByNumber(String number) {
     // 0.1.0 ignores the parameter and lists all orders.
-    return get(Orders.class, TIMEOUT, "/orders?orderNumber={number}", number).orders().stream()
+    return search(
+            "orderNumber", number, "orderNumber: must be an order number, such as INV/2026/0042")
+        .stream()
         .filter(order -> number.equals(order.orderNumber()))
         .toList();
   }
@@ -60,16 +63,30 @@ public class OrderService {
 
   /** The latest orders of a mailbox. */
   public List<Order> ordersOf(String address) {
-    return get(Orders.class, TIMEOUT, "/orders?customerEmail={address}", address).orders();
+    return search(
+        "customerEmail", address, "customer: must be an email address, such as ani@example.com");
+  }
+
+  /** The operator typed the value, so HTTP 400 means a mistake in it, not an outage. */
+  private List<Order> search(String parameter, String value, String ifRejected) {
+    try {
+      return client.get(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value).orders();
+    } catch (OrderServiceException e) {
+      throw e.status() == 400 ? Problems.badRequest(ifRejected) : lookupFailed(e);
+    }
   }
 
   private <T> T get(Class<T> type, Duration timeout, String path, Object variable) {
     try {
       return client.get(type, timeout, path, variable);
     } catch (OrderServiceException e) {
-      throw e.status() == 404
-          ? new OrderLookupFailed("order-service has no such order", true)
-          : new OrderLookupFailed(e.getMessage(), false);
+      throw lookupFailed(e);
     }
+  }
+
+  private static OrderLookupFailed lookupFailed(OrderServiceException e) {
+    return e.status() == 404
+        ? new OrderLookupFailed("order-service has no such order", true)
+        : new OrderLookupFailed(e.getMessage(), false);
   }
 }
