@@ -9,6 +9,7 @@ import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -34,6 +35,8 @@ public record EmailAddress(@JsonValue String value) {
   /** Spaces, controls, halves of characters, and what Unicode has not assigned. */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{C}]");
 
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]+\"");
+
   private static final Pattern DOMAIN =
       Pattern.compile("(?=.{4,253}$)([^.]+\\.)+(?!\\d+$)[^.]{2,}");
 
@@ -44,6 +47,29 @@ public record EmailAddress(@JsonValue String value) {
    */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static EmailAddress read(String typed) {
+    EmailAddress address = readWellFormed(typed).withNormalizedDomain();
+    requireDeliverable(address.localPart());
+    if (isTooLong(address.value()) || isTooLong(address.forMailServers().value())) {
+      throw new InvalidValue(
+          "must be at most " + MAX_BYTES + " bytes long, its domain in Punycode");
+    }
+    return address;
+  }
+
+  /**
+   * Reads an address for search and erasure. Unlike {@link #read}, it accepts everything that an
+   * earlier release stored, such as {@code o"neil@example.com}.
+   *
+   * @throws InvalidValue if no order can have it
+   */
+  public static EmailAddress readStored(String typed) {
+    EmailAddress address = readWellFormed(typed);
+    EmailAddress normalized = address.withNormalizedDomain();
+    return isTooLong(normalized.value()) ? address : normalized; // as migration V14 left it
+  }
+
+  /** Stored orders passed these checks. A stricter rule belongs in {@link #read}. */
+  private static EmailAddress readWellFormed(String typed) {
     String text = TypedText.trimmed(typed);
     int at = text.lastIndexOf('@');
     if (isTooLong(text)) {
@@ -53,19 +79,17 @@ public record EmailAddress(@JsonValue String value) {
       throw notPlain();
     }
     requireLocalPart(text.substring(0, at));
-    String domain = text.substring(at + 1);
-    if (!isDomain(domain)) {
+    if (!isDomain(text.substring(at + 1))) {
       throw new InvalidValue("must end in the domain of its mailbox, such as example.com");
     }
-    // One letter may be typed as different characters, such as full-width ones. One form is kept,
-    // so that a search finds the order.
-    EmailAddress address =
-        new EmailAddress(text.substring(0, at + 1) + Normalizer.normalize(domain, Form.NFKC));
-    if (isTooLong(address.value()) || isTooLong(address.forMailServers().value())) {
-      throw new InvalidValue(
-          "must be at most " + MAX_BYTES + " bytes long, its domain in Punycode");
-    }
-    return address;
+    return new EmailAddress(text);
+  }
+
+  /**
+   * A letter has several forms, such as full-width ones. One is stored, so that search finds it.
+   */
+  private EmailAddress withNormalizedDomain() {
+    return new EmailAddress(localPart() + "@" + Normalizer.normalize(domain(), Form.NFKC));
   }
 
   /**
@@ -73,15 +97,14 @@ public record EmailAddress(@JsonValue String value) {
    * ends in a dot in quotes.
    */
   public EmailAddress forMailServers() {
-    int at = value.lastIndexOf('@');
-    String local = value.substring(0, at);
+    String local = localPart();
     return new EmailAddress(
-        (local.endsWith(".") ? '"' + local + '"' : local) + "@" + ascii(value.substring(at + 1)));
+        (local.endsWith(".") ? '"' + local + '"' : local) + "@" + ascii(domain()));
   }
 
   /** The normalized form, which all spellings of one mailbox share. */
   public String mailbox() {
-    return StoredAddress.fold(forMailServers().value().replace("\"", ""));
+    return StoredAddress.fold(unquoted(localPart()) + "@" + ascii(domain()));
   }
 
   public boolean isSameMailbox(EmailAddress other) {
@@ -95,15 +118,27 @@ public record EmailAddress(@JsonValue String value) {
 
   /** The address in lower case, with and without quotes and Punycode. */
   public Set<String> spellings() {
-    int at = value.lastIndexOf('@');
-    String name = value.substring(0, at).replace("\"", "");
-    String domain = value.substring(at + 1);
-    String ascii = ascii(domain);
-    return Stream.of(domain, ascii, IDN.toUnicode(ascii, IDNA))
-        .flatMap(each -> Stream.of(name + "@" + each, '"' + name + "\"@" + each))
+    String name = unquoted(localPart());
+    List<String> names = name.contains("\"") ? List.of(name) : List.of(name, '"' + name + '"');
+    String ascii = ascii(domain());
+    return Stream.of(domain(), ascii, IDN.toUnicode(ascii, IDNA))
+        .flatMap(domain -> names.stream().map(each -> each + "@" + domain))
         .filter(spelling -> !isTooLong(spelling))
         .map(spelling -> spelling.toLowerCase(Locale.ROOT))
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private String localPart() {
+    return value.substring(0, value.lastIndexOf('@'));
+  }
+
+  private String domain() {
+    return value.substring(value.lastIndexOf('@') + 1);
+  }
+
+  /** Removes only one enclosing pair of quotes: o"neil and oneil are different customers. */
+  private static String unquoted(String local) {
+    return QUOTED.matcher(local).matches() ? local.substring(1, local.length() - 1) : local;
   }
 
   private static InvalidValue notPlain() {
@@ -120,13 +155,17 @@ public record EmailAddress(@JsonValue String value) {
     if (local.getBytes(StandardCharsets.UTF_8).length > MAX_LOCAL_BYTES) {
       throw new InvalidValue("must have at most " + MAX_LOCAL_BYTES + " bytes before the @");
     }
-    boolean quoted = local.length() > 2 && local.startsWith("\"") && local.endsWith("\"");
-    String name = quoted ? local.substring(1, local.length() - 1) : local;
-    if (name.codePoints().anyMatch(c -> c == '"' || NOT_IN_LOCAL_PART.indexOf(c) >= 0)) {
+    if (local.codePoints().anyMatch(c -> NOT_IN_LOCAL_PART.indexOf(c) >= 0)) {
+      throw notPlain();
+    }
+  }
+
+  private static void requireDeliverable(String local) {
+    if (unquoted(local).contains("\"")) {
       throw notPlain();
     }
     // Mailboxes of some Japanese carriers are called so; a dot at the end alone does no harm.
-    if (!quoted && (name.startsWith(".") || name.contains(".."))) {
+    if (!QUOTED.matcher(local).matches() && (local.startsWith(".") || local.contains(".."))) {
       throw new InvalidValue(
           "must not have a dot at its start, or two in a row, before the @; if the mailbox is"
               + " spelled that way, put that part in quotes: \"ani..wijaya\"@example.com");

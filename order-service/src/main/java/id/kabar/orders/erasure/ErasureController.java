@@ -40,7 +40,7 @@ class ErasureController {
   Erased forget(@RequestBody Forget request, Principal operator) {
     Fields fields = new Fields();
     String typed = requireNonNullElse(request.address(), "");
-    EmailAddress address = fields.read("address", typed, EmailAddress::read);
+    EmailAddress address = fields.read("address", typed, EmailAddress::readStored);
     fields.requireValid();
     Erased erased = erasures.erase(requireNonNull(address));
     log.info(

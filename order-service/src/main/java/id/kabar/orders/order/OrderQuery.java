@@ -37,7 +37,7 @@ record OrderQuery(
     OrderStatus wantedStatus = fields.read("status", status, OrderQuery::status);
     UUID before = fields.read("after", after, OrderQuery::cursor);
     Integer wantedLimit = fields.read("limit", limit, OrderQuery::limit);
-    EmailAddress customer = fields.read("customerEmail", customerEmail, EmailAddress::read);
+    EmailAddress customer = fields.read("customerEmail", customerEmail, EmailAddress::readStored);
     String number = fields.read("orderNumber", orderNumber, OrderQuery::number);
     fields.requireValid();
     return new OrderQuery(

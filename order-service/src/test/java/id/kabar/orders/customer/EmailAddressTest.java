@@ -123,4 +123,11 @@ class EmailAddressTest {
         .isThrownBy(() -> EmailAddress.read(text))
         .withMessageContaining(reason);
   }
+
+  @Test
+  void quoteInsideTheLocalPartIsPartOfTheMailbox() {
+    EmailAddress stored = new EmailAddress("o\"neil@example.com");
+
+    assertThat(stored.isSameMailbox(EmailAddress.read("oneil@example.com"))).isFalse();
+  }
 }

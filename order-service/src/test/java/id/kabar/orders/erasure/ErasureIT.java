@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -178,6 +179,34 @@ class ErasureIT {
     assertThat(erase(address).json().get("orderIds")).hasToString("[\"" + id + "\"]");
     assertThat(shop.payloadOf(id)).doesNotContain("fold.example");
     assertThat(erase(address).text("message")).startsWith("No order has this address");
+  }
+
+  /** Release 2577262 accepted these; a new order cannot have them. */
+  static List<String> formerlyAcceptedAddresses() {
+    return List.of(
+        "o\"neil@old.example",
+        "\"oneil@old.example",
+        "\"\"oneil\"\"@old.example",
+        "\"@old.example",
+        "a".repeat(64) + "@" + "ü.".repeat(25) + "example", // too long in Punycode
+        "a".repeat(64) + "@" + "\u3300.".repeat(15) + "example"); // too long in NFKC
+  }
+
+  @ParameterizedTest
+  @MethodSource("formerlyAcceptedAddresses")
+  void searchAndErasureFindAnAddressThatIsNoLongerAccepted(String address) {
+    shop.placeOrder("oneil@old.example");
+    shop.placeOrder("\"oneil\"@old.example");
+    String id = shop.placeOrder();
+    shop.sql().update("update orders set customer_email = ? where id = ?::uuid", address, id);
+
+    assertThat(
+            shop.get("/orders?customerEmail=" + URLEncoder.encode(address, UTF_8))
+                .json()
+                .findValuesAsString("id"))
+        .containsExactly(id);
+    assertThat(erase(address.replace("\"", "\\\"")).json().get("orderIds"))
+        .hasToString("[\"" + id + "\"]");
   }
 
   @Test
