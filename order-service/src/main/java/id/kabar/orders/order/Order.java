@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
@@ -169,18 +170,32 @@ class Order {
   /**
    * Takes the optional fields that the request supplies. Only a pending order that is not erased
    * changes.
+   *
+   * @throws InvalidRequest if the resulting items and data exceed their size limit
    */
   void takeDetails(PlaceOrder request) {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
-    receipt = receipt().updatedBy(request.receipt());
+    Receipt merged = receipt().updatedBy(request.receipt());
+    if (merged.bytes() > Receipt.MAX_BYTES) {
+      throw tooLarge(merged, request);
+    }
+    receipt = merged;
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }
     if (request.customerLocale() != null) {
       customerLocale = request.customerLocale().value();
     }
+  }
+
+  private static InvalidRequest tooLarge(Receipt merged, PlaceOrder request) {
+    String message =
+        "would bring the pending order's items and data to %s bytes as JSON; the limit is %s"
+            .formatted(merged.bytes(), Receipt.MAX_BYTES);
+    return new InvalidRequest(
+        List.of(new InvalidField(request.data() == null ? "items" : "data", message)));
   }
 
   private void changeStatus(OrderStatus next) {

@@ -64,6 +64,24 @@ class ReportPaymentIT {
   }
 
   @Test
+  void sizeLimitCoversThePendingOrdersItemsWithThePaymentsData() {
+    String item =
+        "{\"name\": \"%s\", \"quantity\": 1, \"unitAmount\": 1}".formatted("é".repeat(230));
+    String items = String.join(",", Collections.nCopies(500, item));
+    Answer placed = shop.post("/orders", plain.replace("}", ", \"items\": [" + items + "]}"));
+    assertThat(placed.status()).isEqualTo(201);
+    String data =
+        ", \"customerName\": \"Ani\", \"data\": {\"note\": \"%s\"}}".formatted("x".repeat(30_000));
+
+    Answer rejected = shop.post("/payments", plain.replace("}", data));
+
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.fieldsAtFault()).containsExactly("data");
+    assertThat(shop.get("/orders/" + placed.text("id")).body()).isEqualTo(placed.body());
+    assertThat(shop.post("/payments", plain).status()).isEqualTo(201);
+  }
+
+  @Test
   void conflictNamesTheDifferences() {
     shop.post("/payments", plain);
 
