@@ -2,8 +2,8 @@ package id.kabar.release;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MarkdownLinks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +37,9 @@ class InstallIT {
 
   @Test
   void cloneStartsWithTheFirstCommandOfTheReadme() throws Exception {
-    assumeTrue(run("git -C \"$CHECKOUT\" rev-parse HEAD").code() == 0, "this is a git repository");
+    if (run("git -C \"$CHECKOUT\" rev-parse HEAD").code() != 0) {
+      throw ExternalProgram.missing("git is not installed or this is not a git repository");
+    }
     Matcher first = FIRST_COMMANDS.matcher(Files.readString(CHECKOUT.resolve("README.md")));
     assertThat(first.find()).isTrue();
 
@@ -119,9 +121,10 @@ class InstallIT {
 
   @Test
   void imagesStartFromTheComposeFileOfTheArchive() throws Exception {
-    assumeTrue(
-        run("docker image inspect \"kabar/order-service:$VERSION\"").code() == 0,
-        "a Docker engine answers and has the images");
+    if (run("docker image inspect \"kabar/order-service:$VERSION\"").code() != 0) {
+      throw ExternalProgram.missing(
+          "no Docker engine is running or `docker compose build` has not run");
+    }
 
     Run installed =
         run(
