@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>kabar-release</artifactId>
-	<description>What others install: the command, the services and all they need, in one archive.</description>
+	<description>The release archive: CLI, services and manual.</description>
 
 	<properties>
 		<name>kabar-${project.version}</name>
@@ -143,15 +143,15 @@
 								<sync todir="${project.build.directory}/files">
 									<fileset dir="${project.basedir}/.." includes="compose.yaml,compose.webhooks.yaml,k8s/**,docs/**,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"/>
 								</sync>
-								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar -->
+								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar, except for prove and bench, which need a checkout -->
 								<fileset id="manual" dir="${project.build.directory}/files" includes="**/*.md"/>
 								<replaceregexp match="\[([^\]]+)\]\((\.\./)*([a-z-]+/src|src|tools|tests|release|[a-z]+-service|outbox-relay|operator-access|service-support|CONTRIBUTING.md|Dockerfile)([/#][^)]*)?\)"
 									replace="\1" flags="g" encoding="UTF-8">
 									<fileset refid="manual"/>
 								</replaceregexp>
-								<replace token="./kabar " value="bin/kabar " encoding="UTF-8">
+								<replaceregexp match="\./kabar (?!prove|bench)" replace="bin/kabar " flags="g" encoding="UTF-8">
 									<fileset refid="manual"/>
-								</replace>
+								</replaceregexp>
 								<replaceregexp match="(kabar/[a-z-]+):[0-9][\w.-]*" replace="\1:${project.version}" flags="g">
 									<fileset dir="${project.build.directory}/files" includes="**/*.yaml"/>
 								</replaceregexp>
