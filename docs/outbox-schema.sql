@@ -1,36 +1,36 @@
--- The outbox on its own: what order-service's migrations V1__outbox.sql and V10__outbox_operations.sql make, word for word,
--- for any PostgreSQL database and the role outbox_relay. A test compares them; see docs/guides/relay-alone.md.
+-- Standalone outbox schema for any PostgreSQL database and the role outbox_relay. Its statements are identical to
+-- order-service's migrations V1__outbox.sql and V10__outbox_operations.sql. A test compares them; see docs/guides/relay-alone.md.
 
--- The outbox: what is committed and not yet published. Any service may own these tables; outbox-relay serves them
--- through the role outbox_relay, which sees nothing else of this database.
+-- The outbox holds events that are committed but not yet published. Any service may own these tables; outbox-relay accesses
+-- them through the role outbox_relay, which has no other privileges in this database.
 
 create table outbox_bucket (
-	bucket smallint primary key check (bucket between 0 and 63) -- only ever locked: the lock is a relay's lease
+	bucket smallint primary key check (bucket between 0 and 63) -- the row lock is a relay's lease on the bucket
 );
 insert into outbox_bucket select generate_series(0, 63);
 
 create table outbox_event (
-	tx             xid8        not null default pg_current_xact_id(), -- before position: a row has its transaction before it draws its position
-	position       bigint      not null generated always as identity, -- the order of commits within an aggregate
-	id             uuid        not null default gen_random_uuid(),    -- the only identity for deduplication
+	tx             xid8        not null default pg_current_xact_id(), -- declared first, so that the transaction id is assigned before the position
+	position       bigint      not null generated always as identity, -- commit order within an aggregate
+	id             uuid        not null default gen_random_uuid(),    -- the deduplication key
 	bucket         smallint    not null generated always as ((hashtextextended(aggregate_id, 0) & 63)::smallint) stored,
 	aggregate_type text        not null,
-	aggregate_id   text        not null check (aggregate_id <> ''),   -- becomes the key in Kafka
-	event_type     text        not null check (event_type <> ''),     -- decides the topic
-	payload        json        not null,                              -- json, not jsonb: the bytes survive as written
-	headers        json        not null default '{}',                 -- one text per name; copied as they are
+	aggregate_id   text        not null check (aggregate_id <> ''),   -- the Kafka record key
+	event_type     text        not null check (event_type <> ''),     -- selects the topic
+	payload        json        not null,                              -- json, not jsonb: preserves the bytes
+	headers        json        not null default '{}',                 -- a flat object of strings, copied unchanged
 	created_at     timestamptz not null default clock_timestamp(),
-	attempts       integer     not null default 0,                    -- refusals that are the row's own fault; an outage counts none
+	attempts       integer     not null default 0,                    -- failures caused by this event; outages do not count
 	due_at         timestamptz,                                       -- null: due now
 	last_error     text,
-	parked_at      timestamptz,                                       -- waits for an operator, and its aggregate behind it
+	parked_at      timestamptz,                                       -- a parked event blocks its aggregate until an operator acts
 	primary key (bucket, position),
 	constraint only_a_refused_event_waits check (attempts > 0 or (due_at is null and parked_at is null))
 ) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 2000, autovacuum_vacuum_cost_delay = 0,
 	autovacuum_vacuum_insert_scale_factor = 0, autovacuum_vacuum_insert_threshold = 20000,
 	toast.autovacuum_vacuum_scale_factor = 0, toast.autovacuum_vacuum_threshold = 2000, toast.autovacuum_vacuum_cost_delay = 0);
 
--- Empty unless something was refused: finds what holds its aggregate back without touching the hot rows.
+-- Finds the failed events that block their aggregates without scanning other rows. Usually empty.
 create index outbox_event_refused on outbox_event (bucket, aggregate_id, position) where attempts > 0;
 
 create table outbox_archive (
@@ -47,7 +47,7 @@ create table outbox_archive (
 	"offset"       bigint      not null
 ) partition by range (published_at);
 
--- Where a day's partition is missing, publishing still goes on.
+-- Lets publishing continue if a day's partition is missing.
 create table outbox_archive_default partition of outbox_archive default;
 
 create table outbox_audit (
@@ -60,8 +60,8 @@ create table outbox_audit (
 );
 
 -- Creates the archive's partitions for today and the given number of days ahead; returns how many are new.
--- A day whose rows already went to the default partition stays there. Waits half a second at most for its locks, since
--- whoever publishes would wait behind it.
+-- Skips a day that already has rows in the default partition. The lock timeout is 500 ms, because publishing is blocked
+-- while this function waits.
 create function outbox_archive_extend(days integer) returns integer
 	language plpgsql security definer set search_path = pg_catalog, public, pg_temp set timezone = 'UTC' set lock_timeout = '500ms' as $$
 declare
@@ -72,7 +72,7 @@ begin
 	if days not between 0 and 366 then
 		raise exception 'days must be between 0 and 366, not %', days;
 	end if;
-	perform pg_advisory_xact_lock(hashtext('outbox_archive')); -- several relays may do this duty at once
+	perform pg_advisory_xact_lock(hashtext('outbox_archive')); -- several relays may call this concurrently
 	for ahead in 0 .. days loop
 		day := current_date + ahead;
 		name := 'outbox_archive_' || to_char(day, 'YYYYMMDD');
@@ -86,8 +86,8 @@ begin
 	return created;
 end $$;
 
--- Drops the archive's partitions whose every row is older than the given number of days, and at most 10,000 such rows
--- of the default partition; returns how many partitions went. Call it again for more.
+-- Drops the archive's partitions that are older than the given number of days, and deletes up to 10,000 such rows
+-- from the default partition per call. Returns the number of dropped partitions.
 create function outbox_archive_prune(days integer) returns integer
 	language plpgsql security definer set search_path = pg_catalog, public, pg_temp set timezone = 'UTC' set lock_timeout = '500ms' as $$
 declare
@@ -121,30 +121,30 @@ do $$ begin
 	end if;
 end $$;
 
-grant select, update on outbox_bucket to outbox_relay; -- update: what "for update" asks for
+grant select, update on outbox_bucket to outbox_relay; -- "for update" requires the update privilege
 grant select, delete, update (attempts, due_at, last_error, parked_at) on outbox_event to outbox_relay;
 grant select on sequence outbox_event_position_seq to outbox_relay;
 grant select, insert on outbox_archive, outbox_audit to outbox_relay;
 grant execute on function outbox_archive_extend(integer), outbox_archive_prune(integer) to outbox_relay;
 
--- What operating the outbox needs: one pause for all relays, replays from the archive; and what makes a large backlog
--- behind a refused event cheap.
+-- Operations: pausing all relays, replaying from the archive, and efficiently skipping a large backlog behind a
+-- failed event.
 
 alter table outbox_bucket
-	add column paused_at   timestamptz,               -- a relay locks no paused bucket
-	add column released    bigint not null default 0, -- rises when a refused event leaves, and its aggregate may go on
+	add column paused_at   timestamptz,               -- relays skip paused buckets
+	add column released    bigint not null default 0, -- incremented when a failed event stops blocking its aggregate
 	add column released_in xid8;
 
--- Of an event that an operator put back from the archive: when. It was published before, under the same id.
+-- When the event was replayed from the archive. It was published before under the same id.
 alter table outbox_event add column replayed_at timestamptz;
 alter table outbox_archive add column replayed_at timestamptz;
 
--- Nearly always empty: the refused events that will be tried again, and when. ("+ 0" and the missing "attempts > 0" keep
--- the planner from asking another index the same question.)
+-- Failed events by retry time; usually empty. "+ 0" and the omitted "attempts > 0" keep
+-- the planner from choosing another index for the same query.
 create index outbox_event_retried on outbox_event ((bucket + 0), due_at) where due_at is not null and parked_at is null;
 
--- A relay remembers how far a bucket holds nothing but refused events and what waits behind them. That memory ends
--- when one of these events leaves, whoever takes it away: the number says so. Once in a transaction is enough.
+-- A relay caches the position up to which a bucket holds only failed and blocked events. Incrementing "released"
+-- invalidates that cache when a failed event is deleted or retried. One increment per transaction is enough.
 create function outbox_release() returns trigger
 	language plpgsql set search_path = pg_catalog, public, pg_temp as $$
 begin
@@ -165,7 +165,7 @@ create table outbox_replay (
 	reason      text        not null,
 	selected    text        not null,
 	events      integer     not null,
-	sent        integer     not null default 0, -- put back into the outbox
+	sent        integer     not null default 0, -- events inserted into the outbox so far
 	per_second  integer     not null,
 	started_at  timestamptz not null default clock_timestamp(),
 	next_at     timestamptz not null default clock_timestamp(),
@@ -173,7 +173,7 @@ create table outbox_replay (
 	cancelled   boolean     not null default false
 );
 
--- The copies that a replay has still to put back, in the order of their first positions.
+-- Copies of the events that a replay has yet to insert, ordered by their original positions.
 create table outbox_replay_event (
 	replay         bigint      not null references outbox_replay on delete cascade,
 	position       bigint      not null,
@@ -187,7 +187,7 @@ create table outbox_replay_event (
 	primary key (replay, position)
 );
 
--- What a replay would send: published events whose payload is still kept. Criteria that are null select everything.
+-- Returns the published events that match and whose payload is still archived. A null criterion matches everything.
 create function outbox_replayable(
 	the_id uuid, the_aggregate text, the_type text, since timestamptz, before timestamptz, first_id uuid, last_id uuid)
 	returns setof outbox_archive
@@ -204,9 +204,9 @@ create function outbox_replayable(
 		and (last_id is null or a.id <= last_id)
 $$;
 
--- Notes which events are to be sent again; outbox_replay_step sends them. Nothing that was never published can come out
--- of it: that is why the relay's role may call this and cannot insert an event. Returns null when there are more than
--- "most"; nothing is noted then.
+-- Records the events to replay; outbox_replay_step inserts them. It selects only published events, so the relay's role
+-- may call it although it cannot insert events. Returns the replay's id, or null without recording anything if more than
+-- "most" events match.
 create function outbox_replay_start(
 	by_operator text, why text, criteria text, rate integer, most integer,
 	the_id uuid, the_aggregate text, the_type text, since timestamptz, before timestamptz, first_id uuid, last_id uuid)
@@ -234,8 +234,8 @@ begin
 	return job;
 end $$;
 
--- Puts the next events of a replay back into the outbox, under their own ids and in their first order; at most its rate,
--- however many relays ask. Nothing while the outbox is paused. Returns how many.
+-- Inserts the next events of a replay into the outbox, with their original ids and order, and returns their number.
+-- The replay's rate limit applies across all relays. Does nothing while the outbox is paused.
 create function outbox_replay_step() returns integer
 	language plpgsql security definer set search_path = pg_catalog, public, pg_temp as $$
 declare
@@ -269,7 +269,7 @@ begin
 	return moved;
 end $$;
 
--- Forgets what a replay has not sent yet; returns how many that were, or null when it is over or there is no such one.
+-- Cancels a replay. Returns the number of events it had not inserted, or null if it has finished or does not exist.
 create function outbox_replay_cancel(job bigint) returns integer
 	language plpgsql security definer set search_path = pg_catalog, public, pg_temp as $$
 declare

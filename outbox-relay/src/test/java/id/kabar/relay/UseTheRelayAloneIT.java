@@ -42,9 +42,16 @@ class UseTheRelayAloneIT {
             .orElseThrow()
             .replace("${relay_role}", "outbox_relay");
 
-    assertThat(read(DOCS.resolve("outbox-schema.sql")))
-        .as("copy them again after a change, the head of the file stays")
-        .endsWith("\n\n" + migrations);
+    assertThat(withoutComments(read(DOCS.resolve("outbox-schema.sql"))))
+        .isEqualTo(withoutComments(migrations));
+  }
+
+  /** Released migrations cannot change, so only the copy's comments are maintained. */
+  private static List<String> withoutComments(String sql) {
+    return sql.lines()
+        .map(line -> line.replaceFirst("\\s*--.*", ""))
+        .filter(line -> !line.isBlank())
+        .toList();
   }
 
   /** What is shown is executed below. */
