@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>email-stub</artifactId>
-	<description>Stands in for the email provider: an inbox that honours Idempotency-Key, and fault switches.</description>
+	<description>Test email provider with an inbox, idempotency keys and fault injection.</description>
 
 	<dependencies>
 		<dependency>

@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>notification-service</artifactId>
-	<description>Sends one email per payment; keeps what failed for good as dead letters that can be sent again.</description>
+	<description>Sends one email per order event and stores permanent failures as dead letters.</description>
 
 	<dependencies>
 		<dependency>

@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>operator-access</artifactId>
-	<description>Who may operate the services, from where, and how a customer's address is found in stored data.</description>
+	<description>Operator authentication, diagnostics and address matching.</description>
 
 	<dependencies>
 		<dependency>

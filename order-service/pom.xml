@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>order-service</artifactId>
-	<description>Takes orders over HTTP; a payment and its outbox event are one transaction.</description>
+	<description>Records orders, payments, refunds and shipments, and writes their events to a transactional outbox.</description>
 
 	<dependencies>
 		<dependency>

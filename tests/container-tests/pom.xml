@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>container-tests</artifactId>
-	<description>Shows that the images, compose.yaml and the manifests in k8s are what they claim to be.</description>
+	<description>Tests the images, compose.yaml and the Kubernetes manifests.</description>
 
 	<dependencies>
 		<dependency>

@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>system-tests</artifactId>
-	<description>Journeys and crashes on the real processes of the local stack, judged by a history check.</description>
+	<description>End-to-end and crash tests on the local stack, verified by the history check.</description>
 
 	<dependencies>
 		<dependency>

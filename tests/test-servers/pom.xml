@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>test-servers</artifactId>
-	<description>PostgreSQL and Kafka for tests: containers where a Docker engine answers, the local stack's own processes elsewhere.</description>
+	<description>PostgreSQL and Kafka for tests: containers if Docker is available, otherwise local processes.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- no image has it -->

@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>outgrow</artifactId>
-	<description>The way out: Debezium on the same outbox table, with the same records in Kafka.</description>
+	<description>Debezium configuration that produces the same Kafka records as the relay.</description>
 
 	<dependencies>
 		<dependency>

@@ -72,7 +72,7 @@ final class OrderPaidRecords {
     send(partition, key, value, type == null ? Map.of() : Map.of("ce_type", type));
   }
 
-  /** A dead letter that an outage has left, as version 0.1 writes it, or people do. */
+  /** A dead letter from an outage, as the early 0.1.0 build or an operator writes it. */
   void letter(UUID event, String value) {
     send(
         null,

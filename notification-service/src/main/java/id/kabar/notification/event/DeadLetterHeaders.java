@@ -33,9 +33,7 @@ public final class DeadLetterHeaders {
         headers, name -> !name.startsWith("dead-letter-") && !name.startsWith("kafka_dlt-"));
   }
 
-  /**
-   * The letter that a record comes from which version 0.1 has sent again; null if it is no such.
-   */
+  /** The dead letter from which the early 0.1.0 build republished this record, or null. */
   public static @Nullable String reference(Headers headers) {
     return text(headers, REFERENCE);
   }

@@ -47,7 +47,7 @@ class AtLeastOnceTest {
   private boolean crashOnce;
 
   @Test
-  void whatIsDeliveredAtLeastOnceIsMailedTwiceByAForgetfulConsumer() {
+  void consumerWithoutDeduplicationSendsTwoEmails() {
     broker.send(new Event("1", "ani"));
     crashOnce = true;
 
@@ -57,7 +57,7 @@ class AtLeastOnceTest {
   }
 
   @Test
-  void whatIsDeliveredAtLeastOnceIsMailedOnceByAConsumerThatRemembersIds() {
+  void deduplicatingConsumerSendsOneEmail() {
     broker.send(new Event("1", "ani"));
     broker.send(new Event("2", "budi"));
     broker.send(new Event("2", "budi")); // the sender, too, may repeat itself

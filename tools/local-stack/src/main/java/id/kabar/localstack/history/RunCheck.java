@@ -43,7 +43,7 @@ record RunCheck(History history, HistoryCheck check) {
   private static final Set<String> PUBLISHERS = Set.of("outbox-relay", "postgres", "kafka");
   private static final Set<String> CONSUMERS = Set.of("notification-service", "postgres", "kafka");
 
-  /** Version 0.1 sends dead letters again by way of the events' topic, with this header. */
+  /** The early 0.1.0 build replays dead letters through the event topic, with this header. */
   private static final String SENT_AGAIN = "dead-letter-reference";
 
   /**

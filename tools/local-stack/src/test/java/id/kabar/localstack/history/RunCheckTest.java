@@ -151,7 +151,7 @@ class RunCheckTest {
     Past past = Past.of("a");
     past.run(Duration.ofSeconds(3));
     past.publish(History.TOPIC, "a", "event-a", Map.of("dead-letter-reference", "event:event-a"));
-    assertThat(past.kinds()).as("a dead letter that version 0.1 sends again").isEmpty();
+    assertThat(past.kinds()).as("a dead letter that the early 0.1.0 build replays").isEmpty();
     past.publish(History.TOPIC, "a", "event-a", Map.of());
     assertThat(past.kinds()).containsExactly(Kind.REPEATED);
 
