@@ -159,7 +159,7 @@ class Inbox {
       throw new Refusal(
           422,
           "idempotency-key-reused",
-          "Key used before",
+          "Idempotency key reused",
           "This Idempotency-Key was already used with another body.");
     }
     repeated++;

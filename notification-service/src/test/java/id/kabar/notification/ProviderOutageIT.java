@@ -115,7 +115,7 @@ class ProviderOutageIT extends Impatient {
     PROVIDER.reset();
     events.forEach(event -> awaitLetter(event, "RESOLVED PROVIDER_UNAVAILABLE"));
     assertThat(get("/dead-letters/jobs").toString())
-        .contains("\"kind\":\"REDRIVE\"", "left by an outage of the provider");
+        .contains("\"kind\":\"REDRIVE\"", "automatic retry after a provider outage");
   }
 
   @Test

@@ -144,8 +144,8 @@ final class Doorbell implements Runnable {
     if (!deaf) {
       deaf = true;
       log.warn(
-          "The relay does not receive its own test notification within {} ms: the workers poll more"
-              + " often until it does. A proxy that pools transactions cannot deliver notifications:"
+          "Test wake-up notification timed out after {} ms; polling more often."
+              + " A proxy that pools transactions cannot deliver notifications:"
               + " connect the relay directly, or set relay.wake-up.enabled to false",
           settings.doorbell().patience().toMillis());
     }

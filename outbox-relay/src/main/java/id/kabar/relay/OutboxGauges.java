@@ -15,9 +15,7 @@ record OutboxGauges(OutboxMonitor monitor, Doorbell doorbell) implements MeterBi
     gauge("outbox.pending", OutboxStatus::pending)
         .description("Events not yet published; an estimate when there are many")
         .register(meters);
-    gauge("outbox.parked", OutboxStatus::parked)
-        .description("Events that wait for an operator")
-        .register(meters);
+    gauge("outbox.parked", OutboxStatus::parked).description("Parked events").register(meters);
     gauge("outbox.oldest.age", status -> status.oldestDue().toMillis() / 1000.0)
         .description("How long the first due event has waited")
         .baseUnit("seconds")

@@ -59,7 +59,7 @@ public final class PromptSocketFactory extends SocketFactory {
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
           if (getSoTimeout() == SHORTEST_TIMEOUT && available() == 0) {
-            throw new SocketTimeoutException("nothing more has arrived");
+            throw new SocketTimeoutException("No data available");
           }
           return super.read(bytes, offset, length);
         }

@@ -45,7 +45,7 @@ record RelayHealthIndicator(
     if (deaf) {
       health.withDetail(
           "doorbell",
-          "The relay does not receive its own test notification: new events wait for the next poll; see"
+          "Wake-up notifications are not arriving, so new events wait for the next poll; see"
               + " relay.wake-up.*");
     }
     if (outbox != null && outbox.archiveDaysAhead() < FEW_DAYS) {

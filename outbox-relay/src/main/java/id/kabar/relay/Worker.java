@@ -147,8 +147,7 @@ final class Worker implements Runnable {
     return switch (String.valueOf(e.getSQLState())) {
       case "42P01" -> "the outbox tables do not exist yet; order-service's migration creates them";
       case "42703", "42883" ->
-          "the outbox tables are older than this relay; order-service's migration brings them up to"
-              + " date";
+          "the outbox schema is out of date; upgrade order-service, which migrates it";
       case "25006", "42501", "53100" ->
           "publishing is suspended because events cannot be marked published: " + said;
       default -> said;

@@ -38,7 +38,7 @@ class PromptSocketFactoryTest {
     here.setSoTimeout(1);
     assertThatThrownBy(() -> here.getInputStream().read(new byte[8]))
         .isInstanceOf(SocketTimeoutException.class)
-        .hasMessage("nothing more has arrived");
+        .hasMessage("No data available");
   }
 
   @Test

@@ -56,7 +56,7 @@ class InstallIT {
             """
                 .formatted(first.group(1)));
 
-    assertThat(installed.output()).contains("the flow works");
+    assertThat(installed.output()).contains("was paid, and its email arrived");
     assertThat(installed.code()).as(installed.output()).isZero();
   }
 
@@ -107,7 +107,7 @@ class InstallIT {
 
     assertThat(installed.output())
         .contains("bin/kabar' up` starts one", "This needs Kabar's sources and a JDK 25")
-        .contains("the flow works");
+        .contains("was paid, and its email arrived");
     assertThat(installed.code()).as(installed.output()).isZero();
   }
 

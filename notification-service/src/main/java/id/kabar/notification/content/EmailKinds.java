@@ -79,10 +79,16 @@ public class EmailKinds {
     } catch (UnreadableRecord e) {
       throw e;
     } catch (RuntimeException e) { // a defect in a custom kind must not block the partition
-      throw new UnreadableRecord(kind.getClass().getName() + " threw " + e.getClass().getName());
+      throw new UnreadableRecord(kind.getClass().getName() + " threw " + describe(e));
     }
     return new Envelope(
         event.id("eventId"), event.id("orderId"), kind.eventType(), requireNonNull(value));
+  }
+
+  /** Omits the exception's message, which may contain customer data. */
+  private static String describe(RuntimeException e) {
+    StackTraceElement[] trace = e.getStackTrace();
+    return e.getClass().getName() + (trace.length == 0 ? "" : " at " + trace[0]);
   }
 
   /** Returns a name such as {@code refund}, or the type itself if no kind is registered for it. */

@@ -173,7 +173,7 @@ class Replays {
           new ReplayRequest(
               "notification-service",
               null,
-              "left by an outage of the provider",
+              "automatic retry after a provider outage",
               settings.redrive().rate());
       ReplayKind kind = probe ? ReplayKind.PROBE : ReplayKind.REDRIVE;
       queue.replay(

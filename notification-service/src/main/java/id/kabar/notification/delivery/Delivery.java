@@ -169,7 +169,9 @@ class Delivery {
   private Outcome unexpected(
       ClaimedEmail email, Route route, RuntimeException e, boolean mayBeSent) {
     log.error("Unexpected error while sending event {}", email.eventId(), e);
-    String detail = e.getClass().getSimpleName() + "; see the log of notification-service";
+    String detail =
+        "Internal error (%s); search notification-service's log for event %s"
+            .formatted(e.getClass().getSimpleName(), email.eventId());
     return new Outcome(
         "unexpected", policy.afterError(email, route.provider(), detail, mayBeSent), false);
   }

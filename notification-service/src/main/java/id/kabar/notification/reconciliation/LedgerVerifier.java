@@ -88,7 +88,7 @@ class LedgerVerifier {
               log.warn(
                   "{}. {} unsent emails may have been sent: they are repeated only under a valid idempotency key, and otherwise become OUTCOME_UNKNOWN dead letters",
                   copyIsReliable
-                      ? "The notifications database went back in time"
+                      ? "The notifications database was restored to an earlier state"
                       : "The notifications database was restarted or restored, and Kafka has no reliable checkpoint to compare it with",
                   emails);
             });

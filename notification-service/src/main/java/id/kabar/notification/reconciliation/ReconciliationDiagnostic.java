@@ -36,7 +36,7 @@ class ReconciliationDiagnostic implements Diagnostic {
               Finding.warning("The first run has not completed.", "Check again in a minute.");
           case DISABLED ->
               Finding.warning(
-                  "Switched off, so lost events are not detected.",
+                  "Reconciliation is disabled, so lost events are not detected.",
                   "Set notification.reconciliation.enabled=true.");
           case FAILING ->
               Finding.error(

@@ -57,7 +57,7 @@ class ReconciliationMetrics {
         .description("0 while sending is suspended until the ledger is verified")
         .register(meters);
     gauge("notification.ledger.last_rewind", report -> unixTime(report.ledger().lastRewindAt()))
-        .description("Unix time at which the database was last found to have gone back; 0 if never")
+        .description("Unix time at which a database restore was last detected; 0 if never")
         .baseUnit("seconds")
         .register(meters);
     Gauge.builder(

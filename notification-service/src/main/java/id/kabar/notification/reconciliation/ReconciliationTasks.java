@@ -69,7 +69,7 @@ class ReconciliationTasks implements SmartLifecycle {
       log.warn(
           "Reconciliation is off (notification.reconciliation.enabled=false): lost events are not detected");
       // Repeated, because a restore can bring back a row that was written while it was on.
-      schedule("switch off ledger verification", settings.interval(), ledger::disable);
+      schedule("disable ledger verification", settings.interval(), ledger::disable);
     }
   }
 

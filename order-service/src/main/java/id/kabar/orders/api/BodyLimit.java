@@ -131,7 +131,7 @@ public class BodyLimit extends OncePerRequestFilter {
   public static byte[] bodyOf(HttpServletRequest request) {
     BufferedRequest buffered = WebUtils.getNativeRequest(request, BufferedRequest.class);
     if (buffered == null) {
-      throw new IllegalStateException("The request did not come through BodyLimit");
+      throw new IllegalStateException("BodyLimit did not filter this request");
     }
     return buffered.body.clone();
   }
@@ -182,7 +182,7 @@ public class BodyLimit extends OncePerRequestFilter {
 
     @Override
     public void setReadListener(ReadListener listener) {
-      throw new UnsupportedOperationException("The body is already here");
+      throw new UnsupportedOperationException("The body is already buffered");
     }
   }
 }

@@ -57,7 +57,7 @@ record PlaceOrder(
             example = "true")
         @Nullable Boolean taxIncluded,
     @Schema(example = "500000") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long discountAmount,
-    @Schema(description = "Free JSON for templates, at most 32 KB and 10 levels") @TemplateData
+    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @TemplateData
         @Nullable JsonNode data)
     implements CrossChecked {
 
@@ -101,7 +101,8 @@ record PlaceOrder(
   /** Search and erasure accept these addresses, because stored orders may have them. */
   private void checkNewAddress(Fields fields) {
     if (TYPOGRAPHIC_QUOTE.matcher(customerEmail.value()).find()) {
-      fields.reject("customerEmail", "must be without quotes, such as ani@example.com");
+      fields.reject(
+          "customerEmail", "must not contain quotes; use a plain address such as ani@example.com");
     }
     if (customerEmail.value().toLowerCase(Locale.ROOT).endsWith("@kabar.invalid")) {
       fields.reject(

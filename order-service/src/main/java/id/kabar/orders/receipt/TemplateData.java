@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Free JSON that PostgreSQL and notification-service can both parse. */
+/** Free-form JSON that PostgreSQL and notification-service can both parse. */
 @Constraint(validatedBy = TemplateData.Check.class)
 @Target(ElementType.FIELD)
 @Retention(RetentionPolicy.RUNTIME)

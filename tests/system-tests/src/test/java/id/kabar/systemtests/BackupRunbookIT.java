@@ -60,7 +60,7 @@ class BackupRunbookIT {
     assertThat(emails.awaitBalance(from, 9).required("recovered").asInt()).isPositive();
     assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
     assertThat(execute(kabar, "Check the result"))
-        .contains("went back in time", "No event is missing");
+        .contains("restored to an earlier state", "No event is missing");
   }
 
   @Test

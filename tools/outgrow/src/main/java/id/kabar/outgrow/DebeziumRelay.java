@@ -69,7 +69,7 @@ public final class DebeziumRelay implements AutoCloseable {
             .using(
                 (success, message, error) -> {
                   if (!success) {
-                    System.err.println("Debezium ended: " + message);
+                    System.err.println("Debezium stopped: " + message);
                   }
                 })
             .notifying(this::publish)

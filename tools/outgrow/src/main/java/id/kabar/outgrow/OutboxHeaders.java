@@ -115,7 +115,7 @@ public final class OutboxHeaders<R extends ConnectRecord<R>> implements Transfor
     for (Object pair : (List<?>) config().parse(settings).getOrDefault(TYPES, List.of())) {
       String[] parts = pair.toString().split("=", 2);
       if (parts.length < 2) {
-        throw new ConfigException(TYPES, pair, "write TYPE=CE_TYPE, for each event type");
+        throw new ConfigException(TYPES, pair, "expected comma-separated TYPE=CE_TYPE entries");
       }
       named.put(parts[0].strip(), parts[1].strip());
     }

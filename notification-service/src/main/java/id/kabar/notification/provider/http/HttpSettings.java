@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param path Path to which emails are posted.
  * @param credentialsHeader Name of the header that carries the credentials.
- * @param credentials Complete value of the authentication header, for example {@code Bearer abc123}.
+ * @param credentials Complete value of the authentication header, for example {@code Bearer
+ *     abc123}.
  */
 @ConfigurationProperties("email.http")
 record HttpSettings(

@@ -20,7 +20,8 @@ final class KafkaMain {
     };
     int code = StorageTool.execute(format, System.out);
     if (code != 0) {
-      throw new IllegalStateException("Kafka's data folder could not be formatted, see above");
+      throw new IllegalStateException(
+          "Failed to format Kafka's data folder; see the previous log lines");
     }
     Kafka.main(new String[] {configuration});
   }

@@ -176,7 +176,7 @@ public record OsProcess(ProcessHandle handle) {
           .onExit()
           .join();
     } catch (IOException e) {
-      throw new ServerFailed("There is no shell to send SIG" + signal, e);
+      throw new ServerFailed("Failed to start a shell to send SIG" + signal, e);
     }
   }
 }

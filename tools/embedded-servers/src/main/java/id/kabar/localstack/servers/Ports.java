@@ -56,7 +56,7 @@ public final class Ports {
               .map(process -> " by process " + new OsProcess(process).description())
               .orElse("");
       throw new ServerFailed(
-          "Port %s, which %s needs, is taken%s.".formatted(port, server, holder));
+          "Port %s, which %s needs, is already in use%s.".formatted(port, server, holder));
     }
   }
 

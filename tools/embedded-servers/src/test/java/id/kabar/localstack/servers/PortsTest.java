@@ -20,7 +20,7 @@ class PortsTest {
       assertThatThrownBy(() -> Ports.requireFree("Kafka", port))
           .isInstanceOf(ServerFailed.class)
           .hasMessage(
-              "Port %s, which Kafka needs, is taken by process %s (java)."
+              "Port %s, which Kafka needs, is already in use by process %s (java)."
                   .formatted(port, ProcessHandle.current().pid()));
     }
   }

@@ -98,7 +98,7 @@ final class Reconcile implements Callable<Integer> {
         .ifPresent(
             at ->
                 Terminal.caution(
-                    "The database went back in time (detected at %s). Review the OUTCOME_UNKNOWN dead letters.",
+                    "The notifications database was restored to an earlier state (detected at %s). Review the OUTCOME_UNKNOWN dead letters.",
                     at));
     if (!report.at("/ledger/verified").asBoolean()) {
       Terminal.caution("Sending is suspended until the ledger is verified, which requires Kafka.");

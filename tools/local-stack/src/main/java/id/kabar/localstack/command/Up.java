@@ -33,9 +33,9 @@ final class Up implements Callable<Integer> {
       """
 
       Try next
-        ./kabar demo                          follow orders to their emails, in milliseconds
-        ./kabar kill outbox-relay#1           and `demo` again: the other relay takes over
-        ./kabar freeze notification-service   pay, look at the inbox, then `thaw` it
+        ./kabar demo                          pay test orders and time their emails
+        ./kabar kill outbox-relay#1           kill a relay; the other takes over
+        ./kabar freeze notification-service   suspend the service; resume it with `thaw`
         ./kabar topic order.paid              show the records in Kafka
         ./kabar psql orders                   open the orders database
         ./kabar status                        show processes, ports and health
@@ -156,7 +156,7 @@ final class Up implements Callable<Integer> {
       }
     }
     Terminal.good(
-        "the flow works: order %s was paid, its email arrived %s ms later",
+        "Test order %s was paid, and its email arrived after %s ms",
         order.id(), Duration.ofNanos(System.nanoTime() - paid).toMillis());
   }
 

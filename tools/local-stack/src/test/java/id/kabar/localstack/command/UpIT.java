@@ -62,7 +62,7 @@ class UpIT {
       assertThat(up.errors())
           .contains("Port %s, which order-service needs".formatted(orders.getLocalPort()))
           .contains("Port %s, which kafka needs".formatted(kafka.getLocalPort()))
-          .contains("is taken by process %s".formatted(ProcessHandle.current().pid()))
+          .contains("is already in use by process %s".formatted(ProcessHandle.current().pid()))
           .contains("--port-offset");
       assertThat(data().resolve("postgres")).doesNotExist();
     }

@@ -69,7 +69,7 @@ final class TcpProxy implements AutoCloseable {
       Thread.ofVirtual().start(proxy::accept);
       return proxy;
     } catch (IOException e) {
-      throw new ServerFailed("no port for a proxy: " + e.getMessage(), e);
+      throw new ServerFailed("Failed to open a proxy port: " + e.getMessage(), e);
     }
   }
 
