@@ -18,7 +18,8 @@ import org.springframework.util.unit.DataSize;
  * @param workers Publishing threads, each with its own database session and Kafka producer.
  * @param buckets How many of the 64 buckets a worker locks at once. Use about 64 / (2 × workers),
  *     at least 4.
- * @param maxBuckets Maximum buckets per claim while many buckets hold few events each.
+ * @param maxBuckets Maximum buckets per claim while many buckets hold few events each. A frozen
+ *     worker holds them until relay.timeouts.session expires.
  * @param attempts Failed attempts before an event is parked. An outage counts no attempt.
  */
 @ConfigurationProperties("relay")
@@ -112,8 +113,8 @@ record RelaySettings(
     Timeouts {
       require(maxBlock.isPositive(), "relay.timeouts.max-block", text(maxBlock), "more than 0s");
       requireShorter("max-block", maxBlock, "delivery", delivery);
-      requireShorter("delivery", delivery, "round", round);
-      requireShorter("round", round, "session", session);
+      requireShorter("delivery", delivery, "batch", round);
+      requireShorter("batch", round, "session", session);
     }
 
     private static void requireShorter(
@@ -161,8 +162,8 @@ record RelaySettings(
       @DefaultValue("30s") Duration test,
       @DefaultValue("2s") Duration patience) {
     Doorbell {
-      require(test.isPositive(), "relay.doorbell.test", test, "more than 0s");
-      require(patience.isPositive(), "relay.doorbell.patience", patience, "more than 0s");
+      require(test.isPositive(), "relay.wake-up.test-interval", test, "more than 0s");
+      require(patience.isPositive(), "relay.wake-up.test-timeout", patience, "more than 0s");
     }
   }
 
@@ -211,7 +212,7 @@ record RelaySettings(
    */
   record Health(@DefaultValue("60s") Duration stalledAfter, @DefaultValue("5s") Duration sample) {
     Health {
-      require(sample.toMillis() >= 1, "relay.health.sample", text(sample), "1ms or more");
+      require(sample.toMillis() >= 1, "relay.health.sample-interval", text(sample), "1ms or more");
     }
   }
 

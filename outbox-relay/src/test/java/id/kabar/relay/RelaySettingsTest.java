@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RelaySettingsTest {
 
@@ -16,19 +15,30 @@ class RelaySettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"topics.refresh", "health.sample", "doorbell.test", "doorbell.patience"})
-  void anIntervalOfZeroIsRefusedByItsName(String setting) {
+  @CsvSource({
+    "topics.refresh, topics.refresh",
+    "health.sample, health.sample-interval",
+    "doorbell.test, wake-up.test-interval",
+    "doorbell.patience, wake-up.test-timeout"
+  })
+  void rejectsAnIntervalOfZeroUnderItsStandardName(String setting, String standardName) {
     assertThatThrownBy(() -> Settings.of(setting + "=0s"))
         .rootCause()
-        .hasMessageStartingWith("relay." + setting + " is ");
+        .hasMessageStartingWith("relay." + standardName + " is ");
   }
 
   @ParameterizedTest
-  @CsvSource({"max-block, 10s, delivery", "delivery, 13s, round", "round, 20s, session"})
-  void rejectsTimeoutsInTheWrongOrder(String timeout, String value, String next) {
+  @CsvSource({
+    "max-block, 10s, max-block, delivery",
+    "delivery, 13s, delivery, batch",
+    "round, 20s, batch, session"
+  })
+  void rejectsTimeoutsInTheWrongOrder(
+      String timeout, String value, String standardName, String next) {
     assertThatThrownBy(() -> Settings.of("timeouts." + timeout + "=" + value))
         .rootCause()
         .hasMessageStartingWith(
-            "relay.timeouts.%s (%s) must be shorter than relay.timeouts.%s", timeout, value, next);
+            "relay.timeouts.%s (%s) must be shorter than relay.timeouts.%s",
+            standardName, value, next);
   }
 }

@@ -51,7 +51,7 @@ class StoredAnswers implements SchedulingConfigurer {
     IdempotencySettings {
       if (!keep.isPositive() || !cleanEvery.isPositive() || cleanBatch < 1) {
         throw new IllegalArgumentException(
-            "orders.idempotency: keep, clean-every and clean-batch must be positive");
+            "orders.idempotency: retention, prune-interval and prune-batch must be positive");
       }
     }
   }

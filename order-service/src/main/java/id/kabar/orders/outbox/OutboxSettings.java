@@ -46,7 +46,7 @@ record OutboxSettings(
           || !firstRetry.isPositive()
           || lastRetry.compareTo(firstRetry) < 0) {
         throw new IllegalArgumentException(
-            "outbox.doorbell: pause and max-interval must not be negative, first-retry must be positive and at most last-retry");
+            "outbox.wake-up: max-delay and max-interval must not be negative, and backoff must be positive and at most max-backoff");
       }
     }
   }

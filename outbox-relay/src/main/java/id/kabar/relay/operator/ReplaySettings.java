@@ -20,7 +20,8 @@ record ReplaySettings(@DefaultValue("100") int perSecond, @DefaultValue("100000"
           "relay.replay.per-second is " + perSecond + ": it must be 1 to " + FASTEST);
     }
     if (most < 1) {
-      throw new IllegalArgumentException("relay.replay.most is " + most + ": it must be 1 or more");
+      throw new IllegalArgumentException(
+          "relay.replay.max-events is " + most + ": it must be 1 or more");
     }
   }
 }
