@@ -170,8 +170,10 @@ class Delivery {
       ClaimedEmail email, Route route, RuntimeException e, boolean mayBeSent) {
     log.error("Unexpected error while sending event {}", email.eventId(), e);
     String detail =
-        "Internal error (%s); search notification-service's log for event %s"
-            .formatted(e.getClass().getSimpleName(), email.eventId());
+        "Internal error ("
+            + e.getClass().getSimpleName()
+            + "); search notification-service's log for event "
+            + email.eventId();
     return new Outcome(
         "unexpected", policy.afterError(email, route.provider(), detail, mayBeSent), false);
   }
