@@ -137,7 +137,7 @@ public final class Experiment {
   }
 
   /**
-   * Returns when nothing is in flight and no dead letter is open, or when time is up.
+   * Returns when nothing is in flight and no dead letter can be replayed, or when time is up.
    *
    * @return how long it took until nothing was in flight; null on timeout
    */
@@ -151,14 +151,17 @@ public final class Experiment {
     Duration settled = null;
     int sent = 0;
     boolean open = true;
-    while (open && System.nanoTime() - healed < LONGEST_REST.toNanos()) {
+    int emptyReplays = 0; // the first may have lost a race with an automatic retry
+    while (open && emptyReplays < 2 && System.nanoTime() - healed < LONGEST_REST.toNanos()) {
       Polling.pause(Duration.ofMillis(500));
       try {
         History history = history();
         if (HistoryCheck.judge(history).isAtRest()) {
           settled = settled == null ? Duration.ofNanos(System.nanoTime() - healed) : settled;
           open = history.all(DeadLetter.class).stream().anyMatch(it -> it.is("OPEN"));
-          sent += open ? replay() : 0;
+          int replayed = open ? replay() : 0;
+          sent += replayed;
+          emptyReplays = replayed == 0 ? emptyReplays + 1 : 0;
         }
       } catch (ServerFailed | KafkaException notYet) {
         live.accept("  (a service is not available yet: %s)".formatted(notYet.getMessage()));
