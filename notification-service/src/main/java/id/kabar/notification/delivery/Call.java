@@ -9,9 +9,14 @@ import java.util.UUID;
  * @param recipient a hash that tells recipients apart without keeping their addresses in memory
  * @param startedAt by {@link System#nanoTime()}
  */
-record Call(UUID eventId, int recipient, boolean probe, long startedAt) {
+record Call(UUID eventId, int recipient, boolean probe, boolean shopCopy, long startedAt) {
 
   static Call start(UUID eventId, String address, boolean probe) {
-    return new Call(eventId, address.toLowerCase(Locale.ROOT).hashCode(), probe, System.nanoTime());
+    return new Call(
+        eventId, address.toLowerCase(Locale.ROOT).hashCode(), probe, false, System.nanoTime());
+  }
+
+  Call ofShopCopy() {
+    return new Call(eventId, recipient, probe, true, startedAt);
   }
 }

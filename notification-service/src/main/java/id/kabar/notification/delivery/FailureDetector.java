@@ -6,7 +6,9 @@ import id.kabar.notification.provider.FailureReport;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -15,14 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a failing provider from a failing email by comparing one instance's recent calls. An email
- * that fails repeatedly reaches the circuit breaker once, so it cannot open the breaker alone.
+ * that fails repeatedly reaches the circuit breaker once, so it cannot open the breaker alone. A
+ * copy for the shop is no evidence at all: every copy has the same address.
  */
 final class FailureDetector {
 
   /** This many recipients failing with no success in between indicate a common cause. */
   static final int SEVERAL = 3;
 
-  private static final int MAX_TRACKED_EMAILS = 10_000;
+  private static final int MAX_TRACKED = 10_000;
 
   /** A word with a digit, other than the status and the enhanced status. */
   private static final Pattern VARIABLE_WORD =
@@ -34,10 +37,13 @@ final class FailureDetector {
   private final CircuitBreaker breaker;
   private final SequencedMap<UUID, History> failing = new LinkedHashMap<>();
 
+  /** Recipients that got server errors before another recipient's email was accepted. */
+  private final SequencedSet<Integer> failingRecipients = new LinkedHashSet<>();
+
   // Evidence since the last success; each set stops growing at SEVERAL.
   private final Set<Integer> unavailableRecipients = new HashSet<>();
   private final Set<Integer> rejectedRecipients = new HashSet<>();
-  private final Set<UUID> refusedEmails = new HashSet<>();
+  private final Set<UUID> throttledEmails = new HashSet<>();
   private String rejection = "";
 
   /** When the latest successful call started. */
@@ -50,6 +56,11 @@ final class FailureDetector {
   synchronized void onSuccess(Call call) {
     breaker.onSuccess(System.nanoTime() - call.startedAt(), TimeUnit.NANOSECONDS);
     failing.remove(call.eventId());
+    failingRecipients.addAll(unavailableRecipients);
+    failingRecipients.remove(call.recipient());
+    while (failingRecipients.size() > MAX_TRACKED) {
+      failingRecipients.removeFirst();
+    }
     worked(call.startedAt());
   }
 
@@ -65,7 +76,7 @@ final class FailureDetector {
     workedAt = at - workedAt > 0 ? at : workedAt;
     unavailableRecipients.clear();
     rejectedRecipients.clear();
-    refusedEmails.clear();
+    throttledEmails.clear();
   }
 
   /**
@@ -78,21 +89,24 @@ final class FailureDetector {
     History before = track(call.eventId(), kind);
     boolean othersSucceeded =
         before != null && before.kind() == kind && workedAt - before.since() > 0;
+    boolean isolated = othersSucceeded || call.shopCopy();
     boolean connection = FailurePolicy.concernsConnection(report);
     return switch (kind) {
-      case RECIPIENT, DEFERRED, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT ->
-          new Assessment(report, kind, false);
-      case REJECTED ->
-          !othersSucceeded && isCommonRejection(call, report, refusal)
+      case RECIPIENT, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT -> new Assessment(report, kind, false);
+      case REJECTED, DEFERRED ->
+          !isolated && FailurePolicy.isUnexplained(report) && isCommon(call, report, refusal)
               ? new Assessment(report, FailureKind.ACCOUNT, true)
               : new Assessment(report, kind, false);
-      case ACCOUNT, QUOTA, RATE_LIMIT -> {
-        boolean several = addAndCheck(refusedEmails, call.eventId());
-        yield new Assessment(report, kind, connection || several || !othersSucceeded);
+      case ACCOUNT -> new Assessment(report, kind, connection || refusal != null || !isolated);
+      case QUOTA, RATE_LIMIT -> {
+        // In a backlog every email may have been throttled before, so a series counts too.
+        boolean several = !call.shopCopy() && addAndCheck(throttledEmails, call.eventId());
+        yield new Assessment(report, kind, connection || several || !isolated);
       }
       case UNAVAILABLE, UNKNOWN -> {
-        boolean several = !othersSucceeded && addAndCheck(unavailableRecipients, call.recipient());
-        if (connection || several || before == null) {
+        boolean evidence = !isolated && !failingRecipients.contains(call.recipient());
+        boolean several = evidence && addAndCheck(unavailableRecipients, call.recipient());
+        if (connection || several || (evidence && before == null)) {
           breaker.onError(
               System.nanoTime() - call.startedAt(), TimeUnit.NANOSECONDS, new EmailNotSent(report));
         }
@@ -106,13 +120,13 @@ final class FailureDetector {
     failing.putLast(
         eventId,
         before != null && before.kind() == kind ? before : new History(kind, System.nanoTime()));
-    if (failing.size() > MAX_TRACKED_EMAILS) {
+    if (failing.size() > MAX_TRACKED) {
       failing.pollFirstEntry();
     }
     return before;
   }
 
-  private boolean isCommonRejection(Call call, FailureReport report, @Nullable String refusal) {
+  private boolean isCommon(Call call, FailureReport report, @Nullable String refusal) {
     String signature = signature(report.masked());
     if (!signature.equals(rejection)) {
       rejection = signature;

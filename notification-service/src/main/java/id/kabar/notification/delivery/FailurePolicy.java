@@ -67,6 +67,7 @@ public final class FailurePolicy {
           "unroute?able address",
           "suppress",
           "[`'\"]to[`'\"] (field|address|parameter|must)");
+  private static final Predicate<String> NAMES_GREYLISTING = anyOf("gr[ae]y[ -]?list");
   private static final Predicate<String> NAMES_KEY_REUSE =
       anyOf("idempoten.{0,80}(reused|used before|already used|another|different)");
 
@@ -89,11 +90,20 @@ public final class FailurePolicy {
     if (status == null) {
       return withoutResponse(report.stage());
     }
-    // Masked, so that a customer named quota@example.com does not match a rule.
-    String text = report.masked().replace('_', ' ');
+    String text = textOf(report);
     return report.stage() == Stage.HTTP_REQUEST
         ? http(status, text, report.retryAfter() != null)
         : smtp(report, status, text);
+  }
+
+  /** Whether a rejection or deferral names no cause, so that it may concern every email. */
+  static boolean isUnexplained(FailureReport report) {
+    String text = textOf(report);
+    return switch (classify(report)) {
+      case REJECTED -> true;
+      case DEFERRED -> !namesMailbox(detailOf(report), text) && !NAMES_GREYLISTING.test(text);
+      default -> false;
+    };
   }
 
   /** Whether the provider may have accepted the email despite the failure. */
@@ -155,7 +165,7 @@ public final class FailurePolicy {
     }
     boolean permanent = code >= 500;
     boolean early = concernsConnection(report);
-    String detail = Objects.toString(report.enhancedStatus(), "").replaceFirst("^\\d\\.", "");
+    String detail = detailOf(report);
     FailureKind thisEmail = permanent ? RECIPIENT : DEFERRED;
     // MAIL FROM announces the size and SMTPUTF8, so these two can arrive before the recipient.
     if (detail.equals("3.4") || detail.equals("6.7")) {
@@ -196,6 +206,16 @@ public final class FailurePolicy {
       return REJECTED;
     }
     return detail.startsWith("3.") ? UNAVAILABLE : DEFERRED; // X.3.X: the mail system itself
+  }
+
+  /** Masked, so that a customer named quota@example.com does not match a rule. */
+  private static String textOf(FailureReport report) {
+    return report.masked().replace('_', ' ');
+  }
+
+  /** The enhanced status without its class. */
+  private static String detailOf(FailureReport report) {
+    return Objects.toString(report.enhancedStatus(), "").replaceFirst("^\\d\\.", "");
   }
 
   private static boolean namesMailbox(String detail, String text) {

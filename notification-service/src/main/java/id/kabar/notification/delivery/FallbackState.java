@@ -58,7 +58,7 @@ final class FallbackState extends ProviderState {
   @Override
   synchronized Assessment onFailure(Call call, FailureReport report) {
     Assessment failure = detector.onFailure(call, report, null);
-    if (failure.affectsAll() || failure.retryAfter().isPositive()) {
+    if (failure.affectsAll()) {
       Suspension before = suspension;
       Instant now = clock.instant();
       Duration pause =

@@ -112,8 +112,8 @@ public class SendingState extends ProviderState {
       share(() -> table.suspend(pause, failure));
       return failure;
     }
-    if (failure.retryAfter().isPositive()
-        || (failure.affectsAll() && failure.kind() == FailureKind.RATE_LIMIT)) {
+    if (failure.affectsAll()
+        && (failure.retryAfter().isPositive() || failure.kind() == FailureKind.RATE_LIMIT)) {
       share(() -> table.throttle(pause, failure));
     }
     if (call.probe()) {

@@ -10,6 +10,9 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureDetectorTest {
 
@@ -27,6 +30,67 @@ class FailureDetectorTest {
       assertThat(detector.onFailure(call(call % 4, "kovač"), ERROR, null).affectsAll()).isFalse();
     }
     assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
+  }
+
+  @Test
+  void newEmailsToAnAddressThatFailsWhileOthersSucceedDoNotOpenTheBreaker() {
+    for (int email = 0; email < 100; email++) {
+      assertThat(detector.onFailure(call(email, "kovač"), ERROR, null).affectsAll()).isFalse();
+      if (email % 3 == 0) {
+        succeed();
+      }
+    }
+  }
+
+  @Test
+  void addressCountsAgainOnceItHasReceivedAnEmail() {
+    detector.onFailure(call(0, "kovač"), ERROR, null);
+    succeed();
+    detector.onSuccess(call(0, "kovač"));
+
+    IntStream.range(1, 11).forEach(email -> detector.onFailure(call(email, "kovač"), ERROR, null));
+
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.OPEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 403, 429, 500, 503})
+  void failingCopiesForTheShopNeverSuspendSending(int status) {
+    FailureReport failure = FailureReport.http(status, null, "");
+    for (int email = 0; email < 30; email++) {
+      Call copy = call(email, "accounting").ofShopCopy();
+      assertThat(detector.onFailure(copy, failure, null).affectsAll()).isFalse();
+    }
+  }
+
+  @Test
+  void copyWaitsWithAllEmailsWhileTheAccountIsRejected() {
+    FailureReport denied = FailureReport.http(403, null, "");
+    Call copy = call(1, "accounting").ofShopCopy();
+    assertThat(detector.onFailure(copy, denied, denied.masked()).affectsAll()).isTrue();
+  }
+
+  @Test
+  void severalEmailsWithAccountFailuresOfTheirOwnDoNotSuspendSendingAgain() {
+    FailureReport denied = FailureReport.smtp(Stage.RECIPIENT, 554, "5.7.1 Relay access denied");
+    IntStream.range(0, 3).forEach(email -> fail(email, denied));
+    succeed();
+    assertThat(IntStream.range(0, 3).mapToObj(email -> fail(email, denied)))
+        .noneMatch(Assessment::affectsAll);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "451, Temporary local problem, ACCOUNT",
+    "451, 4.7.1 Service unavailable, ACCOUNT",
+    "450, 4.2.0 Recipient address rejected: Greylisted, DEFERRED",
+    "452, 4.2.2 Mailbox full, DEFERRED"
+  })
+  void sameDeferralOfSeveralRecipientsConcernsTheAccountUnlessItIsExplained(
+      int code, String text, FailureKind third) {
+    FailureReport deferral = FailureReport.smtp(Stage.RECIPIENT, code, text);
+    assertThat(IntStream.range(0, 3).mapToObj(email -> fail(email, deferral).kind()))
+        .containsExactly(FailureKind.DEFERRED, FailureKind.DEFERRED, third);
   }
 
   @Test

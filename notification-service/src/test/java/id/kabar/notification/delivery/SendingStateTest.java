@@ -1,7 +1,10 @@
 package id.kabar.notification.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.provider.FailureKind;
@@ -56,6 +59,22 @@ class SendingStateTest {
     SendingState sending = suspended(hold, reason, quota);
     assertThat(sending.isHoldExpired()).isEqualTo(expired);
     assertThat(sending.needsFallback()).isEqualTo(fallback);
+  }
+
+  @Test
+  void retryAfterOfAnEmailThatFailsWhileOthersSucceedPausesAllEmailsOnce() {
+    when(table.read()).thenReturn(SendingStatus.ACTIVE);
+    var sending =
+        new SendingState(table, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
+    FailureReport report = FailureReport.http(503, null, "").withRetryAfter(Duration.ofMinutes(5));
+    UUID failing = UUID.randomUUID();
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      sending.onFailure(Call.start(failing, "a@example.com", false), report);
+      sending.onSuccess(Call.start(UUID.randomUUID(), "b@example.com", false));
+    }
+
+    verify(table, times(1)).throttle(any(), any());
   }
 
   @Test
