@@ -13,7 +13,7 @@ alter table processed_event
     add column follows          uuid,
     add column copy_of          uuid,
     add column provider         text,        -- that accepted the email
-    add column unknown_provider text,        -- that may have accepted it; meaningful only with unknown_since
+    add column unknown_provider text,        -- that may have accepted it, as name or name@host; only with unknown_since
     add column unsent_claim     text,        -- equals owner until that claim may have reached a provider
     add column closed_at        timestamptz, -- when the state became ERASED
     drop constraint processed_event_state,

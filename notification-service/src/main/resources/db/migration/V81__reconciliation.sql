@@ -22,11 +22,11 @@ create table expected_event (
     type         text not null,
     status       text not null constraint expected_event_status check (status in
         ('UNPUBLISHED', 'UNREAD', 'MISSING', 'QUEUED', 'DEAD_LETTER', 'SENT', 'DISCARDED', 'ERASED')),
-    open         boolean not null generated always as (status not in ('SENT', 'DISCARDED', 'ERASED')) stored
+    pending      boolean not null generated always as (status not in ('SENT', 'DISCARDED', 'ERASED')) stored
 ) with (autovacuum_vacuum_scale_factor = 0.02);
 
-create index expected_event_open on expected_event (status, occurred_at, event_id) where open;
-create index expected_event_closed on expected_event (occurred_at) where not open;
+create index expected_event_pending on expected_event (status, occurred_at, event_id) where pending;
+create index expected_event_finished on expected_event (occurred_at) where not pending;
 create index expected_event_lost on expected_event (order_id) where recovered_at is not null or status = 'MISSING';
 
 -- The same rows counted per hour, so that a balance does not read them all.

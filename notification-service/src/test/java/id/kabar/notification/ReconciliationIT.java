@@ -52,6 +52,7 @@ class ReconciliationIT extends SeveralInstances {
       "notification.reconciliation.interval=100ms",
       "notification.reconciliation.max-clock-skew=0s",
       "email.remembers-keys=false",
+      "email.repeat-unknown-after=1ms", // must not apply to emails that a restore puts in doubt
       "email.deadline=30s",
       "notification.ledger.claim-lifetime=2m"
     };
@@ -183,6 +184,24 @@ class ReconciliationIT extends SeveralInstances {
     assertThat(PROVIDER.calls()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void paymentThatOrderServiceLostIsMailedWhenTheShopRepeatsIt(boolean discarded) {
+    Entry vanished = feed.add(each -> each.payload = null);
+    awaitBalance(Map.of("deadLetters", 1));
+    if (discarded) {
+      operator.post("/dead-letters/discard", Map.of("orderId", vanished.order, "reason", "test"));
+    }
+
+    vanished.payload = OrderPaidRecords.json(vanished.id, vanished.order);
+    publish(vanished);
+
+    awaitSent(List.of(vanished.id));
+    assertThat(PROVIDER.callsFor(vanished.id)).isOne();
+    assertThat(operator.get("/dead-letters?orderId=" + vanished.order).findValuesAsString("state"))
+        .containsExactly("RESOLVED");
+  }
+
   @Test
   void doesNotRecoverAnEmailThatAnOperatorHasResent() {
     feed.add(
@@ -306,7 +325,7 @@ class ReconciliationIT extends SeveralInstances {
                 + TABLES.stream()
                     .map("create table backup.%1$s as table %1$s;"::formatted)
                     .collect(joining())
-                + "alter table backup.expected_event drop open; update backup.provider set manual = 'AUTOMATIC'")
+                + "alter table backup.expected_event drop pending; update backup.provider set manual = 'AUTOMATIC'")
         .update();
   }
 

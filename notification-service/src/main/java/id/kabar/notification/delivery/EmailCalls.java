@@ -1,5 +1,7 @@
 package id.kabar.notification.delivery;
 
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
@@ -112,11 +114,19 @@ class EmailCalls {
         route.state().onSuccess(call);
         return messageId;
       } catch (EmailNotSent e) {
-        Assessment failure = route.state().onFailure(call, e.report());
+        Assessment failure =
+            route.state().onFailure(isShopCopy() ? call.ofShopCopy() : call, e.report());
         lastFailure = failure;
         throw new CallFailed(
-            failure, failure.kind() == FailureKind.UNAVAILABLE && !failure.affectsAll());
+            failure,
+            failure.kind() == FailureKind.UNAVAILABLE
+                && !failure.affectsAll()
+                && failure.retryAfter().isZero());
       }
+    }
+
+    private boolean isShopCopy() {
+      return StoredEvent.of(claimed.envelope().data()).uuid(EmailKinds.COPY_OF) != null;
     }
 
     private void prepareRetry(Assessment previous) {
@@ -136,7 +146,7 @@ class EmailCalls {
     @Override
     public void begin() {
       if (!handedOver) {
-        handovers.record(claimed, route.provider().name());
+        handovers.record(claimed, route.provider().identity());
         handedOver = true;
       }
     }

@@ -48,14 +48,15 @@ class RetryPolicy {
     if (unknown == null) {
       return Optional.empty();
     }
-    String earlier = Objects.requireNonNullElse(unknown.provider(), provider.name());
+    String earlier = Objects.requireNonNullElse(unknown.provider(), provider.identity());
     String obstacle;
-    if (!earlier.equals(provider.name())) {
-      obstacle = "it cannot be repeated safely through " + provider.name();
+    if (!earlier.equals(provider.identity())) {
+      obstacle = "it cannot be repeated safely through " + provider.identity();
     } else if (provider.supportsIdempotencyKeys()
         && unknown.ago().plus(claimLifetime).compareTo(provider.keyWindow()) < 0) {
       return Optional.empty();
-    } else if (repeatUnknownAfter != null && unknown.count() < 2) {
+    } else if (repeatUnknownAfter != null && unknown.count() == 1) {
+      // Not for a count of zero: after a restore, most of those emails have been sent.
       Duration left = repeatUnknownAfter.minus(unknown.ago());
       return left.isPositive() ? Optional.of(notTried(email, left)) : Optional.empty();
     } else {
@@ -71,8 +72,9 @@ class RetryPolicy {
             + unknown.since()
             + " may have been accepted; "
             + obstacle;
+    String name = SelectedProvider.nameOf(earlier);
     return Optional.of(
-        new Failed(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, earlier, null, true)));
+        new Failed(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, name, null, true)));
   }
 
   /**
@@ -95,17 +97,29 @@ class RetryPolicy {
             provider.name(),
             failure.report().status(),
             FailurePolicy.mayBeAccepted(failure.kind()));
-    return switch (failure.kind()) {
-      case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
-      case DEFERRED -> retry(email, attempt, true, doubled(FIRST_DEFERRAL, email.failures()));
-      case BUSY -> notTried(email, backoff);
-      case ACCOUNT -> retry(email, attempt, !failure.affectsAll(), backoff);
-      case QUOTA ->
-          retry(email, attempt, false, failure.affectsAll() ? Duration.ZERO : FIRST_DEFERRAL);
-      case RATE_LIMIT -> retry(email, attempt, forced, active ? backoff : Duration.ZERO);
-      case UNAVAILABLE -> retry(email, attempt, active, active ? backoff : Duration.ZERO);
-      case UNKNOWN, KEY_IN_FLIGHT -> afterUnknown(email, provider, attempt, active);
-    };
+    Result result =
+        switch (failure.kind()) {
+          case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
+          case DEFERRED -> retry(email, attempt, true, doubled(FIRST_DEFERRAL, email.failures()));
+          case BUSY -> notTried(email, backoff);
+          case ACCOUNT -> retry(email, attempt, !failure.affectsAll(), backoff);
+          case QUOTA ->
+              retry(email, attempt, false, failure.affectsAll() ? Duration.ZERO : FIRST_DEFERRAL);
+          case RATE_LIMIT -> retry(email, attempt, forced, active ? backoff : Duration.ZERO);
+          case UNAVAILABLE -> retry(email, attempt, active, active ? backoff : Duration.ZERO);
+          case UNKNOWN, KEY_IN_FLIGHT -> afterUnknown(email, provider, attempt, active);
+        };
+    return failure.affectsAll() ? result : notBefore(failure.retryAfter(), result);
+  }
+
+  /** A Retry-After that pauses no other email still applies to this one. */
+  private static Result notBefore(Duration retryAfter, Result result) {
+    if (!(result instanceof Retry retry)) {
+      return result;
+    }
+    Duration pause = Durations.min(retryAfter, ProviderTable.MAX_PAUSE);
+    return new Retry(
+        retry.email(), retry.attempt(), retry.failures(), Durations.max(retry.delay(), pause));
   }
 
   /** Decides on an error in Kabar or in a provider's adapter. */

@@ -98,7 +98,7 @@ public class Routes {
    */
   @Nullable String markedAtClaim() {
     return fallback == null && primary.provider().supportsIdempotencyKeys()
-        ? primary.provider().name()
+        ? primary.provider().identity()
         : null;
   }
 
@@ -108,7 +108,7 @@ public class Routes {
       return primary;
     }
     if (email.unknown() != null) {
-      return fallback.provider().name().equals(email.unknown().provider()) ? fallback : primary;
+      return fallback.provider().identity().equals(email.unknown().provider()) ? fallback : primary;
     }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.
     boolean unavailable =

@@ -111,7 +111,8 @@ public class Sender {
             fallback,
             limit ->
                 dispatch(
-                    claims.claimForFallback(request(limit), fallback.provider().name()), limit));
+                    claims.claimForFallback(request(limit), fallback.provider().identity()),
+                    limit));
   }
 
   private boolean withCapacity(Route route, Predicate<Integer> claim) {

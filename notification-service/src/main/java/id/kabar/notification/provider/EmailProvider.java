@@ -33,6 +33,14 @@ public interface EmailProvider {
     return false;
   }
 
+  /**
+   * The server that stores the idempotency keys, usually its host name. An unknown outcome is not
+   * repeated after this value has changed.
+   */
+  default String idempotencyScope() {
+    return "default";
+  }
+
   /** How many calls may currently run at once. Read before every call, so it must not block. */
   default int concurrencyLimit() {
     return Integer.MAX_VALUE;

@@ -83,20 +83,6 @@ public class EmailProviders {
     return fallback == null ? List.of(primary) : List.of(primary, fallback);
   }
 
-  /**
-   * Finds the provider of an earlier attempt.
-   *
-   * @param name null for attempts of version 0.1.0, which are attributed to the primary provider
-   */
-  public Optional<SelectedProvider> named(@Nullable String name) {
-    return all().stream().filter(each -> name == null || each.name().equals(name)).findFirst();
-  }
-
-  /** How long an attempt at that provider can safely be repeated; zero if it is not in use. */
-  public Duration keyWindow(@Nullable String name) {
-    return named(name).map(SelectedProvider::keyWindow).orElse(Duration.ZERO);
-  }
-
   /** {@code notification.ledger.claim-lifetime}, extended if the slowest call needs more. */
   public Duration claimLifetime() {
     return claimLifetime;

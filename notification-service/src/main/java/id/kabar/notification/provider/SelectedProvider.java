@@ -24,6 +24,20 @@ public final class SelectedProvider {
     return name;
   }
 
+  /**
+   * Stored with an unknown outcome, which is repeated only under the same identity. It is the name,
+   * followed by {@code @} and the scope if the call has an idempotency key: a key is worthless if
+   * it was not sent before, or was sent to another server.
+   */
+  public String identity() {
+    return supportsIdempotencyKeys() ? name + "@" + provider.idempotencyScope() : name;
+  }
+
+  /** The provider's name in an {@link #identity()}. */
+  public static String nameOf(String identity) {
+    return identity.split("@", 2)[0];
+  }
+
   public Duration maxCallTime() {
     return maxCallTime;
   }

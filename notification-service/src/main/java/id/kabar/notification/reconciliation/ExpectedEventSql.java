@@ -105,7 +105,7 @@ final class ExpectedEventSql {
       """
       select event_id, order_id, type, occurred_at
       from expected_event
-      where open and status = :status and (occurred_at, event_id) > (cast(:afterTime as timestamptz), :afterId)
+      where pending and status = :status and (occurred_at, event_id) > (cast(:afterTime as timestamptz), :afterId)
       order by occurred_at, event_id
       limit :limit
       """;
@@ -115,7 +115,7 @@ final class ExpectedEventSql {
       """
       select event_id
       from expected_event
-      where open and status = 'UNREAD' and status_at not between cast(:time as timestamptz) and now()
+      where pending and status = 'UNREAD' and status_at not between cast(:time as timestamptz) and now()
       order by occurred_at, event_id
       limit :limit
       """;
@@ -138,10 +138,10 @@ final class ExpectedEventSql {
           lateral (values (low, first_hour), (greatest(first_hour, last_hour), high)) as edge (low, high),
           lateral (
             select status, recovered_at from expected_event
-            where not open and occurred_at >= edge.low and occurred_at < edge.high
+            where not pending and occurred_at >= edge.low and occurred_at < edge.high
             union all
             select status, recovered_at from expected_event
-            where open and status = any (:statuses) and occurred_at >= edge.low and occurred_at < edge.high
+            where pending and status = any (:statuses) and occurred_at >= edge.low and occurred_at < edge.high
             offset 0) e
         where edge.low < edge.high
       )
@@ -155,7 +155,7 @@ final class ExpectedEventSql {
       delete from expected_event
       where event_id = any (array(
         select event_id from expected_event
-        where not open and occurred_at < now() - cast(:retention as interval)
+        where not pending and occurred_at < now() - cast(:retention as interval)
         order by occurred_at
         limit :limit))
       """;

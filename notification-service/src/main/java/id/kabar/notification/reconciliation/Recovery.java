@@ -137,7 +137,7 @@ class Recovery {
             envelope,
             record.kafkaHeaders(),
             event.occurredAt(),
-            "the event was missing, and order-service no longer has it");
+            "the event was missing, and order-service no longer has it; the shop must report it again");
       } else if (event.occurredAt().plus(maxAge).isBefore(now)) {
         possiblySent.deadLetter(
             envelope,

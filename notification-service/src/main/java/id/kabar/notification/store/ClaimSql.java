@@ -105,7 +105,8 @@ final class ClaimSql {
       ), interrupted as (
           insert into attempt (event_id, number, at, cause, detail, provider, outcome_unknown)
           select event_id, attempts, greatest(unknown_since, claim_expires_at - cast(:lifetime as interval)),
-                 'OUTCOME_UNKNOWN', 'the claim expired before a result was recorded', unknown_provider, true
+                 'OUTCOME_UNKNOWN', 'the claim expired before a result was recorded',
+                 split_part(unknown_provider, '@', 1), true
           from result
           where claimed and interrupted
           on conflict do nothing
@@ -128,9 +129,9 @@ final class ClaimSql {
       select event_id, order_id, status, claimed, case when claimed then payload end as payload, headers, failures,
              reported, unknown_since, unknown_provider,
              (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
-             case when unknown_since is not null then greatest(1, interrupted::integer + (
+             case when unknown_since is not null then interrupted::integer + (
                  select count(*) from attempt a
-                 where a.event_id = r.event_id and a.outcome_unknown and a.at >= r.unknown_since))
+                 where a.event_id = r.event_id and a.outcome_unknown and a.at >= r.unknown_since)
              end as unknown_attempts
       from result r
       where claimed or status <> 'READY'

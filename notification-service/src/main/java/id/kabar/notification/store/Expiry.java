@@ -40,7 +40,8 @@ public class Expiry {
       ), interrupted as (
           insert into attempt (event_id, number, at, cause, detail, provider, outcome_unknown)
           select event_id, attempts, greatest(unknown_since, claim_expires_at - cast(:lifetime as interval)),
-                 'OUTCOME_UNKNOWN', 'the claim expired before a result was recorded', unknown_provider, true
+                 'OUTCOME_UNKNOWN', 'the claim expired before a result was recorded',
+                 split_part(unknown_provider, '@', 1), true
           from unclaimed
           where interrupted
           on conflict do nothing

@@ -29,7 +29,8 @@ public class Inbox {
   private static final String ENQUEUE =
       """
       with fresh as materialized (
-          select n.*, coalesce(n.occurred_at <= (select lost_until from ledger_checkpoint), false) as in_doubt
+          select n.*, p.state,
+                 coalesce(n.occurred_at <= (select lost_until from ledger_checkpoint), false) as in_doubt
           from json_to_recordset(cast(:emails as json)) as n (
               place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz,
               sequence integer, follows uuid, copy_of uuid, claimable boolean, replayed boolean,
@@ -41,9 +42,17 @@ public class Inbox {
                      when n.copy_of is not null then false -- a copy is added only with its original
                      when p.state = 'UNSENT' then n.replayed or not exists (
                          select from dead_letter
-                         where event_id = n.event_id and state in ('OPEN', 'DISCARDED') offset 0)
+                         where event_id = n.event_id and state in ('OPEN', 'DISCARDED')
+                           and payload is distinct from '' offset 0)
                      else p.state = 'SENDING'
                 end
+      ), repeated as ( -- a dead letter with an empty payload stood for this event after order-service lost it
+          update dead_letter d
+          set state = 'REPLAYED', replayed_at = now(), settled_at = null,
+              (order_id, payload, headers) = (
+                  select order_id, decode(payload, 'base64'), cast(headers as json)
+                  from fresh where event_id = d.event_id limit 1)
+          where event_id = any(array(select event_id from fresh where state = 'UNSENT')) and payload = ''
       ), doubted as ( -- redelivered after the ledger lost the period in which it may have been sent
           insert into processed_event
               (event_id, order_id, state, attempts, unknown_since, unknown_provider, type, sequence, copy_of)

@@ -12,13 +12,13 @@ public final class KeyWindows {
   private KeyWindows() {}
 
   /**
-   * Returns a JSON object from provider name to the interval within which an attempt can be safely
-   * repeated. The empty name stands for attempts of version 0.1.0.
+   * Returns a JSON object from provider identity to the interval within which an attempt can be
+   * safely repeated. The empty name stands for attempts of version 0.1.0.
    */
   public static String of(EmailProviders providers) {
     Map<String, Duration> windows = new HashMap<>();
     windows.put("", providers.primary().keyWindow());
-    providers.all().forEach(each -> windows.put(each.name(), each.keyWindow()));
+    providers.all().forEach(each -> windows.put(each.identity(), each.keyWindow()));
     windows.replaceAll((_, window) -> window.minus(providers.claimLifetime()));
     return Rows.of(windows);
   }

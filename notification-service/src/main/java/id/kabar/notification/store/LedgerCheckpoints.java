@@ -59,7 +59,12 @@ public class LedgerCheckpoints {
       update ledger_checkpoint
       set server = :server,
           restarted_at = greatest(restarted_at, now() + cast(:skew as interval)),
-          doubt_provider = case when provider <> :inUse then 'unknown' else :inUse end
+          doubt_provider = case
+              when provider <> :inUse then 'unknown'
+              -- events of an earlier loss can still arrive
+              when doubt_provider <> :inUse and lost_until > now() - cast(:keyWindow as interval) then 'unknown'
+              else :inUse
+          end
       where position = :position and coalesce(server, '') = :verified and ledger_server() = :server
       """;
 
@@ -77,6 +82,7 @@ public class LedgerCheckpoints {
   private final TransactionTemplate transaction;
   private final PossiblySentEmails possiblySent;
   private final String providerInUse;
+  private final Duration keyWindow;
   private final AtomicLong highestSeen = new AtomicLong();
   private final AtomicLong pendingClaims = new AtomicLong();
 
@@ -88,7 +94,9 @@ public class LedgerCheckpoints {
     this.statements = statements;
     this.transaction = transaction;
     this.possiblySent = possiblySent;
-    this.providerInUse = providers.fallback().isPresent() ? "unknown" : providers.primary().name();
+    this.providerInUse =
+        providers.fallback().isPresent() ? "unknown" : providers.primary().identity();
+    this.keyWindow = providers.primary().keyWindow();
   }
 
   /** Suspends claims until the first verification, unless verification is on already. */
@@ -178,6 +186,8 @@ public class LedgerCheckpoints {
                 stored.verifiedServer(),
                 "skew",
                 clockSkew.toString(),
+                "keyWindow",
+                keyWindow.toString(),
                 "inUse",
                 providerInUse))
         == 1;

@@ -51,15 +51,22 @@ public class PossiblySentEmails {
         and exists (select from dead_letter where event_id = e.event_id and state in ('OPEN', 'REPLAYED') offset 0)
       """;
 
+  /**
+   * An event without a payload is sent when the shop reports it again, unless the ledger may have
+   * lost its email.
+   */
   private static final String DEAD_LETTER =
       """
       with withheld as (
         insert into processed_event as e
           (event_id, order_id, state, attempts, unknown_since, unknown_provider, first_failed_at, last_failed_at, type, paid_at)
-        values (:event, :order, 'UNSENT', 0, cast(:occurredAt as timestamptz), 'unknown', now(), now(), :type, cast(:occurredAt as timestamptz))
+        select :event, :order, 'UNSENT', 0, case when in_doubt then occurred_at end, case when in_doubt then 'unknown' end,
+          now(), now(), :type, occurred_at
+        from cast(:occurredAt as timestamptz) as occurred_at,
+          lateral (select length(cast(:payload as bytea)) > 0 or occurred_at <= restarted_at as in_doubt from ledger_checkpoint) c
         on conflict (event_id) do update
         set unknown_since = excluded.unknown_since, unknown_provider = excluded.unknown_provider
-        where e.state = 'UNSENT'
+        where e.state = 'UNSENT' and excluded.unknown_since is not null
         returning event_id, order_id
       )
       insert into dead_letter

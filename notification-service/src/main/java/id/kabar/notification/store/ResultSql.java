@@ -39,7 +39,7 @@ final class ResultSql {
           update processed_event
           set state = 'SENT', owner = null, claim_expires_at = null, unsent_claim = null,
               unknown_since = null, unknown_provider = null, closed_at = null,
-              provider = unknown_provider, provider_message_id = :message,
+              provider = split_part(unknown_provider, '@', 1), provider_message_id = :message,
               sent_at = least(greatest(cast(:at as timestamptz), unknown_since, created_at), now())
           where event_id = coalesce((select event_id from waiting), :event)
             and state <> 'SENT'
@@ -91,7 +91,7 @@ final class ResultSql {
               attempts = e.attempts - case when r.cause is null then 1 else 0 end,
               unknown_since = case when r.outcome_unknown then coalesce(e.unknown_since, now()) else r.unknown_before end,
               unknown_provider = case when r.unknown_before is not null then e.unknown_provider
-                                      when r.outcome_unknown then coalesce(r.provider, e.unknown_provider)
+                                      when r.outcome_unknown then coalesce(e.unknown_provider, r.provider)
                                  end,
               last_failure = coalesce(r.detail, e.last_failure),
               first_failed_at = case when r.cause is null then e.first_failed_at else coalesce(e.first_failed_at, now()) end,

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the time of the earliest
  * @param ago its age by the database's clock
- * @param provider null if version 0.1.0 made it
+ * @param count zero if no attempt is recorded, but a restore may have lost one
+ * @param provider its identity; null if version 0.1.0 made the attempt
  */
 public record UnknownAttempts(
     OffsetDateTime since, Duration ago, int count, @Nullable String provider) {}

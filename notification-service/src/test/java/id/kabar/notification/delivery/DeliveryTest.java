@@ -57,7 +57,7 @@ class DeliveryTest {
 
   @Test
   void claimRecordsMayBeSentOnlyWithIdempotencyKeys() {
-    assertThat(routes("http", accepting).markedAtClaim()).isEqualTo("http");
+    assertThat(routes("http", accepting).markedAtClaim()).isEqualTo("http@default");
     assertThat(routes("http", accepting).primary().limit()).isEqualTo(64);
     assertThat(routes("ses", accepting).markedAtClaim()).isNull();
     assertThat(routes("ses", accepting).primary().limit()).isEqualTo(10);

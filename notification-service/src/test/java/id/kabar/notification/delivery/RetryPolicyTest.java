@@ -60,15 +60,16 @@ class RetryPolicyTest {
     assertThat(withhold(unknown(null, 1, Duration.ofHours(23)), HTTP)).isNull();
     assertThat(
             unknownOutcome(
-                withhold(unknown("http", 1, Duration.ofHours(24).minusSeconds(5)), HTTP)))
+                withhold(unknown(HTTP.identity(), 1, Duration.ofHours(24).minusSeconds(5)), HTTP)))
         .contains("expired");
   }
 
   @Test
   void limitsRepeatsOfAnUnknownOutcomeEvenDuringAnOutage() {
-    assertThat(after(FailureKind.UNKNOWN, claimed(0, unknown("http", 6, REPEAT)), HTTP))
+    assertThat(after(FailureKind.UNKNOWN, claimed(0, unknown(HTTP.identity(), 6, REPEAT)), HTTP))
         .isInstanceOf(Retry.class);
-    unknownOutcome(after(FailureKind.UNKNOWN, claimed(0, unknown("http", 7, REPEAT)), HTTP));
+    unknownOutcome(
+        after(FailureKind.UNKNOWN, claimed(0, unknown(HTTP.identity(), 7, REPEAT)), HTTP));
   }
 
   @Test
@@ -76,6 +77,29 @@ class RetryPolicyTest {
     policy = policy("repeat-unknown-after", "1s");
     assertThat(unknownOutcome(withhold(unknown("resend", 1, REPEAT), HTTP)))
         .contains("resend", "safely through http");
+  }
+
+  @Test
+  void neverRepeatsUnderAKeyThatTheServerHasNotSeen() {
+    assertThat(withhold(unknown(HTTP.identity(), 1, REPEAT), HTTP)).isNull();
+    assertThat(unknownOutcome(withhold(unknown("http@old.example", 1, REPEAT), HTTP)))
+        .contains("old.example");
+    // Idempotency keys were turned on after the attempt.
+    unknownOutcome(withhold(unknown("http", 1, REPEAT), HTTP));
+  }
+
+  @Test
+  void retryAfterOfOneEmailDelaysThatEmail() {
+    FailureReport report = FailureReport.http(429, null, "").withRetryAfter(Duration.ofDays(1));
+    var failure = new Assessment(report, FailureKind.RATE_LIMIT, false);
+    assertThat(((Retry) policy.afterFailure(claimed(0, null), HTTP, failure, true, false)).delay())
+        .hasMinutes(5);
+  }
+
+  @Test
+  void doesNotRepeatEmailsWhoseRecordsARestoreLost() {
+    policy = policy("repeat-unknown-after", "1s");
+    unknownOutcome(withhold(unknown("smtp", 0, REPEAT), SMTP));
   }
 
   @Test

@@ -52,4 +52,9 @@ final class HttpProvider implements HttpEmailProvider {
   public boolean supportsIdempotencyKeys() {
     return true;
   }
+
+  @Override
+  public String idempotencyScope() {
+    return messages.getHost();
+  }
 }

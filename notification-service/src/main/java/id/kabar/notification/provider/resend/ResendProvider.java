@@ -84,6 +84,11 @@ final class ResendProvider implements HttpEmailProvider {
   }
 
   @Override
+  public String idempotencyScope() {
+    return url.getHost();
+  }
+
+  @Override
   public Optional<String> checkLogin() {
     ApiResponse response =
         api.get(HttpApi.below(url, "/domains"), headers -> headers.setBearerAuth(apiKey));

@@ -113,6 +113,11 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
   }
 
   @Override
+  public String idempotencyScope() {
+    return server.host();
+  }
+
+  @Override
   public int concurrencyLimit() {
     return pool.limit();
   }

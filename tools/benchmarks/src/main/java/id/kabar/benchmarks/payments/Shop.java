@@ -71,7 +71,7 @@ record Shop(
       String sql =
           """
           select 'done', succeeded_at from reconciliation
-          where succeeded_at >= ? and not exists (select from expected_event where open)
+          where succeeded_at >= ? and not exists (select from expected_event where pending)
           """;
       await("reconciliation", () -> !times("notifications", sql, now).isEmpty());
     }
