@@ -36,7 +36,7 @@ EOF
 # The base of all images: a minimal Java runtime and the C libraries that it needs.
 # Rationale and debugging: docs/decisions/why-images-without-a-base.md
 FROM eclipse-temurin:25-jdk AS java
-RUN jlink --output /java --no-header-files --no-man-pages --add-modules \
+RUN jlink --output /java --compress zip-6 --no-header-files --no-man-pages --add-modules \
       java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
 RUN /java/bin/java -Xshare:dump # speeds up programs without an AOT cache, such as the health check
 COPY <<EOF HealthCheck.java
