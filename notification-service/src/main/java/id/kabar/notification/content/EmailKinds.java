@@ -25,7 +25,7 @@ public class EmailKinds {
   public static final String RECEIPT_TYPE = "id.kabar.OrderPaid.v1";
 
   /** Fields of the shop's copy: the id of the customer's email, and the shop's address. */
-  public static final String COPY_OF = "copyOf";
+  static final String COPY_OF = "copyOf";
 
   static final String COPY_TO = "copyTo";
 

@@ -11,12 +11,8 @@ import java.util.UUID;
  */
 record Call(UUID eventId, int recipient, boolean probe, boolean shopCopy, long startedAt) {
 
-  static Call start(UUID eventId, String address, boolean probe) {
-    return new Call(
-        eventId, address.toLowerCase(Locale.ROOT).hashCode(), probe, false, System.nanoTime());
-  }
-
-  Call ofShopCopy() {
-    return new Call(eventId, recipient, probe, true, startedAt);
+  static Call start(UUID eventId, String address, boolean probe, boolean shopCopy) {
+    int recipient = address.toLowerCase(Locale.ROOT).hashCode();
+    return new Call(eventId, recipient, probe, shopCopy, System.nanoTime());
   }
 }

@@ -1,7 +1,5 @@
 package id.kabar.notification.delivery;
 
-import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
@@ -108,14 +106,15 @@ class EmailCalls {
       if (lastFailure != null) {
         prepareRetry(lastFailure);
       }
-      Call call = Call.start(claimed.eventId(), email.to(), routes.isProbe(route, claimed));
+      Call call =
+          Call.start(
+              claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
       try {
         String messageId = route.provider().send(claimed.eventId(), email, this);
         route.state().onSuccess(call);
         return messageId;
       } catch (EmailNotSent e) {
-        Assessment failure =
-            route.state().onFailure(isShopCopy() ? call.ofShopCopy() : call, e.report());
+        Assessment failure = route.state().onFailure(call, e.report());
         lastFailure = failure;
         throw new CallFailed(
             failure,
@@ -123,10 +122,6 @@ class EmailCalls {
                 && !failure.affectsAll()
                 && failure.retryAfter().isZero());
       }
-    }
-
-    private boolean isShopCopy() {
-      return StoredEvent.of(claimed.envelope().data()).uuid(EmailKinds.COPY_OF) != null;
     }
 
     private void prepareRetry(Assessment previous) {

@@ -56,6 +56,9 @@ final class FailureDetector {
   synchronized void onSuccess(Call call) {
     breaker.onSuccess(System.nanoTime() - call.startedAt(), TimeUnit.NANOSECONDS);
     failing.remove(call.eventId());
+    if (call.shopCopy()) {
+      return; // an account in a sandbox may mail only its owner
+    }
     failingRecipients.addAll(unavailableRecipients);
     failingRecipients.remove(call.recipient());
     while (failingRecipients.size() > MAX_TRACKED) {

@@ -67,7 +67,8 @@ public final class FailurePolicy {
           "unroute?able address",
           "suppress",
           "[`'\"]to[`'\"] (field|address|parameter|must)");
-  private static final Predicate<String> NAMES_GREYLISTING = anyOf("gr[ae]y[ -]?list");
+  private static final Predicate<String> NAMES_GREYLISTING =
+      anyOf("gr[ae]y[ -]?list", "4\\.7\\.1:? (please )?try again later");
   private static final Predicate<String> NAMES_KEY_REUSE =
       anyOf("idempoten.{0,80}(reused|used before|already used|another|different)");
 

@@ -98,7 +98,9 @@ public class SendingState extends ProviderState {
   void onSuccess(Call call) {
     detector.onSuccess(call);
     rampUp();
-    if (status.outage() != null) {
+    if (call.shopCopy() && status.refusal() != null) {
+      share(table::releaseProbe); // only a customer's email proves that the account works
+    } else if (status.outage() != null) {
       share(() -> table.resume(call.probe() || status.forced()));
     }
   }

@@ -127,7 +127,7 @@ final class ClaimSql {
           where event_id = any(array(select event_id from result where status = 'FINISHED'))
       )
       select event_id, order_id, status, claimed, case when claimed then payload end as payload, headers, failures,
-             reported, unknown_since, unknown_provider,
+             reported, copy_of, unknown_since, unknown_provider,
              (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
              case when unknown_since is not null then interrupted::integer + (
                  select count(*) from attempt a

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures earlier attempts that count toward the retry limit
  * @param unknown earlier attempts that may have been accepted; null if there is none
  * @param probe whether it tests if the provider has recovered
+ * @param shopCopy whether it is the shop's copy of a customer's email
  * @param claimedAt by {@link System#nanoTime()}
  */
 public record ClaimedEmail(
@@ -22,6 +23,7 @@ public record ClaimedEmail(
     int failures,
     @Nullable UnknownAttempts unknown,
     boolean probe,
+    boolean shopCopy,
     long claimedAt) {
 
   public UUID eventId() {

@@ -155,6 +155,7 @@ public class Claims {
         row.getInt("failures"),
         unknown,
         mode == Mode.PROBE,
+        row.getObject("copy_of") != null,
         now);
   }
 

@@ -203,7 +203,8 @@ public class Inbox {
     for (NewEmail email : batch.emails()) {
       if (ids.remove(email.envelope().eventId())) { // a batch may contain an event twice
         Map<String, String> trace = StoredHeaders.trace(email.headers());
-        claimed.add(new ClaimedEmail(email.envelope(), token, trace, 0, null, false, now));
+        boolean copy = email.position().copyOf() != null;
+        claimed.add(new ClaimedEmail(email.envelope(), token, trace, 0, null, false, copy, now));
       }
     }
     return new Enqueued(row.getInt("added"), claimed);

@@ -58,7 +58,7 @@ class FailureDetectorTest {
   void failingCopiesForTheShopNeverSuspendSending(int status) {
     FailureReport failure = FailureReport.http(status, null, "");
     for (int email = 0; email < 30; email++) {
-      Call copy = call(email, "accounting").ofShopCopy();
+      Call copy = shopCopy(email);
       assertThat(detector.onFailure(copy, failure, null).affectsAll()).isFalse();
     }
   }
@@ -66,8 +66,16 @@ class FailureDetectorTest {
   @Test
   void copyWaitsWithAllEmailsWhileTheAccountIsRejected() {
     FailureReport denied = FailureReport.http(403, null, "");
-    Call copy = call(1, "accounting").ofShopCopy();
+    Call copy = shopCopy(1);
     assertThat(detector.onFailure(copy, denied, denied.masked()).affectsAll()).isTrue();
+  }
+
+  @Test
+  void acceptedCopyDoesNotMakeAnAccountFailureTheCustomersOwn() {
+    FailureReport sandbox = FailureReport.http(403, null, "");
+    fail(1, sandbox);
+    detector.onSuccess(shopCopy(1));
+    assertThat(fail(1, sandbox).affectsAll()).isTrue();
   }
 
   @Test
@@ -84,6 +92,7 @@ class FailureDetectorTest {
     "451, Temporary local problem, ACCOUNT",
     "451, 4.7.1 Service unavailable, ACCOUNT",
     "450, 4.2.0 Recipient address rejected: Greylisted, DEFERRED",
+    "451, 4.7.1 Try again later, DEFERRED",
     "452, 4.2.2 Mailbox full, DEFERRED"
   })
   void sameDeferralOfSeveralRecipientsConcernsTheAccountUnlessItIsExplained(
@@ -180,6 +189,10 @@ class FailureDetectorTest {
   }
 
   private static Call call(int email, String name) {
-    return Call.start(new UUID(0, email), name + "@example.com", false);
+    return Call.start(new UUID(0, email), name + "@example.com", false, false);
+  }
+
+  private static Call shopCopy(int email) {
+    return Call.start(new UUID(1, email), "accounting@example.com", false, true);
   }
 }

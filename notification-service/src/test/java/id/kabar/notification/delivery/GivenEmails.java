@@ -19,7 +19,7 @@ final class GivenEmails {
   static ClaimedEmail claimed(int failures, UnknownAttempts unknown) {
     var envelope = new Envelope(UUID.randomUUID(), UUID.randomUUID(), "any", new byte[0]);
     return new ClaimedEmail(
-        envelope, "claim", Map.of(), failures, unknown, false, System.nanoTime());
+        envelope, "claim", Map.of(), failures, unknown, false, false, System.nanoTime());
   }
 
   static UnknownAttempts unknown(String provider, int count, Duration ago) {

@@ -2,7 +2,9 @@ package id.kabar.notification.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
@@ -38,7 +40,7 @@ class SendingStateTest {
     List<Integer> limits = new ArrayList<>();
     for (int email = 0; email < 6; email++) {
       limits.add(route.limit());
-      sending.onSuccess(Call.start(UUID.randomUUID(), "a@example.com", false));
+      sending.onSuccess(Call.start(UUID.randomUUID(), "a@example.com", false, false));
     }
 
     assertThat(limits).containsExactly(1, 2, 3, 4, 4, 4);
@@ -70,11 +72,21 @@ class SendingStateTest {
     UUID failing = UUID.randomUUID();
 
     for (int attempt = 0; attempt < 3; attempt++) {
-      sending.onFailure(Call.start(failing, "a@example.com", false), report);
-      sending.onSuccess(Call.start(UUID.randomUUID(), "b@example.com", false));
+      sending.onFailure(Call.start(failing, "a@example.com", false, false), report);
+      sending.onSuccess(Call.start(UUID.randomUUID(), "b@example.com", false, false));
     }
 
     verify(table, times(1)).throttle(any(), any());
+  }
+
+  @Test
+  void acceptedCopyForTheShopDoesNotEndARejectionOfTheAccount() {
+    SendingState sending = suspended("60s", SuspensionReason.REFUSED, false);
+
+    sending.onSuccess(Call.start(UUID.randomUUID(), "shop@example.com", true, true));
+
+    verify(table).releaseProbe();
+    verify(table, never()).resume(anyBoolean());
   }
 
   @Test
@@ -113,7 +125,7 @@ class SendingStateTest {
                 SendingMode.SUSPENDED,
                 reason,
                 null,
-                null,
+                reason == SuspensionReason.REFUSED ? "HTTP 403" : null,
                 quota,
                 null,
                 Duration.ofDays(365),
