@@ -151,12 +151,12 @@ public final class Pipeline implements Workload {
     return client.failed() == 0 ? sample : sample.refuse(client.failed() + " requests failed");
   }
 
-  /** Of the largest instance in each role, without shared memory and mapped files. */
+  /** Of all instances in each role, without shared memory and mapped files. */
   private static Sample memory(Shop shop) {
     Sample sample = new Sample();
     for (ServerProcess server : shop.processes()) {
       long bytes = server.process().map(OsProcess::privateMemory).orElseThrow();
-      sample.figures().merge(server.name(), bytes / 1_048_576.0, Math::max);
+      sample.figures().merge(server.name(), bytes / 1_048_576.0, Double::sum);
     }
     return sample;
   }

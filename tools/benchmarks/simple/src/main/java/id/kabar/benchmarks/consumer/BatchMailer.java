@@ -1,6 +1,5 @@
 package id.kabar.benchmarks.consumer;
 
-import java.net.http.HttpClient;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,11 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.http.MediaType;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -42,13 +40,13 @@ class BatchMailer {
       JdbcTemplate jdbc,
       JsonMapper json,
       @Value("${PROVIDER}") String provider) {
-    HttpClient client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .executor(Executors.newVirtualThreadPerTaskExecutor())
+    // The same client as in notification-service.
+    var client =
+        ClientHttpRequestFactoryBuilder.httpComponents()
+            .withConnectionManagerCustomizer(
+                pool -> pool.setMaxConnTotal(IN_FLIGHT).setMaxConnPerRoute(IN_FLIGHT))
             .build();
-    this.provider =
-        http.baseUrl(provider).requestFactory(new JdkClientHttpRequestFactory(client)).build();
+    this.provider = http.baseUrl(provider).requestFactory(client).build();
     this.jdbc = jdbc;
     this.json = json;
     calls.setVirtualThreads(true);
