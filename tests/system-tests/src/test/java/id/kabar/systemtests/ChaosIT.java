@@ -65,7 +65,7 @@ class ChaosIT {
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .containsPattern("[1-9] more were recovered")
+        .containsPattern("[1-9] were missing and have been recovered")
         .contains("PASS " + script);
   }
 

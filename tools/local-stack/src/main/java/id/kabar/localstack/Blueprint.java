@@ -94,7 +94,7 @@ final class Blueprint {
     };
   }
 
-  private Map<String, String> environment(InstanceName name, List<Integer> ports) {
+  Map<String, String> environment(InstanceName name, List<Integer> ports) {
     Map<String, String> environment = new HashMap<>(wiring(name, ports));
     variables
         .getOrDefault(name.service(), List.of())
@@ -135,6 +135,12 @@ final class Blueprint {
         serve(environment, name, ports, "notifications");
         environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", stack.bootstrapServers());
         environment.putAll(provider());
+        // Used only if webhooks are configured. Instances cannot share the port.
+        if (name.number() > 1) {
+          environment.put("EMAIL_WEBHOOKS_PORT", "0");
+        } else if (System.getenv("EMAIL_WEBHOOKS_PORT") == null) {
+          environment.put("EMAIL_WEBHOOKS_PORT", Integer.toString(ports.getFirst() + 1));
+        }
         Path plugins = checkout.root().resolve("plugins");
         if (Files.isDirectory(plugins) && System.getenv("EMAIL_PLUGINS_DIRECTORY") == null) {
           environment.put("EMAIL_PLUGINS_DIRECTORY", plugins.toString());

@@ -1,11 +1,13 @@
 package id.kabar.localstack;
 
+import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,16 @@ class ExternalProviderTest {
         Files.writeString(folder.resolve("application.yaml"), "email:\n  provider: resend\n");
 
     assertThat(ExternalProvider.find(Map.of(), folder)).contains(file.toString());
+  }
+
+  @Test
+  void webhookPortFollowsThePortOffsetAndIsNotSharedByInstances() {
+    Blueprint blueprint = new Blueprint(LocalStack.at(folder, 3000));
+
+    assertThat(blueprint.environment(new InstanceName(NOTIFICATION_SERVICE, 1), List.of(12082)))
+        .containsEntry("EMAIL_WEBHOOKS_PORT", "12083");
+    assertThat(blueprint.environment(new InstanceName(NOTIFICATION_SERVICE, 2), List.of(12282)))
+        .containsEntry("EMAIL_WEBHOOKS_PORT", "0");
   }
 
   @Test

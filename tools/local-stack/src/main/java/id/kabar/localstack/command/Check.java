@@ -86,6 +86,10 @@ final class Check implements Callable<Integer> {
       Terminal.caution("--account is ignored: the email stub keeps a journal instead.");
     }
     try (Site site = on.site()) {
+      if (!site.usesStub()) {
+        throw new ServerFailed(
+            "This command compares the ledger with the email stub, but this deployment sends through your email provider. Use `./kabar reconcile` instead.");
+      }
       return await(site.sources(), site.operator(Service.NOTIFICATION_SERVICE));
     }
   }

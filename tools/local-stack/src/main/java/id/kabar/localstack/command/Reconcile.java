@@ -82,7 +82,7 @@ final class Reconcile implements Callable<Integer> {
         "%9s  deliberately not sent (%s discarded, %s erased)",
         balance.path("notSent"), balance.path("discarded"), balance.path("erased"));
     Terminal.say(
-        "%9s  missing (%s more were recovered)",
+        "%9s  missing (%s were missing and have been recovered)",
         balance.path("missing"), balance.path("recovered"));
     Terminal.say(
         "Reconciled since %s; last run: %s",
@@ -98,8 +98,11 @@ final class Reconcile implements Callable<Integer> {
         .ifPresent(
             at ->
                 Terminal.caution(
-                    "The notifications database was restored to an earlier state (detected at %s). Review the OUTCOME_UNKNOWN dead letters.",
-                    at));
+                    "The notifications database was restored to an earlier state (detected at %s).%s",
+                    at,
+                    balance.path("deadLetters").asLong() > 0
+                        ? " Review the OUTCOME_UNKNOWN dead letters."
+                        : ""));
     if (!report.at("/ledger/verified").asBoolean()) {
       Terminal.caution("Sending is suspended until the ledger is verified, which requires Kafka.");
     }

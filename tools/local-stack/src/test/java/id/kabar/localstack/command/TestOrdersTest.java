@@ -34,6 +34,14 @@ class TestOrdersTest {
     }
   }
 
+  @Test
+  void checkDoesNotLookForTheEmailsInTheStub() throws IOException {
+    new StackFolder(data).externalProvider("EMAIL_PROVIDER");
+    try (var stack = new AnsweringStack(data, "{}")) {
+      assertThat(stack.kabar("check", "--timeout=0").errors()).contains("your email provider");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"chaos --seed 1", "soak", "up --email smtp"})
   void commandsThatNeedTheStubDoNotStart(String command) throws IOException {
