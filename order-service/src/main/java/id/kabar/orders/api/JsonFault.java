@@ -19,7 +19,8 @@ final class JsonFault {
     // The field of the document in which reading stopped, if it was in one.
     String name = fault.processor() instanceof JsonParser parser ? outermostName(parser) : null;
     if (name != null) {
-      problem.setProperty("errors", List.of(new InvalidField(name, "cannot be read")));
+      problem.setProperty(
+          "errors", List.of(new InvalidField(name, "has malformed JSON in or after it")));
     }
     return problem;
   }

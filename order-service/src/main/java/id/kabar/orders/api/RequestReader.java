@@ -124,13 +124,15 @@ final class RequestReader {
    * constraint reports its range.
    */
   private static long wholeNumber(JsonNode node) {
-    String rule = "must be a whole number without quotes; amounts are in the currency's minor unit";
-    require(node.isNumber(), rule);
+    String unit = "; amounts are in the currency's minor unit";
+    require(node.isNumber(), "must be a whole number without quotes" + unit);
     BigDecimal value =
         node.decimalValue()
             .min(BigDecimal.valueOf(Long.MAX_VALUE))
             .max(BigDecimal.valueOf(Long.MIN_VALUE));
-    require(value.scale() <= MAX_SCALE && value.stripTrailingZeros().scale() <= 0, rule);
+    require(
+        value.scale() <= MAX_SCALE && value.stripTrailingZeros().scale() <= 0,
+        "must be a whole number" + unit);
     return value.longValueExact();
   }
 

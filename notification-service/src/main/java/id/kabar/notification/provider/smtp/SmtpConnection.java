@@ -202,7 +202,8 @@ final class SmtpConnection extends SMTPTransport {
         report.withSettings(
             switch (report.stage()) {
               case CONNECT -> "spring.mail.host and spring.mail.port";
-              case TLS -> "spring.mail.host, spring.mail.port and spring.mail.ssl.bundle";
+              case TLS ->
+                  "spring.mail.host, spring.mail.port, spring.mail.ssl.bundle and spring.mail.properties.mail.smtp.starttls.required";
               case LOGIN -> "spring.mail.username and spring.mail.password";
               default -> "email.from, spring.mail.username and spring.mail.password";
             }));
