@@ -12,11 +12,15 @@ package id.kabar.relay;
  */
 final class RoundSize {
 
+  /** Workers take turns, so under load each also sees small claims between its large ones. */
+  private static final int SMALL_CLAIMS_BEFORE_SHRINKING = 16;
+
   private final RelaySettings.Batch batch;
   private final int fewestBuckets;
   private final int mostBuckets;
   private int events;
   private int buckets;
+  private int smallClaims;
 
   RoundSize(RelaySettings settings) {
     this.batch = settings.batch();
@@ -58,9 +62,13 @@ final class RoundSize {
   private void learnBuckets(Claim claim) {
     int found = claim.events().size();
     int locked = claim.buckets();
+    smallClaims = locked <= buckets / 2 ? smallClaims + 1 : 0;
     if (locked == buckets && found <= batch.size() / 4 && !claim.heavy()) {
       buckets = Math.min(buckets * 2, mostBuckets);
-    } else if (locked <= buckets / 2 || found > batch.size() / 2 || claim.heavy()) {
+    } else if (smallClaims >= SMALL_CLAIMS_BEFORE_SHRINKING
+        || found > batch.size() / 2
+        || claim.heavy()) {
+      smallClaims = 0;
       buckets = Math.max(buckets / 2, fewestBuckets);
     }
   }

@@ -5,6 +5,7 @@ import static org.mockito.Mockito.mock;
 
 import id.kabar.relay.Claim.Event;
 import java.util.Collections;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RoundSizeTest {
@@ -53,11 +54,20 @@ class RoundSizeTest {
 
     size.learn(claim(60, 17, false, false));
     assertThat(size.buckets()).as("as long as more than half of them are found").isEqualTo(32);
-    size.learn(claim(60, 16, false, false));
+    IntStream.range(0, 16).forEach(_ -> size.learn(claim(60, 16, false, false)));
     assertThat(size.buckets()).isEqualTo(16);
-    size.learn(claim(0, 0, false, false));
-    size.learn(claim(0, 0, false, false));
+    IntStream.range(0, 32).forEach(_ -> size.learn(claim(0, 0, false, false)));
     assertThat(size.buckets()).isEqualTo(8);
+  }
+
+  @Test
+  void keepsItsBucketsWhileOtherWorkersWinMostClaims() {
+    size.learn(claim(20, 8, true, false));
+    for (int turn = 0; turn < 20; turn++) {
+      IntStream.range(0, 3).forEach(_ -> size.learn(claim(0, 0, false, false)));
+      assertThat(size.buckets()).isEqualTo(16);
+      size.learn(claim(14, 13, false, false));
+    }
   }
 
   @Test

@@ -36,7 +36,7 @@ record OutboxSettings(
   record DoorbellSettings(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("4ms") Duration pause,
-      @DefaultValue("60ms") Duration maxInterval,
+      @DefaultValue("100ms") Duration maxInterval,
       @DefaultValue("100ms") Duration firstRetry,
       @DefaultValue("5s") Duration lastRetry) {
 
