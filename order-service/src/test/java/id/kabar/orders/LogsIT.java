@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -18,6 +22,17 @@ class LogsIT {
 
   @Autowired Shop shop;
   @Autowired HikariDataSource pool;
+  @Autowired LoggingSystem logging;
+
+  @BeforeEach
+  void logEachEvent() {
+    logging.setLogLevel("id.kabar.orders.outbox", LogLevel.DEBUG);
+  }
+
+  @AfterEach
+  void resetLogLevel() {
+    logging.setLogLevel("id.kabar.orders.outbox", null);
+  }
 
   @Test
   void whateverHappensNoAddressAndNoNameIsLogged(CapturedOutput output) {

@@ -111,7 +111,7 @@ public class Outbox {
           @Override
           public void afterCommit() {
             metrics.counter("outbox.appended", "type", event.type()).increment();
-            log.info("Committed {}", event);
+            log.debug("Committed {}", event);
           }
         });
     doorbell.expect();
