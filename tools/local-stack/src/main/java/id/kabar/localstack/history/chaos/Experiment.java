@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs a scenario on a new stack under load, waits until all events are processed, replays the dead
@@ -171,9 +172,10 @@ public final class Experiment {
     return settled;
   }
 
-  /** Replays all open dead letters and returns their number. */
+  /** Replays all open dead letters and returns how many the service accepted. */
   private int replay() {
-    return operator().post("/dead-letters/replay", Map.of()).path("job").path("letters").asInt(0);
+    JsonNode job = operator().post("/dead-letters/replay", Map.of()).path("job");
+    return job.path("letters").asInt(0) - job.path("refused").asInt(0);
   }
 
   private ServiceClient operator() {
