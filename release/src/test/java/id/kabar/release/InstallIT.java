@@ -121,10 +121,7 @@ class InstallIT {
 
   @Test
   void imagesStartFromTheComposeFileOfTheArchive() throws Exception {
-    if (run("docker image inspect \"kabar/order-service:$VERSION\"").code() != 0) {
-      throw ExternalProgram.missing(
-          "no Docker engine is running or `docker compose build` has not run");
-    }
+    requireImages();
 
     Run installed =
         run(
@@ -143,6 +140,43 @@ class InstallIT {
             """);
 
     assertThat(installed.code()).as(installed.output()).isZero();
+  }
+
+  @Test
+  void providerBuiltAsTheGuideSaysIsLoadedByTheJarAndByTheImage() throws Exception {
+    requireImages();
+    Matcher build =
+        FIRST_COMMANDS.matcher(
+            Files.readString(CHECKOUT.resolve("docs/guides/custom-provider.md")));
+    assertThat(build.find()).isTrue();
+
+    Run loaded =
+        run(
+            """
+            set -eu
+            PATH=$JAVA_HOME/bin:$PATH
+            tar xzf "$ARCHIVE" --strip-components=1
+            %s
+            # Creates all beans and exits, so it needs neither a database nor Kafka.
+            set -- -Dspring.context.exit=onRefresh -Dspring.flyway.enabled=false -Dspring.kafka.admin.auto-create=false \\
+              -Demail.provider=mailgun -Dmailgun.domain=mg.toko.example -Dmailgun.api-key=test
+            java -XX:TieredStopAtLevel=1 "$@" -jar services/notification-service.jar
+            docker run --rm --network none --volume "$PWD/plugins:/app/plugins:ro" --entrypoint java \\
+              "kabar/notification-service:$VERSION" @java.options -XX:AOTCache=app.aot "$@" -jar app.jar
+            """
+                .formatted(build.group(1)));
+
+    assertThat(loaded.code()).as(loaded.output()).isZero();
+    assertThat(loaded.output().lines())
+        .filteredOn(line -> line.contains("Loaded plugin mailgun.jar"))
+        .hasSize(2);
+  }
+
+  private void requireImages() throws IOException, InterruptedException {
+    if (run("docker image inspect \"kabar/order-service:$VERSION\"").code() != 0) {
+      throw ExternalProgram.missing(
+          "no Docker engine is running or `docker compose build` has not run");
+    }
   }
 
   private Run run(String script) throws IOException, InterruptedException {
