@@ -49,7 +49,7 @@ class InstallIT {
             set -eu
             git clone --quiet "file://$CHECKOUT" clone
             cd clone
-            export KABAR_PORT_OFFSET=13000
+            export KABAR_PORT_OFFSET=700
             trap './kabar down --wipe' EXIT
             %s
             ./kabar demo --orders 1

@@ -12,8 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** TCP ports of this machine, and who listens on them, as far as this user may see it. */
 public final class Ports {
@@ -21,24 +19,16 @@ public final class Ports {
   private static final Path PROC = Path.of("/proc");
   private static final boolean LINUX = Files.exists(PROC.resolve("net/tcp"));
   private static final String LISTEN = "0A";
-  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
   private Ports() {}
 
   /**
-   * A port nobody listened on a moment ago, and another one each time, as several are drawn before
-   * the first is used; whoever uses it must be ready to find it taken. It lies below the range from
-   * which systems number outgoing connections, so that it can be taken again after a restart of its
-   * server.
+   * Returns an unused port that no other caller gets, in this or any other running JVM. It lies
+   * between 20000 and 32000: above the local stack's documented ports, and below the range of
+   * outgoing connections, so that it is still free when its server restarts.
    */
   public static int free() {
-    for (int attempt = 0; attempt < 1_000; attempt++) {
-      int port = ThreadLocalRandom.current().nextInt(10_000, 32_000);
-      if (isFree(port) && GIVEN.add(port)) {
-        return port;
-      }
-    }
-    throw new ServerFailed("No free TCP port was found between 10000 and 32000.");
+    return PortBlocks.next();
   }
 
   /**

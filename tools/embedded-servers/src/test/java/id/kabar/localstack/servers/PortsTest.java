@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,29 @@ class PortsTest {
   @Test
   void portsDrawnBeforeTheFirstIsUsedAllDiffer() {
     assertThat(IntStream.range(0, 1_000).map(_ -> Ports.free()).boxed()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void anotherJvmGetsOtherPortsThoughNoneIsInUseYet() {
+    List<Integer> ours = draw();
+
+    String theirs =
+        Programs.output(
+            Java.command("-cp", Java.classPath(), PortsTest.class.getName())
+                .toArray(String[]::new));
+
+    assertThat(theirs.lines().filter(line -> line.matches("\\d+")).map(Integer::valueOf))
+        .hasSameSizeAs(ours)
+        .doesNotContainAnyElementsOf(ours);
+  }
+
+  /** The other JVM. */
+  static void main() {
+    draw().forEach(System.out::println);
+  }
+
+  private static List<Integer> draw() {
+    return IntStream.range(0, 500).map(_ -> Ports.free()).boxed().toList();
   }
 
   @Test

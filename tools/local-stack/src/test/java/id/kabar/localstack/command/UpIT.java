@@ -2,12 +2,15 @@ package id.kabar.localstack.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.Ports;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +26,7 @@ class UpIT {
 
   @BeforeEach
   void prepare() throws IOException {
-    offset = Ports.free() - Service.ORDER_SERVICE.port();
+    offset = unusedOffset();
     for (Service service : Service.values()) {
       Path target = Files.createDirectories(checkout.resolve(service.label()).resolve("target"));
       Files.writeString(target.resolve(service.label() + ".jar"), "this is no jar");
@@ -66,6 +69,20 @@ class UpIT {
           .contains("--port-offset");
       assertThat(data().resolve("postgres")).doesNotExist();
     }
+  }
+
+  /** Keeps every port below those of {@link Ports#free()} and of outgoing connections. */
+  private int unusedOffset() {
+    return IntStream.range(300, 700).filter(this::hasFreePorts).findFirst().orElseThrow();
+  }
+
+  private boolean hasFreePorts(int candidate) {
+    LocalStack stack = LocalStack.at(data(), candidate);
+    return Stream.of(Service.values())
+        .flatMap(
+            service -> stack.with(service, service.scalable() ? 2 : 1).instances(service).stream())
+        .flatMap(server -> server.ports().stream())
+        .allMatch(Ports::isFree);
   }
 
   private Path data() {
