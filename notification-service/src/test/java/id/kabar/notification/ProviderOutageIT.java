@@ -26,7 +26,8 @@ class ProviderOutageIT extends Impatient {
     PROVIDER.answersFor(rejected, 422);
     records().paid(rejected, UUID.randomUUID());
     awaitLetter(rejected, "OPEN REJECTED"); // its own fault; the others wait
-    List<UUID> events = pay(300);
+    List<UUID> events = new ArrayList<>(payAtOnce(12));
+    events.addAll(pay(288));
 
     eventually().until(() -> paused("outage") == 1);
     assertThat(health("readiness")).isEqualTo(200);
@@ -103,7 +104,7 @@ class ProviderOutageIT extends Impatient {
   @Test
   void anOutageCostsNoLetterItsRounds() {
     PROVIDER.answers(503);
-    List<UUID> events = pay(12);
+    List<UUID> events = payAtOnce(12);
     endTheHold();
     events.forEach(event -> eventually().until(() -> letterOf(event).contains("UNAVAILABLE")));
     assertThat(meters.get("notification.giving_up").gauge().value()).isEqualTo(1);
@@ -227,6 +228,15 @@ class ProviderOutageIT extends Impatient {
     PROVIDER.accepts();
     awaitSent(event);
     assertThat(PROVIDER.callsFor(event)).isEqualTo(2);
+  }
+
+  /** Queues the emails first, so that enough of them fail to open the breaker before any retry. */
+  private List<UUID> payAtOnce(int count) {
+    shutGate();
+    List<UUID> events = pay(count);
+    eventually().until(() -> get("/provider").get("waiting").asInt() >= count);
+    openGate();
+    return events;
   }
 
   private double paused(String reason) {

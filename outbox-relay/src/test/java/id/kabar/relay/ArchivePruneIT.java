@@ -1,11 +1,16 @@
 package id.kabar.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +26,14 @@ class ArchivePruneIT {
   static LongStream seeds() {
     long first = Proof.seed("kabar.prune.seed");
     return LongStream.range(first, first + Proof.size("kabar.prunes", 2, 50));
+  }
+
+  /** The test and the pruning function must see the same date. */
+  @BeforeEach
+  void avoidMidnight() {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LocalTime.of(23, 59)));
   }
 
   @ParameterizedTest

@@ -18,12 +18,13 @@ final class Proof {
   }
 
   /**
-   * The seed of something random, printed to be repeated.
+   * Returns and prints a seed: a new one in a proof, always the same in a build.
    *
    * @param property repeats this one; {@code kabar.prove.seed} is for all of them
    */
   static long seed(String property) {
-    long seed = Long.getLong(property, Long.getLong("kabar.prove.seed", System.nanoTime()));
+    long seed =
+        Long.getLong(property, Long.getLong("kabar.prove.seed", LONG ? System.nanoTime() : 19));
     System.out.println(property + "=" + seed);
     return seed;
   }

@@ -1,5 +1,6 @@
 package id.kabar.systemtests;
 
+import static id.kabar.localstack.Service.KAFKA;
 import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
 import static id.kabar.localstack.Service.OUTBOX_RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -129,6 +130,9 @@ class UpgradeIT {
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_SETTLEDLETTERRETENTION", "36500d")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_RETENTION", "36500d")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_ADDRESSRETENTION", "36500d");
+    // Otherwise the first retention check may delete the old records before they are protected.
+    ((KafkaServer) stack.with(KAFKA, 1).instance("kafka"))
+        .configure(Map.of("log.initial.task.delay.ms", "600000"));
     stack.start(UpgradeIT::ageless);
     return new Kabar(stack);
   }
