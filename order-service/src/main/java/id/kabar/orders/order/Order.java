@@ -30,7 +30,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Persistable;
 
 /**
  * An order is PENDING until it is paid or cancelled; a paid order can be refunded and shipped. Each
@@ -38,14 +40,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Entity(name = "ShopOrder")
 @Table(name = "orders")
-class Order {
+@DynamicUpdate // a payment does not write the items again
+class Order implements Persistable<UUID> {
 
   @Id private UUID id;
 
-  // Null tells Spring Data that the order is new, which saves a select before the insert.
-  @SuppressWarnings("UnusedVariable")
-  @Version
-  private @Nullable Integer version;
+  @Version private @Nullable Integer version;
 
   private @Nullable String orderNumber;
   private String customerEmail;
@@ -281,6 +281,19 @@ class Order {
 
   boolean hasFollowUps() {
     return followUps > 0;
+  }
+
+  /**
+   * Saves Spring Data a select, and a reflective lookup that throws an exception for each order.
+   */
+  @Override
+  public boolean isNew() {
+    return version == null;
+  }
+
+  @Override
+  public UUID getId() {
+    return id;
   }
 
   UUID id() {

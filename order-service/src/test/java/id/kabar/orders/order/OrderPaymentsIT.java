@@ -16,6 +16,21 @@ class OrderPaymentsIT {
   @Autowired Shop shop;
 
   @Test
+  void paymentDoesNotWriteTheItemsAgain() {
+    String id = shop.placeOrder();
+    // A json column keeps these spaces until it is written again.
+    String items = "[ { \"name\": \"Kopi\", \"quantity\": 1, \"unitAmount\": 0 } ]";
+    shop.sql().update("update orders set items = ?::json where id = ?::uuid", items, id);
+
+    assertThat(shop.pay(id).status()).isEqualTo(200);
+
+    assertThat(
+            shop.sql()
+                .queryForObject("select items from orders where id = ?::uuid", String.class, id))
+        .isEqualTo(items);
+  }
+
+  @Test
   void payingAnOrderLeavesOneEventThatTellsOfIt() {
     String email = "o'brien+😀é@exämple.com";
     String id = shop.placeOrder(email);
