@@ -7,6 +7,7 @@ import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.customer.EmailAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -24,6 +25,9 @@ record OrderQuery(
 
   static final int DEFAULT_LIMIT = 20;
   static final int MAX_LIMIT = 100;
+
+  /** Items and data after which a page ends early; a hundred large orders would fill the heap. */
+  private static final int MAX_PAGE_BYTES = 1024 * 1024;
 
   private static final UUID NEWEST = new UUID(-1, -1);
 
@@ -50,25 +54,41 @@ record OrderQuery(
 
   /** Runs the query for one customer, or for all if that is null. */
   OrderPage run(Orders orders, @Nullable EmailAddress owner) {
-    List<Order> found = find(orders, owner, limit + 1); // one more shows whether a next page exists
-    List<OrderView> page = found.stream().limit(limit).map(OrderView::of).toList();
-    return new OrderPage(page, found.size() > limit ? cursor(page.getLast().id()) : null);
+    List<OrderView> page = new ArrayList<>();
+    int bytes = 0;
+    UUID last = before;
+    while (true) {
+      // One more than fits shows whether a next page exists.
+      int rows = Math.min(DEFAULT_LIMIT, limit - page.size()) + 1;
+      List<Order> found = find(orders, owner, last, rows);
+      for (Order order : found) {
+        if (page.size() == limit || bytes >= MAX_PAGE_BYTES) {
+          return new OrderPage(page, cursor(last));
+        }
+        page.add(OrderView.of(order));
+        bytes += order.receipt().bytes();
+        last = order.id();
+      }
+      if (found.size() < rows) {
+        return new OrderPage(page, null);
+      }
+    }
   }
 
-  private List<Order> find(Orders orders, @Nullable EmailAddress owner, int rows) {
+  private List<Order> find(Orders orders, @Nullable EmailAddress owner, UUID below, int rows) {
     if (orderNumber != null) {
-      return orders.findByOrderNumberAndIdLessThan(orderNumber, before).stream()
+      return orders.findByOrderNumberAndIdLessThan(orderNumber, below).stream()
           .filter(order -> status == null || order.status() == status)
           .filter(order -> owner == null || owner.isSameMailbox(order.customerEmail()))
           .toList();
     }
     if (owner != null) {
       return orders.findByCustomer(
-          owner.spellings(), owner.pattern(), status == null ? null : status.name(), before, rows);
+          owner.spellings(), owner.pattern(), status == null ? null : status.name(), below, rows);
     }
     return status == null
-        ? orders.findByIdLessThanOrderByIdDesc(before, Limit.of(rows))
-        : orders.findByStatusAndIdLessThanOrderByIdDesc(status, before, Limit.of(rows));
+        ? orders.findByIdLessThanOrderByIdDesc(below, Limit.of(rows))
+        : orders.findByStatusAndIdLessThanOrderByIdDesc(status, below, Limit.of(rows));
   }
 
   private static String number(String text) {

@@ -39,6 +39,32 @@ class OrderListIT {
   }
 
   @Test
+  void fillsPagesThatNeedSeveralQueries() {
+    assertThat(ids(shop.get("/orders?limit=100"))).isEqualTo(newestFirst);
+    assertThat(shop.get("/orders?limit=25").json().get("next").isNull()).isTrue();
+    assertThat(ids(shop.get("/orders?limit=24"))).isEqualTo(newestFirst.subList(0, 24));
+  }
+
+  @Test
+  void endsAPageOfLargeOrdersEarlyAndContinuesOnTheNext() {
+    shop.sql()
+        .update(
+            """
+            update orders
+            set items = (
+                select json_agg(json_build_object('name', repeat('x', 100), 'quantity', 1, 'unitAmount', 0))
+                from generate_series(1, 500))
+            """);
+
+    Answer first = shop.get("/orders?limit=100");
+    Answer second = shop.get("/orders?limit=100&after=" + first.text("next"));
+
+    assertThat(ids(first)).isEqualTo(newestFirst.subList(0, 15)); // 70 KB each
+    assertThat(ids(second)).isEqualTo(newestFirst.subList(15, 25));
+    assertThat(second.json().get("next").isNull()).isTrue();
+  }
+
+  @Test
   void keepsToAStatus() {
     shop.pay(newestFirst.get(2));
     shop.pay(newestFirst.get(7));
