@@ -4,7 +4,7 @@
 ARG VERSION=0.2.0
 ARG COMMIT=unknown
 
-# Builds all jars in one Maven run. Jars are reproducible, so a change to one service leaves the other images unchanged.
+# Builds all jars in one Maven run. Jars are reproducible, so unchanged services keep their library and application layers.
 FROM eclipse-temurin:25-jdk AS jars
 ENV MAVEN_ARGS="--batch-mode --no-transfer-progress --quiet -P image,without-checks"
 # Enables the optimizing compiler: the bill of materials computes eight checksums per library.
@@ -12,7 +12,7 @@ ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4"
 WORKDIR /build
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub --also-make
+    ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub,:aot-training --also-make
 # Third-party libraries change rarely and get their own layer.
 RUN <<EOF
 set -eu
@@ -78,14 +78,16 @@ ENV PATH=/opt/java/bin JAVA_HOME=/opt/java LANG=C.UTF-8
 WORKDIR /app
 # The AOT cache requires the same collector in training and at run time, and an initial heap large enough for its objects.
 # Memory outside the heap is for threads, classes, compiled code, the Kafka client and the health check.
+# Relocating the cache would copy it into private memory.
 # Adapter caching is off because Java 25 logs an adapter mismatch at every start.
 COPY <<EOF java.options
 -XX:+UseSerialGC
--XX:MaxRAMPercentage=55
+-XX:MaxRAMPercentage=45
 -XX:InitialRAMPercentage=20
 -XX:+ExitOnOutOfMemoryError
 -XX:+UnlockDiagnosticVMOptions
 -XX:-AOTAdapterCaching
+-XX:ArchiveRelocationMode=0
 EOF
 COPY --from=java /health-check ./
 ARG VERSION
@@ -98,15 +100,25 @@ LABEL org.opencontainers.image.version="$VERSION" \
 HEALTHCHECK --interval=10s --timeout=5s --start-period=120s --start-interval=2s \
   CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx8m", "HealthCheck"]
 
-# Shared by the three services. AOT training refreshes the application context and exits; it needs no database or Kafka.
+# Creates the AOT caches: runs the services under load, with a temporary PostgreSQL and Kafka on loopback.
+# --build-arg AOT_TRAINING=startup only starts them, which builds faster and warms up more slowly.
+FROM eclipse-temurin:25-jre AS training
+COPY --from=runtime /opt/java /opt/runtime
+COPY --from=runtime /app/java.options /training/
+COPY --from=jars /build/tools/aot-training/target/lib /build/tools/aot-training/target/aot-training.jar /training/lib/
+COPY --from=jars /build/email-stub/target/email-stub.jar /training/
+COPY --from=jars --chown=nobody /layers/order-service/dependencies/ /layers/order-service/own/ /services/order-service/
+COPY --from=jars --chown=nobody /layers/outbox-relay/dependencies/ /layers/outbox-relay/own/ /services/outbox-relay/
+COPY --from=jars --chown=nobody /layers/notification-service/dependencies/ /layers/notification-service/own/ /services/notification-service/
+# PostgreSQL does not run as root.
+USER nobody
+ARG AOT_TRAINING=requests
+RUN XDG_CACHE_HOME=/services/servers /opt/runtime/bin/java -Xmx256m -XX:TieredStopAtLevel=1 -cp '/training/lib/*' id.kabar.aottraining.AotTraining \
+      "$AOT_TRAINING" /services /training/email-stub.jar /training/java.options && rm -r /services/servers
+
+# Shared by the three services.
 FROM runtime AS service
 ENV SPRING_INFO_BUILD_LOCATION=file:build-info.properties
-COPY <<EOF training.options
--XX:AOTCacheOutput=app.aot
--Dspring.context.exit=onRefresh
--Dspring.flyway.enabled=false
--Dspring.kafka.admin.auto-create=false
-EOF
 ENTRYPOINT ["java", "@java.options", "-XX:AOTCache=app.aot", "-jar", "app.jar"]
 
 FROM service AS order-service
@@ -114,7 +126,7 @@ LABEL org.opencontainers.image.title="order-service" \
       org.opencontainers.image.description="Records orders, payments, refunds and shipments, and writes their events to a transactional outbox."
 COPY --from=jars /layers/order-service/dependencies/ ./
 COPY --from=jars /layers/order-service/own/ ./
-RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options", "-jar", "app.jar"]
+COPY --from=training --chown=0:0 /services/order-service/app.aot ./
 COPY --from=build-info /build-info.properties ./
 ARG COMMIT
 LABEL org.opencontainers.image.revision="$COMMIT"
@@ -127,7 +139,7 @@ LABEL org.opencontainers.image.title="outbox-relay" \
       org.opencontainers.image.description="Publishes committed outbox events to Kafka, in order per key."
 COPY --from=jars /layers/outbox-relay/dependencies/ ./
 COPY --from=jars /layers/outbox-relay/own/ ./
-RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options", "-jar", "app.jar"]
+COPY --from=training --chown=0:0 /services/outbox-relay/app.aot ./
 COPY --from=build-info /build-info.properties ./
 ARG COMMIT
 LABEL org.opencontainers.image.revision="$COMMIT"
@@ -140,7 +152,7 @@ LABEL org.opencontainers.image.title="notification-service" \
       org.opencontainers.image.description="Sends one email per order event through SMTP or an email API."
 COPY --from=jars /layers/notification-service/dependencies/ ./
 COPY --from=jars /layers/notification-service/own/ ./
-RUN --mount=type=tmpfs,target=/tmp ["java", "@java.options", "@training.options", "-jar", "app.jar"]
+COPY --from=training --chown=0:0 /services/notification-service/app.aot ./
 COPY --from=build-info /build-info.properties ./
 ARG COMMIT
 LABEL org.opencontainers.image.revision="$COMMIT"

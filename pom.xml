@@ -39,6 +39,7 @@
 		<module>outbox-relay</module>
 		<module>email-stub</module>
 		<module>tools/local-stack</module>
+		<module>tools/aot-training</module>
 		<module>tests/system-tests</module>
 		<module>tests/container-tests</module>
 		<module>tools/outgrow</module>
@@ -99,6 +100,11 @@
 			<dependency>
 				<groupId>id.kabar</groupId>
 				<artifactId>embedded-servers</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>aot-training</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -19,6 +19,10 @@
 			<artifactId>local-stack</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>aot-training</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
 		</dependency>

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -91,19 +92,28 @@ class ImagesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"order-service", "outbox-relay", "notification-service"})
-  void startsFromItsTrainedCache(String name) {
-    Docker.run(
-        "run",
-        "--rm",
-        "--entrypoint=java",
-        ComposeFile.image(name),
-        "@java.options",
-        "-XX:AOTCache=app.aot",
-        "-XX:AOTMode=on", // refuses to start without
-        "-cp",
-        jarOf(name),
-        "-version");
+  @CsvSource({
+    "order-service, org.apache.coyote.http11.Http11Processor",
+    "outbox-relay, org.apache.kafka.clients.producer.internals.ProducerBatch",
+    "notification-service, org.apache.kafka.clients.consumer.internals.CompletedFetch",
+  })
+  void startsFromACacheThatWasTrainedOnRequests(String name, String classUsedByRequests) {
+    String cached =
+        Docker.run(
+            "run",
+            "--rm",
+            "--entrypoint=java",
+            ComposeFile.image(name),
+            "@java.options",
+            "-XX:AOTCache=app.aot",
+            "-XX:AOTMode=on", // fails if the cache is unusable
+            "-XX:+PrintSharedArchiveAndExit",
+            "-jar",
+            jarOf(name));
+
+    assertThat(cached.lines().filter(line -> line.contains(" " + classUsedByRequests + " ")))
+        .as(classUsedByRequests)
+        .isNotEmpty();
   }
 
   private static String jarOf(String image) {

@@ -3,6 +3,7 @@ package id.kabar.benchmarks;
 import id.kabar.benchmarks.outbox.BurnDown;
 import id.kabar.benchmarks.outbox.HeldSnapshot;
 import id.kabar.benchmarks.outbox.Steady;
+import id.kabar.benchmarks.payments.ColdStart;
 import id.kabar.benchmarks.payments.Pipeline;
 import id.kabar.benchmarks.payments.Size;
 import id.kabar.benchmarks.report.Report;
@@ -43,6 +44,7 @@ final class Benchmarks implements Callable<Integer> {
           new Steady(2_000),
           new HeldSnapshot(),
           new Pipeline(),
+          new ColdStart(),
           new Size());
 
   /** What a run measures that was not told what. */

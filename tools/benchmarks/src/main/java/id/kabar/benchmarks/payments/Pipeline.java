@@ -81,9 +81,14 @@ public final class Pipeline implements Workload {
   private Shop warm(Variant variant, Bench bench) throws Exception {
     Shop shop = shops.get(variant);
     if (shop == null) {
-      Path services =
+      Path checkout =
           variant == Variant.BEFORE && BEFORE != null ? Path.of(BEFORE) : bench.checkout();
-      shop = new ShopLauncher(bench, variant, services).start();
+      shop =
+          new ShopLauncher(
+                  bench,
+                  variant,
+                  service -> List.of("-jar", ShopLauncher.jar(checkout, service).toString()))
+              .start();
       shops.put(variant, shop);
       warmUp(bench, shop);
     }
@@ -104,7 +109,7 @@ public final class Pipeline implements Workload {
   }
 
   /** Ignores failed requests: a cold service may reject some. */
-  private static double rate(Bench bench, Shop shop, Load load, Duration length) {
+  static double rate(Bench bench, Shop shop, Load load, Duration length) {
     shop.clearEmails();
     Instant start = Instant.now();
     shop.awaitEmails(load.run(bench.checkout(), shop, length).paid());

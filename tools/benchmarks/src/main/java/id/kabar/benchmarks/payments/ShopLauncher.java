@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
@@ -26,19 +27,22 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class ShopLauncher {
 
   /** The options of the images, in a container of 512 MB. */
-  private static final List<String> JVM_OPTIONS =
+  static final List<String> JVM_OPTIONS =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:MaxRAM=512m",
-          "-XX:MaxRAMPercentage=55",
+          "-XX:MaxRAMPercentage=45",
           "-XX:InitialRAMPercentage=20",
-          "-XX:+ExitOnOutOfMemoryError");
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTAdapterCaching",
+          "-XX:ArchiveRelocationMode=0");
 
   private static final String TOPIC = "order.paid";
 
   private final Bench bench;
   private final Variant variant;
-  private final Path services;
+  private final Function<String, List<String>> services;
   private final Path folder;
   private final PostgresServer postgres;
   private final KafkaServer kafka;
@@ -47,9 +51,9 @@ final class ShopLauncher {
   private final List<ServerProcess> processes = new ArrayList<>();
 
   /**
-   * @param services the checkout in which Kabar's three services are built
+   * @param services returns the Java arguments that start an instance of the named service
    */
-  ShopLauncher(Bench bench, Variant variant, Path services) {
+  ShopLauncher(Bench bench, Variant variant, Function<String, List<String>> services) {
     this.bench = bench;
     this.variant = variant;
     this.services = services;
@@ -67,6 +71,10 @@ final class ShopLauncher {
         new KafkaServer(
             folder.resolve("data/kafka"), Ports.free(), Ports.free(), folder.resolve("kafka.log"));
     kafka.useOptimizingCompiler();
+  }
+
+  static Path jar(Path checkout, String service) {
+    return checkout.resolve(service, "target", service + ".jar");
   }
 
   Shop start() throws Exception {
@@ -108,7 +116,7 @@ final class ShopLauncher {
           "relay",
           "Started OutboxRelayApplication",
           Map.of("SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders")),
-          jarOf("outbox-relay"));
+          programOf("outbox-relay"));
     }
     launchJava(
         "consumer",
@@ -124,7 +132,7 @@ final class ShopLauncher {
             provider,
             "NOTIFICATION_ORDERS_URL",
             orders),
-        jarOf("notification-service"));
+        programOf("notification-service"));
   }
 
   private void launchDebezium() throws SQLException, ExecutionException, InterruptedException {
@@ -201,12 +209,12 @@ final class ShopLauncher {
             wakeUps,
             "SPRING_DATASOURCE_URL",
             postgres.jdbcUrl("orders") + "?prepareThreshold=5"),
-        jarOf("order-service"));
+        programOf("order-service"));
     awaitReady();
   }
 
-  private String[] jarOf(String service) {
-    return new String[] {"-jar", services.resolve(service, "target", service + ".jar").toString()};
+  private String[] programOf(String service) {
+    return services.apply(service).toArray(String[]::new);
   }
 
   private void launchJava(
