@@ -122,7 +122,7 @@ services:
     ports:
       - "127.0.0.1:${ORDER_SERVICE_PORT:-8080}:8080"
       - "127.0.0.1:${ORDER_SERVICE_MANAGEMENT_PORT:-9080}:9080"
-    mem_limit: 768m
+    mem_limit: 512m
 
   outbox-relay:
     <<: *kabar
@@ -200,7 +200,7 @@ services:
       email-stub: {condition: service_healthy}
     networks: [notifications, events, provider, questions, metrics]
     ports: ["127.0.0.1:${NOTIFICATION_SERVICE_PORT:-9082}:9082"]
-    mem_limit: 640m
+    mem_limit: 512m
     stop_grace_period: 90s # shutdown waits up to email.smtp.timeout (60 s) for emails in flight
 
   prometheus:

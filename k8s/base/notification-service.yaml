@@ -69,8 +69,8 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           resources: # no CPU limit, which would only slow down startup
-            requests: {cpu: 250m, memory: 640Mi}
-            limits: {memory: 640Mi}
+            requests: {cpu: 250m, memory: 512Mi}
+            limits: {memory: 512Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -72,8 +72,8 @@ spec:
             preStop: # requests keep arriving until the endpoint's removal has reached every node
               sleep: {seconds: 5}
           resources: # no CPU limit, which would only slow down startup
-            requests: {cpu: 250m, memory: 768Mi}
-            limits: {memory: 768Mi}
+            requests: {cpu: 250m, memory: 512Mi}
+            limits: {memory: 512Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -120,6 +121,26 @@ class ComposeIT {
 
     assertThat(email.required("text").asString()).contains("Terima kasih", "Rp 150.000");
     assertThat(email.required("html").asString()).contains("Rp 150.000");
+  }
+
+  @Test
+  void backlogOfTheLargestOrdersFitsTheMemoryLimits() {
+    int paidBefore = stack.verdict().figures().payments();
+    Shop shop = stack.shop();
+
+    stack.run(List.of("stop", "notification-service"));
+    IntStream.range(0, 100).forEach(number -> shop.buyLargest("LARGE/" + number));
+    stack.start("notification-service", 1);
+    IntStream.range(0, 8).parallel().forEach(_ -> shop.orders().get("/orders?limit=100"));
+
+    awaitEverythingMailed(paidBefore + 100);
+    stack.up();
+    assertThat(stack.containers())
+        .allSatisfy(
+            container ->
+                assertThat(Docker.inspect(container, "{{.RestartCount}}"))
+                    .as("crashes of %s", container)
+                    .isEqualTo("0"));
   }
 
   @Test

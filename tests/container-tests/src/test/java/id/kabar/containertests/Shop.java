@@ -1,6 +1,7 @@
 package id.kabar.containertests;
 
 import id.kabar.localstack.servers.ServiceClient;
+import java.util.Collections;
 import java.util.Map;
 
 /** Places and pays orders at a running order-service. */
@@ -12,6 +13,23 @@ record Shop(ServiceClient orders) {
     String id = orders.post("/orders", order).required("id").asString();
     orders.post("/orders/%s/pay".formatted(id), null);
     return id;
+  }
+
+  /** Pays an order with as many items, and as long names, as the API accepts. */
+  void buyLargest(String orderNumber) {
+    Object item =
+        Map.of("name", "n".repeat(250), "sku", "s".repeat(100), "quantity", 1, "unitAmount", 100);
+    orders.post(
+        "/payments",
+        Map.of(
+            "orderNumber",
+            orderNumber,
+            "customerEmail",
+            "customer@example.com",
+            "totalAmount",
+            50_000,
+            "items",
+            Collections.nCopies(500, item)));
   }
 
   void buy(int count) {
