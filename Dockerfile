@@ -36,7 +36,7 @@ EOF
 # The base of all images: a minimal Java runtime and the C libraries that it needs.
 # Rationale and debugging: docs/decisions/why-images-without-a-base.md
 FROM eclipse-temurin:25-jdk AS java
-RUN jlink --output /java --compress zip-6 --no-header-files --no-man-pages --add-modules \
+RUN jlink --output /java --compress zip-6 --no-header-files --no-man-pages --strip-java-debug-attributes --add-modules \
       java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
 RUN /java/bin/java -Xshare:dump # speeds up programs without an AOT cache, such as the health check
 COPY <<EOF HealthCheck.java
@@ -114,7 +114,7 @@ COPY --from=jars --chown=nobody /layers/notification-service/dependencies/ /laye
 USER nobody
 ARG AOT_TRAINING=requests
 RUN XDG_CACHE_HOME=/services/servers /opt/runtime/bin/java -Xmx256m -XX:TieredStopAtLevel=1 -cp '/training/lib/*' id.kabar.aottraining.AotTraining \
-      "$AOT_TRAINING" /services /training/email-stub.jar /training/java.options && rm -r /services/servers
+      "$AOT_TRAINING" /services /training/email-stub.jar /training/java.options && rm -rf /services/servers
 
 # Shared by the three services.
 FROM runtime AS service

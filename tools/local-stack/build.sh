@@ -13,7 +13,7 @@ stale() {
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
   [ -n "$(cd "$checkout" && find "$1/src/main" "$1/pom.xml" pom.xml operator-access/src/main service-support/src/main \
-    tools/embedded-servers/src/main -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
+    tools/embedded-servers/src/main tools/aot-training/src/main -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
 }
 
 build() {

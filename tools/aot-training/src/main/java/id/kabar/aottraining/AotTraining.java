@@ -2,6 +2,7 @@ package id.kabar.aottraining;
 
 import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.Programs;
+import id.kabar.localstack.servers.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ public record AotTraining(Path folder, Path emailStub, List<String> jvmOptions) 
 
   public static final List<String> SERVICES =
       List.of("order-service", "outbox-relay", "notification-service");
+
+  private static final String FIX =
+      "Give the builder 3 GB of memory, or build with --build-arg AOT_TRAINING=startup.";
 
   /** What the services do while they are recorded. */
   public enum Mode {
@@ -85,8 +89,17 @@ public record AotTraining(Path folder, Path emailStub, List<String> jvmOptions) 
   /** Each service writes its recording when it stops. */
   private void recordRequests() throws IOException, SQLException {
     try (TrainingStack stack = new TrainingStack(folder.resolve("servers"))) {
-      stack.start(emailStub, service -> command(service, "-XX:AOTMode=record"));
-      new TrainingLoad(stack.orderService(), stack.emailStub()).run();
+      try {
+        stack.start(emailStub, service -> command(service, "-XX:AOTMode=record"));
+        new TrainingLoad(stack.orderService(), stack.emailStub()).run();
+      } catch (RuntimeException e) {
+        throw new ServerFailed("AOT training failed. " + FIX + "\n" + stack.describe(), e);
+      }
+    }
+    for (String service : SERVICES) {
+      if (!Files.exists(recording(service))) {
+        throw new ServerFailed(service + " stopped without writing its recording. " + FIX);
+      }
     }
   }
 

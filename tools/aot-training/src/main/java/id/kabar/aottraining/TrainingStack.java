@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One instance of each service, with temporary servers on loopback. */
 final class TrainingStack implements AutoCloseable {
@@ -79,7 +81,22 @@ final class TrainingStack implements AutoCloseable {
     return ServiceClient.of(emailStub);
   }
 
+  /** Returns each process's state and last log lines, which a failed build step would discard. */
+  String describe() {
+    return Stream.concat(servers.stream(), services.stream())
+        .map(
+            process ->
+                "%s is %s. %s"
+                    .formatted(
+                        process.name(),
+                        process.isAlive() ? "running" : "NOT RUNNING",
+                        process.logTail()))
+        .collect(Collectors.joining("\n"));
+  }
+
   private void startServers(Path emailStubJar) throws SQLException {
+    postgres.diesWithThisJvm();
+    kafka.diesWithThisJvm();
     servers.add(postgres);
     servers.add(kafka);
     servers.add(
@@ -90,7 +107,6 @@ final class TrainingStack implements AutoCloseable {
             Java.command("-Xmx128m", "-XX:TieredStopAtLevel=1", "-jar", emailStubJar.toString()),
             Map.of("EMAIL_STUB_PORT", Integer.toString(emailStub.getPort())),
             "email-stub accepts emails"));
-    servers.forEach(ServerProcess::diesWithThisJvm);
     servers.forEach(ServerProcess::launch);
     servers.forEach(ServerProcess::awaitReady);
     try (Connection superuser = postgres.connect("postgres")) {

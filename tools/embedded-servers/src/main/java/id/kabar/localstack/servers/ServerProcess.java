@@ -231,6 +231,11 @@ public abstract class ServerProcess implements AutoCloseable {
     return log;
   }
 
+  /** Returns the last lines of its log, for an error message. */
+  public final String logTail() {
+    return LogTail.quote(log);
+  }
+
   /**
    * Whether it has written this since it was started; taken for granted of a process that another
    * command has started.
