@@ -92,6 +92,7 @@ class OrderController {
       @Parameter(description = "The `next` of the previous page") @RequestParam(required = false)
           @Nullable String after,
       @Parameter(
+              description = "The maximum page size; a page of very large orders has fewer",
               schema =
                   @Schema(type = "integer", minimum = "1", maximum = "100", defaultValue = "20"))
           @RequestParam(required = false)
