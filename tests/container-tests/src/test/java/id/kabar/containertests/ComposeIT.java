@@ -130,11 +130,22 @@ class ComposeIT {
 
     stack.run(List.of("stop", "notification-service"));
     IntStream.range(0, 100).forEach(number -> shop.buyLargest("LARGE/" + number));
-    stack.start("notification-service", 1);
-    IntStream.range(0, 8).parallel().forEach(_ -> shop.orders().get("/orders?limit=100"));
+    IntStream.range(0, 8)
+        .mapToObj(
+            _ ->
+                CompletableFuture.runAsync(
+                    () -> shop.orders().get("/orders?limit=100"), Thread::startVirtualThread))
+        .toList()
+        .forEach(CompletableFuture::join);
+    ServiceClient stub = ServiceClient.of(URI.create(stack.emailStub()));
+    try { // a slow provider keeps many emails in memory at once
+      stub.call("PUT", "/__admin/faults", Map.of("mode", "delay", "delayMillis", 500)).orFail();
+      stack.up();
+      awaitEverythingMailed(paidBefore + 100);
+    } finally {
+      stub.call("PUT", "/__admin/faults", List.of()).orFail();
+    }
 
-    awaitEverythingMailed(paidBefore + 100);
-    stack.up();
     assertThat(stack.containers())
         .allSatisfy(
             container ->

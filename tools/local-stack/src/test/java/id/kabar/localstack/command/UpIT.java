@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,11 @@ class UpIT {
 
   /** Keeps every port below those of {@link Ports#free()} and of outgoing connections. */
   private int unusedOffset() {
-    return IntStream.range(300, 700).filter(this::hasFreePorts).findFirst().orElseThrow();
+    return ThreadLocalRandom.current()
+        .ints(100, 300, 700)
+        .filter(this::hasFreePorts)
+        .findFirst()
+        .orElseThrow();
   }
 
   private boolean hasFreePorts(int candidate) {
