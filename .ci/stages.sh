@@ -63,7 +63,7 @@ summary() {
   # A test that one stage skips and another runs does not count as skipped.
   awk -F'\t' '{ sub(/[(\[{].*/, "", $4); test = $3 "#" $4 }
     NR == FNR { if ($1 != "SKIPPED") { ran[test]; ran[$3 "#"] } next }
-    $1 == "SKIPPED" && !(test in ran)' OFS='\t' "$results" "$results" | sort -u >"$skipped"
+    $1 == "SKIPPED" && !(test in ran)' OFS='\t' "$results" "$results" | sort -u -t$'\t' -k3,4 >"$skipped"
   section 'Duration of each stage, min:s' <"$durations"
   section 'Skipped' <"$skipped"
   section 'Retried after a failed start or a timeout' <"$retried"
