@@ -22,6 +22,8 @@ for service in order-service outbox-relay notification-service; do
   cp -r /layers/$service/snapshot-dependencies/. /layers/$service/application/. /layers/$service/own/
   mv /layers/$service/own/$service.jar /layers/$service/own/app.jar
 done
+# An AOT cache is tied to its jars' modification times, and Docker may reuse an older layer with the same content.
+find /layers -name '*.jar' -exec touch --date=2000-01-01T00:00:00Z {} +
 EOF
 
 # Shown at /actuator/info. The commit is kept out of the jars, so that it does not invalidate their layers.

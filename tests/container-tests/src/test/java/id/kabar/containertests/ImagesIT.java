@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,13 +76,7 @@ class ImagesIT {
   @ParameterizedTest
   @ValueSource(strings = {"order-service", "outbox-relay", "notification-service", "email-stub"})
   void tellsWhatItIsMadeOf(String name, @TempDir Path folder) throws IOException {
-    Path jar = folder.resolve(name + ".jar");
-    String container = Docker.run("create", ComposeFile.image(name));
-    try {
-      Docker.run("cp", container + ":/app/" + jarOf(name), jar.toString());
-    } finally {
-      Docker.run("rm", container);
-    }
+    Path jar = copyJar(name, folder);
     try (JarFile file = new JarFile(jar.toFile());
         InputStream sbom = file.getInputStream(bomOf(file))) {
       JsonNode bom = JsonMapper.shared().readTree(sbom);
@@ -114,6 +109,25 @@ class ImagesIT {
     assertThat(cached.lines().filter(line -> line.contains(" " + classUsedByRequests + " ")))
         .as(classUsedByRequests)
         .isNotEmpty();
+  }
+
+  /** Otherwise a partial rebuild could pair a cache with jars of another modification time. */
+  @ParameterizedTest
+  @ValueSource(strings = {"order-service", "outbox-relay", "notification-service"})
+  void jarsDoNotCarryTheTimeOfTheBuild(String name, @TempDir Path folder) throws IOException {
+    assertThat(Files.getLastModifiedTime(copyJar(name, folder)))
+        .hasToString("2000-01-01T00:00:00Z");
+  }
+
+  private static Path copyJar(String name, Path folder) {
+    Path jar = folder.resolve(name + ".jar");
+    String container = Docker.run("create", ComposeFile.image(name));
+    try {
+      Docker.run("cp", container + ":/app/" + jarOf(name), jar.toString());
+    } finally {
+      Docker.run("rm", container);
+    }
+    return jar;
   }
 
   private static String jarOf(String image) {
