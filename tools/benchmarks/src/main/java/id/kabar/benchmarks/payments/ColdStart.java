@@ -51,8 +51,8 @@ public final class ColdStart implements Workload {
   @Override
   public Sample run(String arm, Bench bench) throws Exception {
     Sample sample = new Sample();
-    if (!Programs.isInstalled("wrk")) {
-      return sample.refuse("this workload needs wrk; install it and put it on the PATH");
+    if (!Load.isAvailable()) {
+      return sample.refuse(Load.UNAVAILABLE);
     }
     AotTraining training = trained(Mode.named(arm), bench);
     Function<String, List<String>> services =

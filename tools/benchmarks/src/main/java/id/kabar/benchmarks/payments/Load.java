@@ -18,10 +18,16 @@ record Load(int calls, int connections, double pauseMillis) {
   /** About five orders per second, one at a time. */
   static final Load LONE_ORDERS = new Load(2, 1, 100);
 
+  static final String UNAVAILABLE = "this workload needs wrk; install it and put it on the PATH";
+
   private static final Pattern RESULT = Pattern.compile("result (\\d+) (\\d+) ([\\d.]+)");
 
   /** What the client saw. Requests in flight at the end are not counted. */
   record Result(int paid, int failed, double cpuSeconds) {}
+
+  static boolean isAvailable() {
+    return Programs.isInstalled("wrk");
+  }
 
   static Load saturating(int calls) {
     return new Load(calls, 16, 0);

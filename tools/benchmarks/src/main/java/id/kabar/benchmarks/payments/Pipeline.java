@@ -4,7 +4,6 @@ import id.kabar.benchmarks.Bench;
 import id.kabar.benchmarks.Workload;
 import id.kabar.benchmarks.report.Sample;
 import id.kabar.localstack.servers.OsProcess;
-import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,8 +58,8 @@ public final class Pipeline implements Workload {
   @Override
   public Sample run(String arm, Bench bench) throws Exception {
     Sample sample = new Sample();
-    if (!Programs.isInstalled("wrk")) {
-      return sample.refuse("this workload needs wrk; install it and put it on the PATH");
+    if (!Load.isAvailable()) {
+      return sample.refuse(Load.UNAVAILABLE);
     }
     Shop shop = warm(Variant.named(arm), bench);
     shop.delayProvider(0);

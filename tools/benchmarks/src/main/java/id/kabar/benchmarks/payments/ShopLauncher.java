@@ -101,7 +101,7 @@ final class ShopLauncher {
         "email-stub accepts emails",
         Map.of("EMAIL_STUB_PORT", provider.getPort()),
         "-jar",
-        bench.checkout().resolve("email-stub/target/email-stub.jar").toString());
+        jar(bench.checkout(), "email-stub").toString());
     awaitReady();
     try (Connection superuser = postgres.connect("postgres")) {
       Provisioning.all(superuser);
