@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.localstack.servers.ServiceClient.Answer;
 import id.kabar.testservers.OpenApiTools;
+import id.kabar.testservers.ReleasedApi;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +193,7 @@ class OperatorIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
   void openApiDescriptionPassesRedocly(@TempDir Path folder) throws Exception {
     JsonNode api = get("/v3/api-docs");
 
@@ -202,5 +205,12 @@ class OperatorIT extends RunningService {
     assertThat(api.at("/components/schemas/EmailExampleRequest/properties").propertyNames())
         .contains("to");
     assertThat(new OpenApiTools(folder, api.toString()).lint()).contains("is valid");
+  }
+
+  @Test
+  void keepsReleasedRoutesParametersAndFields() throws Exception {
+    JsonNode api = get("/v3/api-docs");
+
+    assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
   }
 }

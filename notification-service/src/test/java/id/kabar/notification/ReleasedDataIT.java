@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database of version 0.1, stopped in the middle of its work, opens whole. */
+@Tag("slow")
 class ReleasedDataIT extends SeveralInstances {
 
   private final UUID waiting = UUID.randomUUID();

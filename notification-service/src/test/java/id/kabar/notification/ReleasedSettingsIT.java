@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;
 import id.kabar.testservers.ReleasedSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -15,6 +16,7 @@ import org.springframework.test.context.ContextConfiguration;
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 @Import({NotificationsDatabase.class, KafkaBroker.class})
 @ContextConfiguration(initializers = ReleasedSettings.class)
+@Tag("slow")
 class ReleasedSettingsIT {
 
   @Test

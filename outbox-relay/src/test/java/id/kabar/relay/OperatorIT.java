@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.relay.GivenTopic.Message;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.OpenApiTools;
+import id.kabar.testservers.ReleasedApi;
 import id.kabar.testservers.TestKafka;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -233,6 +235,7 @@ class OperatorIT {
   }
 
   @Test
+  @Tag("slow")
   void openApiDescriptionPassesRedocly(@TempDir Path folder) throws Exception {
     JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
 
@@ -241,5 +244,12 @@ class OperatorIT {
     assertThat(api.at("/components/schemas/ReplaySelection/properties").propertyNames())
         .contains("firstId");
     assertThat(new OpenApiTools(folder, api.toString()).lint()).contains("is valid");
+  }
+
+  @Test
+  void keepsReleasedRoutesParametersAndFields() throws Exception {
+    JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
+
+    assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.ReleasedSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -17,6 +18,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 @Import(KafkaBroker.class)
 @ContextConfiguration(initializers = ReleasedSettings.class)
+@Tag("slow")
 class ReleasedSettingsIT {
 
   @DynamicPropertySource
@@ -28,7 +30,7 @@ class ReleasedSettingsIT {
   }
 
   @Test
-  void settingsOf2577262AreAccepted(@Autowired ReleasedSettings released) {
+  void releasedSettingsAreAccepted(@Autowired ReleasedSettings released) {
     assertThat(released.unread()).containsExactly(ReleasedSettings.NEVER_READ);
   }
 }

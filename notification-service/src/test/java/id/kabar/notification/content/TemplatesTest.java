@@ -42,6 +42,33 @@ class TemplatesTest {
   }
 
   @Test
+  void folderExportedBy56b6b35RendersAsBefore() {
+    var content = new GivenContent("templates", "src/test/resources/released/56b6b35-templates");
+
+    assertThat(content.email("receipt", "{}").text())
+        .contains(
+            """
+            Gayo coffee, 250 g (GAYO-250)
+              2 x Rp 52.500 = Rp 105.000
+            Ceramic mug
+              1 x Rp 40.000 = Rp 40.000
+
+            Subtotal: Rp 145.000
+            Discount: -Rp 10.000
+            Shipping: Rp 15.000
+            Total: Rp 150.000 (Includes tax of Rp 14.865)
+
+            Delivery address:
+              Jl. Contoh No. 12
+              Bandung 40115
+            """);
+    assertThat(content.email("refund", "{}").html()).contains("Rp 40.000", "RF-0007");
+    assertThat(content.email("shipment", "{}").subject())
+        .isEqualTo("Your order INV/2026/0042 has shipped");
+    assertThat(content.email("cancellation", "{}").text()).contains("No payment is due.");
+  }
+
+  @Test
   void releasedFolderRendersAsBefore() {
     var content = new GivenContent("templates", "src/test/resources/released/48e5e04-templates");
     assertThat(content.email("receipt", "{}").text())

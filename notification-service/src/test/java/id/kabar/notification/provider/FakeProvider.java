@@ -69,6 +69,10 @@ public final class FakeProvider {
     answers(aResponse().withStatus(status).withBody(body).withTransformers());
   }
 
+  public void answersAt(String path, String json) {
+    server.stubFor(post(urlEqualTo(path)).willReturn(aResponse().withBody(json)));
+  }
+
   public void asksForAPause(int status, String retryAfter) {
     answers(aResponse().withStatus(status).withHeader("Retry-After", retryAfter));
   }

@@ -40,6 +40,14 @@ record Provider(ServiceClient stub) {
         .asInt();
   }
 
+  /** The subjects of the emails to this address, oldest first. */
+  List<String> subjectsFor(String address) {
+    return inbox("?address=" + URLEncoder.encode(address, UTF_8))
+        .required("messages")
+        .findValuesAsString("subject")
+        .reversed();
+  }
+
   int acceptedInAll() {
     return inbox("?countsOnly=true").required("accepted").asInt();
   }

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class ReleasedVersion {
 
-  private static final String COMMIT = "48e5e04";
+  private static final String COMMIT = "56b6b35";
 
   /** It takes some three minutes, and longer where Maven has to download. */
   private static final int BUILD_SECONDS = 1_800;
@@ -45,7 +45,6 @@ final class ReleasedVersion {
             set -eu
             git archive %1$s | tar -x -C '%2$s'
             cd '%2$s'
-            sed -i.bak '/-Xplugin:ErrorProne/d' pom.xml # the same classes in half the time
             ./mvnw -B -ntp -pl order-service,outbox-relay,notification-service -am -Dmaven.test.skip=true package
             """
                 .formatted(COMMIT, folder));

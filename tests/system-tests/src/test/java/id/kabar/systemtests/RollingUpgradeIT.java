@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * back, while customers buy and the provider is unwell: no promise is broken.
  */
 @EnabledIf(value = "isRequested", disabledReason = "builds the last release: ./kabar prove upgrade")
+@Tag("slow")
 class RollingUpgradeIT {
 
   /** So many pass each mixture of versions. */

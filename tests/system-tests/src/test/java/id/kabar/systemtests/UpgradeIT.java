@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -36,9 +38,11 @@ import tools.jackson.databind.JsonNode;
  * archive is the folder of a local stack that was stopped in the middle of its work, with outbox
  * and emails paused.
  */
+@Tag("slow")
 class UpgradeIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
+  private static final String ACCOUNTING = "accounting@example.com";
 
   @Test
   void dataOf2577262OpensWhole() throws IOException {
@@ -99,6 +103,59 @@ class UpgradeIT {
     }
   }
 
+  @Test
+  void dataOf56b6b35OpensWhole() throws IOException {
+    try (Kabar kabar = open("56b6b35")) {
+      ServiceClient orders = kabar.shop().orders();
+      int sentBefore = kabar.provider().acceptedInAll();
+      int copiesBefore = kabar.provider().acceptedFor(ACCOUNTING);
+      JsonNode mailed = find(kabar, "mailed1@example.com");
+      assertThat(mailed.required("items")).hasSize(1);
+      assertThat(mailed.required("taxIncluded").asBoolean()).isTrue();
+      assertThat(
+              orders.get("/orders?orderNumber=R/erased1").at("/orders/0/customerEmail").asString())
+          .isEqualTo("erased@kabar.invalid");
+      orders.call("POST", "/payments", paymentOf(mailed)).expect(200);
+      orders.call("POST", "/payments", paymentOf(find(kabar, "pending1@example.com"))).expect(201);
+
+      kabar.operate(Kabar.RELAY, "/outbox/resume", Map.of());
+      kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "upgraded"));
+      assertThat(kabar.operator().replay("REJECTED", 10)).isEqualTo(1);
+
+      // The inbox, Kafka, the outbox, a dead letter, a pending order, and two copies of refunds
+      int expected = sentBefore + 3 + 2 + 3 + 1 + 1 + 2;
+      Kabar.patiently(expected + " emails")
+          .until(() -> kabar.provider().acceptedInAll() >= expected);
+      kabar.awaitConsumed();
+      assertThat(kabar.provider().acceptedInAll()).isEqualTo(expected);
+      assertThat(kabar.provider().acceptedFor(ACCOUNTING)).isEqualTo(copiesBefore + 2);
+      Map.of(
+              "mailed1", List.<String>of(),
+              "mailed2", List.of("shipped"),
+              "ininbox1", List.of("Payment", "shipped", "Refund"),
+              "inkafka1", List.of("Payment", "shipped"),
+              "inoutbox1", List.of("Payment", "Refund"),
+              "rejected1", List.of("Payment"),
+              "pending1", List.of("Payment"))
+          .forEach((name, subjects) -> assertSubjects(kabar, name, subjects));
+      assertHasMetricsOf("56b6b35", kabar);
+    }
+  }
+
+  /** The stub has kept only the keys of the emails from before the upgrade. */
+  private static void assertSubjects(Kabar kabar, String customer, List<String> words) {
+    assertThat(kabar.provider().subjectsFor(customer + "@example.com"))
+        .as(customer)
+        .zipSatisfy(words, (subject, word) -> assertThat(subject).contains(word));
+  }
+
+  private static JsonNode paymentOf(JsonNode order) {
+    return order
+        .asObject()
+        .deepCopy()
+        .retain("orderNumber", "customerEmail", "totalAmount", "currency");
+  }
+
   private static void assertOneEmailEach(List<String> customers, Kabar kabar) {
     Kabar.patiently("an email for each of " + customers)
         .until(() -> customers.stream().allMatch(it -> kabar.provider().acceptedFor(it) > 0));
@@ -129,7 +186,8 @@ class UpgradeIT {
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVEDAGAIN", "order.moved")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_SETTLEDLETTERRETENTION", "36500d")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_RETENTION", "36500d")
-            .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_ADDRESSRETENTION", "36500d");
+            .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_ADDRESSRETENTION", "36500d")
+            .with(NOTIFICATION_SERVICE, "EMAIL_KINDS_REFUND_COPY_TO", ACCOUNTING);
     // Otherwise the first retention check may delete the old records before they are protected.
     ((KafkaServer) stack.with(KAFKA, 1).instance("kafka"))
         .configure(Map.of("log.initial.task.delay.ms", "600000"));
@@ -151,8 +209,12 @@ class UpgradeIT {
       var forEver =
           new AlterConfigOp(
               new ConfigEntry(TopicConfig.RETENTION_MS_CONFIG, "-1"), AlterConfigOp.OpType.SET);
-      var topic = new ConfigResource(ConfigResource.Type.TOPIC, "order.paid");
-      admin.incrementalAlterConfigs(Map.of(topic, List.of(forEver))).all().get();
+      for (String name : admin.listTopics().names().get()) {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        if (Set.of("order.paid", "order.events").contains(name)) {
+          admin.incrementalAlterConfigs(Map.of(topic, List.of(forEver))).all().get();
+        }
+      }
       admin.deleteConsumerGroups(List.of("notification-service")).all().get();
     } catch (ExecutionException e) {
       throw new IllegalStateException("Kafka did not take the settings", e);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class ReleasedSettings
   public static final String NEVER_READ = "a.setting.that.never.was";
 
   private static final String FILES = "classpath*:released/*-settings.properties";
+  private static final String ALIASES = "META-INF/kabar/setting-aliases.properties";
 
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
 
@@ -30,9 +32,12 @@ public final class ReleasedSettings
   public void initialize(ConfigurableApplicationContext context) {
     Map<String, Object> settings = new HashMap<>(Map.of(NEVER_READ, "1"));
     try {
+      // A service resolves its aliases before initializers run.
+      Properties aliases = PropertiesLoaderUtils.loadAllProperties(ALIASES);
       for (var file : context.getResources(FILES)) {
         PropertiesLoaderUtils.loadProperties(file)
-            .forEach((name, value) -> settings.put(name.toString(), value));
+            .forEach(
+                (name, value) -> settings.put(aliases.getOrDefault(name, name).toString(), value));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

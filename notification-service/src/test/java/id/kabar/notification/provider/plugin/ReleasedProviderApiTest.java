@@ -3,6 +3,7 @@ package id.kabar.notification.provider.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import id.kabar.notification.content.EmailKind;
 import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Providers written from the manual of version 0.1.0 still compile and work. */
+/** Plugins written from the manuals of released versions still compile and work. */
 class ReleasedProviderApiTest {
 
   private static final Email EMAIL =
@@ -69,6 +70,38 @@ class ReleasedProviderApiTest {
       assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
       assertThat(notSent.report().settings()).isEqualTo("acme.token");
     }
+  }
+
+  @Test
+  void mailgunExampleOf56b6b35CompilesAndSends(@TempDir Path folder) throws IOException {
+    build("56b6b35", "MailgunProvider", folder);
+    server.answersAt("/v3/mg.toko.example/messages", "{\"id\":\"<m-1>\"}");
+
+    try (var context =
+        ProviderContext.start(
+            server.url(),
+            "email.plugins.directory=" + folder,
+            "email.provider=mailgun",
+            "mailgun.domain=mg.toko.example",
+            "mailgun.api-key=key")) {
+      var mailgun = context.getBeanFactory().createBean(EmailProviders.class).primary();
+
+      assertThat(mailgun.send(UUID.randomUUID(), EMAIL, Handover.NONE)).contains("m-1");
+    }
+  }
+
+  @Test
+  void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
+    build("56b6b35", "PickupEmail", folder);
+
+    try (var context = ProviderContext.start(url, "email.plugins.directory=" + folder)) {
+      assertThat(context.getBean(EmailKind.class).name()).isEqualTo("pickup");
+    }
+  }
+
+  private static void build(String release, String name, Path folder) throws IOException {
+    Path source = Path.of("src/test/resources/released", release + "-" + name + ".java.txt");
+    PluginJar.build(Files.copy(source, folder.resolve(name + ".java")), folder);
   }
 
   @ParameterizedTest

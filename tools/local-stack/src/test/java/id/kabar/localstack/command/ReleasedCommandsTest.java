@@ -21,7 +21,12 @@ class ReleasedCommandsTest {
    * @param released a command with its own options
    */
   @ParameterizedTest
-  @CsvFileSource(resources = {"/released/2577262-commands.txt", "/released/48e5e04-commands.txt"})
+  @CsvFileSource(
+      resources = {
+        "/released/2577262-commands.txt",
+        "/released/48e5e04-commands.txt",
+        "/released/56b6b35-commands.txt"
+      })
   void commandIsThereWithItsOptions(String released) {
     CommandLine command = KABAR;
     List<String> options = new ArrayList<>(OPTIONS_OF_ALL);
