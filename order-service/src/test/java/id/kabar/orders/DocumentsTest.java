@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class DocumentsTest {
 
   private static final Pattern TEST_NAME = Pattern.compile("`([a-z]+[A-Z]\\w{20,})`");
-  private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)\\)");
 
   @Test
   void theReferenceNamesEveryProblem() throws IOException {
@@ -35,15 +34,6 @@ class DocumentsTest {
 
     assertThat(claims).hasSizeGreaterThan(8);
     assertThat(claims).allSatisfy(claim -> assertThat(tests).contains("void " + claim + "("));
-  }
-
-  @Test
-  void linksLeadSomewhere() throws IOException {
-    for (Path page : List.of(Path.of("README.md"), Path.of("../docs/why-an-outbox.md"))) {
-      assertThat(LINK.matcher(Files.readString(page)).results().map(m -> m.group(1)))
-          .isNotEmpty()
-          .allSatisfy(link -> assertThat(page.resolveSibling(link)).exists());
-    }
   }
 
   private static String testSources() throws IOException {

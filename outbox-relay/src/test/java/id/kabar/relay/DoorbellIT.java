@@ -3,6 +3,7 @@ package id.kabar.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,17 +46,21 @@ class DoorbellIT {
     doorbell.stop();
   }
 
+  /** A lower bound on the time, so a slow machine cannot fail it. */
   @Test
-  void idleRelayAsksTheDatabaseOnlyAFewTimesASecond() {
+  void idleRelayBacksOffToItsMaximumPollInterval() {
     try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.longest=250ms").start()) {
       outbox.append("a");
       outbox.awaitPublished();
-      await().pollDelay(Duration.ofMillis(750)).until(() -> true); // the poll has slowed down
-      long looked = relay.meters.timer("outbox.claim").count();
-      await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+      Timer polls = relay.meters.timer("outbox.claim");
+      long backedOff = polls.count() + 12; // each of two workers doubles 20 ms four times
+      await().until(() -> polls.count() >= backedOff);
 
-      // each of two workers looks four times in that second
-      assertThat(relay.meters.timer("outbox.claim").count() - looked).isBetween(1L, 12L);
+      long start = System.nanoTime();
+      long before = polls.count();
+      await().until(() -> polls.count() >= before + 12);
+
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
       assertThat(relay.watermarks.starts().wantTransaction()).isFalse();
     }
   }

@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -92,17 +90,6 @@ class OperationsPageTest {
               assertThat(rule.get("annotations").propertyNames()).containsExactly("summary");
               assertThat(rule.at("/annotations/summary").isString()).isTrue();
             });
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "absent(outbox_pending >= 0)", // nobody can measure it: the figures are no numbers
-        "max(outbox_parked) > 0",
-        "max(outbox_archive_days_ahead) < 3"
-      })
-  void whatNeedsAPersonIsAlertedOn(String expression) {
-    assertThat(rules).extracting(rule -> rule.get("expr").asString()).contains(expression);
   }
 
   /** Behind a proxy that pools transactions, a role must have what a relay sets for its session. */

@@ -8,9 +8,11 @@ import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers that hang, or are not there yet. */
+@Tag("slow")
 class OutageIT {
 
   /** Several times the time-outs below. */
@@ -40,9 +42,11 @@ class OutageIT {
         outbox.appendMany(20, 10);
         outbox.execute("notify outbox");
         await().until(() -> relay.broker.outage() != null);
-        await().pollDelay(OUTAGE).atMost(OUTAGE.multipliedBy(2)).until(() -> true);
+        await("no event spends an attempt during the outage")
+            .during(OUTAGE)
+            .atMost(OUTAGE.plusSeconds(30))
+            .until(() -> outbox.number("select sum(attempts) from outbox_event") == 0);
         assertThat(relay.meters.timer("outbox.publish").max(TimeUnit.SECONDS)).isLessThan(3);
-        assertThat(outbox.number("select sum(attempts) from outbox_event")).isZero();
         assertThat(outbox.pending()).isEqualTo(200);
 
         long start = System.nanoTime();

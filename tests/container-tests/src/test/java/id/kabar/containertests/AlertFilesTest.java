@@ -6,12 +6,14 @@ import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prometheus takes the alert rules as they are in docs. */
+@Tag("slow")
 class AlertFilesTest {
 
   @ParameterizedTest
@@ -21,10 +23,12 @@ class AlertFilesTest {
     assertThat(Checkout.run("promtool", "check", "rules", file)).contains("SUCCESS");
   }
 
-  @Test
-  void alertsOfTheEmailsFireWhenSomebodyIsNeeded() {
+  @ParameterizedTest
+  @ValueSource(strings = {"outbox-alerts-test.yaml", "notification-alerts-test.yaml"})
+  void alertsFireWhenAnOperatorIsNeeded(String file) {
     ExternalProgram.require("promtool");
-    String test = "tests/container-tests/src/test/resources/notification-alerts-test.yaml";
+    String test = "tests/container-tests/src/test/resources/" + file;
+
     assertThat(Checkout.run("promtool", "test", "rules", test)).contains("SUCCESS");
   }
 

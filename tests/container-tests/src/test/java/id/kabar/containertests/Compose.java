@@ -99,6 +99,14 @@ final class Compose implements AutoCloseable {
     return Checkout.run(line);
   }
 
+  /** Runs steps of chaos/lib.sh on this stack, and returns the steps that revert them. */
+  String chaos(String steps) {
+    String script =
+        "on=compose heal=; . chaos/lib.sh; { %s; } >&2; echo \"$heal\"".formatted(steps);
+    return Checkout.run(
+        "env", "COMPOSE_PROJECT_NAME=" + project, "sh", "-c", script, "chaos/experiment");
+  }
+
   Shop shop() {
     return new Shop(ServiceClient.of(URI.create(local("ORDER_SERVICE_PORT"))));
   }

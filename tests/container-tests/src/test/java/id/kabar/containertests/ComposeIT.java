@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 /** The stack of compose.yaml keeps Kabar's promises, and is closed where it should be. */
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ComposeIT {
 
   private Compose stack;
@@ -173,6 +175,31 @@ class ComposeIT {
         .containsAll(before.all(Fact.ProcessedEvent.class));
     stack.shop().buy(5);
     awaitEverythingMailed(paid + 5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill_one, email-stub, exited", "freeze_one, outbox-relay, paused"})
+  void chaosFaultHitsOneContainerUntilItIsHealed(String fault, String service, String status) {
+    String heal = stack.chaos(fault + " " + service);
+    assertThat(stack.containers())
+        .filteredOn(container -> !statusOf(container).equals("running"))
+        .singleElement()
+        .satisfies(container -> assertThat(container).contains(service))
+        .extracting(ComposeIT::statusOf)
+        .isEqualTo(status);
+
+    stack.chaos(heal);
+
+    assertThat(stack.containers()).map(ComposeIT::statusOf).containsOnly("running");
+    assertThat(Docker.inspect(stack.container("email-stub", 1), "{{.State.Health.Status}}"))
+        .isEqualTo("healthy");
+    await("Docker has checked a resumed container's health again")
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(this::everyContainerIsHealthy);
+  }
+
+  private static String statusOf(String container) {
+    return Docker.inspect(container, "{{.State.Status}}");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** The pods of the kind overlay start, are found healthy by their own probes, and do their work. */
 @Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class KindPodsIT {
 
   private static final List<String> IN_ORDER =

@@ -2,138 +2,156 @@ package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.containertests.SimulatedCluster.State;
 import id.kabar.localstack.servers.Programs;
+import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * up.sh and down.sh call kind, Docker and kubectl as they should; here these only write it down.
- */
+/** What up.sh, down.sh and the chaos scripts do to a simulated kind cluster. */
+@Tag("slow")
 class KindScriptsTest {
 
-  private static final String BASH = Checkout.run("bash", "-c", "type -P bash");
-  private static final List<String> TOOLS =
-      List.of("bash", "dirname", "date", "grep", "sort", "cat");
+  private static final String UP = "k8s/kind/up.sh";
 
-  @TempDir private Path folder;
+  private SimulatedCluster cluster;
 
   @BeforeEach
-  void useTheMachinesOwnTools() throws IOException {
-    for (String tool : TOOLS) {
-      program(tool, "exec %s \"$@\"".formatted(Checkout.run("bash", "-c", "type -P " + tool)));
-    }
+  void createSimulation(@TempDir Path folder) throws IOException {
+    cluster = new SimulatedCluster(folder);
   }
 
   @Test
-  void upMakesTheClusterLoadsEveryImageAndWaits() throws IOException {
-    fake("docker", "case \"$*\" in *--images) printf '%s\\n' " + images() + ";; esac");
-    fake("kind", "");
-    fake(
-        "kubectl",
-        "case \"$*\" in *'get statefulset'*) echo statefulset/kafka;;"
-            + " *'get deployment'*) echo deployment/order-service;; esac");
+  void upWaitsUntilEveryWorkloadRunsTheCurrentSources() {
+    assertThat(succeeded(UP)).contains("localhost:8080/orders", "k8s/kind/down.sh");
 
-    assertThat(succeeded("up.sh")).contains("localhost:8080/orders", "k8s/kind/down.sh");
-    String kubectl = "kubectl --context kind-kabar --namespace kabar ";
-    assertThat(calls())
-        .containsSubsequence(
-            "kind create cluster --config k8s/kind/cluster.yaml --wait 120s --quiet",
-            "docker compose build --quiet",
-            "kind load docker-image --name kabar --quiet kabar/email-stub:0.2.0"
-                + " kabar/notification-service:0.2.0 kabar/order-service:0.2.0"
-                + " kabar/outbox-relay:0.2.0",
-            kubectl + "apply -k k8s/overlays/kind",
-            kubectl + "rollout restart deployment/order-service",
-            kubectl + "rollout status statefulset/kafka --timeout 300s",
-            kubectl + "rollout status deployment/order-service --timeout 300s");
+    assertAllRun("first");
   }
 
   @Test
-  void upUsesTheClusterThatIsThere() throws IOException {
-    fake("docker", "");
-    fake("kind", "echo kabar");
-    fake("kubectl", "");
+  void secondUpDeploysChangedSourcesToTheSameCluster() {
+    succeeded(UP);
+    cluster.changeSources("second");
 
-    succeeded("up.sh");
+    succeeded(UP);
 
-    assertThat(calls()).noneMatch(call -> call.startsWith("kind create"));
+    assertAllRun("second");
   }
 
   @Test
-  void upSaysWhatIsMissing() throws IOException {
-    fake("docker", "exit 1");
-    assertThat(failed("up.sh")).startsWith("up.sh: kind is not installed");
+  void upNamesWhatIsMissing() throws IOException {
+    cluster.stopDocker();
+    assertThat(failed(UP)).startsWith("up.sh: cannot connect to Docker");
 
-    fake("kind", "");
-    fake("kubectl", "");
-    assertThat(failed("up.sh")).startsWith("up.sh: cannot connect to Docker");
+    cluster.uninstall("kind");
+    assertThat(failed(UP)).startsWith("up.sh: kind is not installed");
   }
 
   @Test
-  void upShowsWhatTheClusterSaysOfAPodThatIsNotReady() throws IOException {
-    fake("docker", "");
-    fake("kind", "echo kabar");
-    fake(
-        "kubectl",
-        "case \"$*\" in *'get deployment'*) echo deployment/order-service;;"
-            + " *'rollout status'*) exit 1;;"
-            + " *'get pods'*) echo order-service-1 Pending;;"
-            + " *'get events'*) echo '0/1 nodes are available: 1 Insufficient cpu.';; esac");
+  void upShowsTheEventsOfAPodThatIsNotReady() {
+    cluster.exhaustNode();
 
-    assertThat(failed("up.sh"))
-        .contains("Pending", "Insufficient cpu", "up.sh: deployment/order-service is not ready");
+    assertThat(failed(UP))
+        .contains("Pending", "Insufficient cpu")
+        .containsPattern("up.sh: statefulset/\\S+ is not ready");
   }
 
   @Test
-  void downRemovesTheCluster() throws IOException {
-    fake("kind", "");
+  void downRemovesTheCluster() {
+    succeeded(UP);
 
-    succeeded("down.sh");
+    succeeded("k8s/kind/down.sh");
 
-    assertThat(calls()).containsExactly("kind delete cluster --name kabar");
+    assertThat(cluster.exists()).isFalse();
   }
 
-  /** A program that writes down how it was called. */
-  private void fake(String name, String body) throws IOException {
-    program(name, "echo \"%s $*\" >>%s%n%s".formatted(name, folder.resolve("calls"), body));
+  @ParameterizedTest
+  @ValueSource(strings = {"outbox-relay", "orders-db"})
+  void killedPodIsReplacedAndTheReplicasStay(String service) {
+    succeeded(UP);
+    State before = cluster.stateOf(service);
+
+    chaos("kill_one " + service + "; healed");
+
+    assertThat(cluster.stateOf(service))
+        .isEqualTo(new State(before.replicas(), before.build(), true, false, true));
   }
 
-  private void program(String name, String body) throws IOException {
-    Path program = Files.writeString(folder.resolve(name), "#!%s%n%s%n".formatted(BASH, body));
-    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka", "email-stub", "notification-service"})
+  void serviceStaysDownUntilItIsHealed(String service) {
+    succeeded(UP);
+
+    String heal = chaos("take_down " + service + "; echo \"$heal\"");
+    assertThat(cluster.stateOf(service)).isEqualTo(new State(0, null, false, false, true));
+
+    chaos(heal);
+    assertThat(cluster.stateOf(service).ready()).isTrue();
   }
 
-  /** What it prints. */
-  private String succeeded(String script) {
-    Programs.Result result = run(script);
+  @Test
+  void relayStaysFrozenUntilItIsHealed() {
+    succeeded(UP);
+
+    String heal = chaos("freeze_one outbox-relay; echo \"$heal\"");
+    assertThat(cluster.stateOf("outbox-relay").frozen()).isTrue();
+
+    chaos(heal);
+    assertThat(cluster.stateOf("outbox-relay").frozen()).isFalse();
+  }
+
+  @Test
+  void interruptedExperimentRevertsItsFault() {
+    succeeded(UP);
+
+    Programs.Result run =
+        cluster.run(
+            "on=kind heal= began=0 load=; . chaos/lib.sh; trap finish EXIT; trap 'exit 143' TERM;"
+                + " freeze_one outbox-relay; kill -TERM $$; pay");
+
+    assertThat(run.code()).as(run.text()).isEqualTo(143);
+    assertThat(run.output()).contains("STOPPED");
+    assertThat(cluster.stateOf("outbox-relay").frozen()).isFalse();
+  }
+
+  @Test
+  void simulationPassesShellcheck() {
+    String shellcheck = ExternalProgram.require("shellcheck").toString();
+
+    assertThat(Checkout.run(shellcheck, SimulatedCluster.PROGRAM.toString())).isEmpty();
+  }
+
+  private void assertAllRun(String sources) {
+    assertThat(cluster.workloads())
+        .hasSizeGreaterThan(4)
+        .allSatisfy(
+            workload ->
+                assertThat(cluster.stateOf(workload.name()))
+                    .as(workload.name())
+                    .extracting(State::build, State::ready)
+                    .containsExactly(
+                        workload.image().startsWith("kabar/") ? sources : "public", true));
+  }
+
+  private String chaos(String steps) {
+    return succeeded("on=kind heal=; . chaos/lib.sh; " + steps);
+  }
+
+  private String succeeded(String command) {
+    Programs.Result result = cluster.run(command);
     assertThat(result.code()).as(result.text()).isZero();
     return result.output();
   }
 
-  /** What it complains of. */
-  private String failed(String script) {
-    Programs.Result result = run(script);
+  private String failed(String command) {
+    Programs.Result result = cluster.run(command);
     assertThat(result.code()).as(result.text()).isEqualTo(1);
     return result.errors();
-  }
-
-  private Programs.Result run(String script) {
-    return Programs.run(
-        Checkout.ROOT, List.of("env", "PATH=" + folder, BASH, "k8s/kind/" + script));
-  }
-
-  private List<String> calls() throws IOException {
-    return Files.readAllLines(folder.resolve("calls"));
-  }
-
-  /** What compose would list. */
-  private static String images() {
-    return String.join(" ", ComposeFile.services().stream().map(ComposeFile::image).toList());
   }
 }

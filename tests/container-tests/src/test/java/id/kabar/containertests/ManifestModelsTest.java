@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import tools.jackson.databind.type.LogicalType;
  * Kubernetes knows every field of every object in k8s: each is read into its Java model, as
  * strictly as the API server does it.
  */
+@Tag("slow")
 class ManifestModelsTest {
 
   private static final Map<String, String> MODELS =

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import tools.jackson.databind.JsonNode;
  * Pods ask for no more than the profile {@code restricted} of Kubernetes' Pod Security Standards
  * lets them have, say what they need, and are replaced without a gap.
  */
+@Tag("slow")
 class ManifestSafetyTest {
 
   private static final Set<String> VOLUMES =

@@ -11,12 +11,14 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Manifests, compose.yaml, Dockerfile and the services' own settings agree with each other. */
+@Tag("slow")
 class ManifestWiringTest {
 
   @Test

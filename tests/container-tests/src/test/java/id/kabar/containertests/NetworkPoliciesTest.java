@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The NetworkPolicies open what the services' settings name, and nothing else. */
+@Tag("slow")
 class NetworkPoliciesTest {
 
   /** The host and port in a JDBC URL, an address of Kafka or a URL. */

@@ -2,10 +2,12 @@ package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** The webhook port is closed by default, and opting in exposes that port only. */
+@Tag("slow")
 class WebhookOptInTest {
 
   private static final String NAME = "notification-webhooks";

@@ -7,12 +7,11 @@ import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,8 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChaosScriptsTest {
 
   private static final Path FOLDER = Script.CHECKOUT.resolve("chaos");
-
-  @TempDir private Path tools;
 
   private static List<String> scripts() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
@@ -49,6 +46,7 @@ class ChaosScriptsTest {
   }
 
   @Test
+  @Tag("slow")
   void shellcheckFindsNothing() throws Exception {
     ExternalProgram.require("shellcheck");
     Run run = shell("cd chaos && shellcheck --external-sources $(ls | grep -v README)");
@@ -80,95 +78,6 @@ class ChaosScriptsTest {
 
     assertThat(run.code()).isEqualTo(2);
     assertThat(run.output()).contains(answer, "--help");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        """
-        'kind' | 'take_down kafka' | '\
-        kubectl scale statefulset/kafka --replicas 0
-        kubectl get pod --selector app.kubernetes.io/name=kafka --output name
-        kubectl delete pod/one --force --grace-period 0 --ignore-not-found
-        kubectl scale statefulset/kafka --replicas 1
-        kubectl rollout status statefulset/kafka --timeout 180s'\
-        """,
-        // Relays keep their number: an autoscaler may have changed it.
-        """
-        'kind' | 'kill_one outbox-relay' | '\
-        kubectl get pod --selector app.kubernetes.io/name=outbox-relay --output name
-        kubectl delete pod/one --force --grace-period 0
-        kubectl rollout status deployment/outbox-relay --timeout 180s'\
-        """,
-        """
-        'kind' | 'freeze_one outbox-relay' | '\
-        docker exec kabar-control-plane crictl ps --quiet --name outbox-relay
-        docker exec kabar-control-plane crictl inspect --output go-template\
-         --template {{.info.pid}} one
-        docker exec kabar-control-plane kill -STOP one
-        docker exec kabar-control-plane kill -CONT one'\
-        """,
-        // It is asked for its health until it is well.
-        """
-        'compose' | 'kill_one email-stub' | '\
-        docker compose ps --quiet email-stub
-        docker kill one
-        docker compose start email-stub
-        docker compose ps --all --format {{.Health}} email-stub
-        docker compose ps --all --format {{.Health}} email-stub'\
-        """,
-        """
-        'compose' | 'freeze_one outbox-relay' | '\
-        docker compose ps --quiet outbox-relay
-        docker pause one
-        docker unpause one'\
-        """,
-      })
-  void faultAndItsCureReachTheirService(String on, String fault, String calls) throws Exception {
-    Run run = pretend(on, fault + "; healed");
-
-    assertThat(run.code()).as(run.output()).isZero();
-    assertThat(Files.readString(tools.resolve("calls"))).isEqualTo(calls + "\n");
-  }
-
-  @Test
-  void experimentThatIsToldToStopIsHealed() throws Exception {
-    Run run =
-        pretend(
-            "compose",
-            "trap finish EXIT; trap 'exit 143' TERM; began=0; load=; "
-                + "freeze_one outbox-relay; kill -TERM $$; pay");
-
-    assertThat(run.code()).isEqualTo(143);
-    assertThat(run.output()).contains("STOPPED");
-    assertThat(Files.readAllLines(tools.resolve("calls"))).last().isEqualTo("docker unpause one");
-  }
-
-  /**
-   * Runs a piece of an experiment with a docker and a kubectl that note how they are called, and
-   * name one thing of every kind.
-   */
-  private Run pretend(String on, String piece) throws Exception {
-    Files.writeString(tools.resolve("health"), "starting\n");
-    for (String tool : new String[] {"docker", "kubectl"}) {
-      Path fake = tools.resolve(tool);
-      Files.writeString(
-          fake,
-          """
-          #!/bin/sh
-          case $1 in --context) shift 4 ;; esac
-          echo "%1$s $*" >>'%2$s/calls'
-          case $* in
-            get*) echo pod/one ;;
-            *.Health*) cat '%2$s/health'; echo healthy >'%2$s/health' ;;
-            *) echo one ;;
-          esac
-          """
-              .formatted(tool, tools));
-      Files.setPosixFilePermissions(fake, PosixFilePermissions.fromString("rwx------"));
-    }
-    return shell("PATH='%s':$PATH; on=%s heal=; . chaos/lib.sh; %s".formatted(tools, on, piece));
   }
 
   private static Run shell(String command) throws Exception {

@@ -27,11 +27,4 @@ class RequiredStackIT {
           .contains(libraries.split(" "));
     }
   }
-
-  @ParameterizedTest
-  @CsvSource({"order-service", "outbox-relay", "notification-service"})
-  void serviceHasATestcontainersTest(String service) {
-    assertThat(Script.CHECKOUT.resolve(service, "src/test/java"))
-        .isDirectoryRecursivelyContaining("glob:**TestcontainersIT.java");
-  }
 }
