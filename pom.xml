@@ -46,6 +46,7 @@
 		<module>tools/benchmarks/namastack</module>
 		<module>tools/benchmarks/simple</module>
 		<module>tools/benchmarks</module>
+		<module>tests/left-out</module>
 	</modules>
 
 	<properties>
@@ -53,6 +54,13 @@
 		<revision>0.2.0</revision>
 		<java.version>25</java.version>
 		<surefire.skip>false</surefire.skip>
+		<!-- The quick tier; the profile "all" adds the slow one -->
+		<excludedGroups>slow</excludedGroups>
+		<kabar.test-servers>embedded</kabar.test-servers>
+		<kabar.quick-tier>true</kabar.quick-tier>
+		<kabar.aot>false</kabar.aot>
+		<!-- target/*-reports/CLASS-output.txt; LogOnFailure shows the end of it for a failed test -->
+		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<static-analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</static-analysis>
 		<!-- Test JVMs are short-lived and mostly load classes, so these options favor startup time -->
 		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
@@ -64,6 +72,7 @@
 		<springdoc.version>3.1.1</springdoc.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<test.processes>1</test.processes>
+		<slow-test.processes>1</slow-test.processes>
 		<greenmail.version>2.1.8</greenmail.version>
 		<wiremock.version>3.13.2</wiremock.version>
 		<nimbus-jose-jwt.version>10.9.1</nimbus-jose-jwt.version> <!-- as in Spring Security -->
@@ -415,6 +424,10 @@
 						<skip>${surefire.skip}</skip>
 						<argLine>${test.jvm.options}</argLine>
 						<trimStackTrace>false</trimStackTrace>
+						<systemPropertyVariables>
+							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
+							<kabar.quick-tier>${kabar.quick-tier}</kabar.quick-tier>
+						</systemPropertyVariables>
 					</configuration>
 				</plugin>
 				<plugin>
@@ -423,6 +436,10 @@
 					<configuration>
 						<argLine>${test.jvm.options}</argLine>
 						<trimStackTrace>false</trimStackTrace>
+						<systemPropertyVariables>
+							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
+							<kabar.quick-tier>${kabar.quick-tier}</kabar.quick-tier>
+						</systemPropertyVariables>
 						<!-- A name of its own, else a build that runs no test of a module fails for what an earlier one left there -->
 						<summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
 					</configuration>
@@ -459,6 +476,7 @@
 							</goals>
 							<configuration>
 								<includeScope>runtime</includeScope>
+								<silent>true</silent>
 								<outputDirectory>${project.build.directory}/lib</outputDirectory>
 							</configuration>
 						</execution>
@@ -536,6 +554,37 @@
 
 	<profiles>
 		<profile>
+			<!-- Both tiers. An integration test that is selected by name runs whatever its tier -->
+			<id>all</id>
+			<activation>
+				<property>
+					<name>it.test</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups/>
+				<kabar.test-servers/> <!-- containers if Docker is available -->
+				<kabar.quick-tier>false</kabar.quick-tier>
+				<test.processes>${slow-test.processes}</test.processes>
+				<kabar.aot>true</kabar.aot> <!-- the slow system tests start each service dozens of times: see StartupCache -->
+			</properties>
+		</profile>
+		<profile>
+			<!-- The same for a unit test -->
+			<id>named-unit-test</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups/>
+				<kabar.test-servers/> <!-- containers if Docker is available -->
+				<kabar.quick-tier>false</kabar.quick-tier>
+				<test.processes>${slow-test.processes}</test.processes>
+			</properties>
+		</profile>
+		<profile>
 			<!-- Builds that only run Kabar (./kabar, the images) skip Error Prone, which takes most of the compile time -->
 			<id>without-checks</id>
 			<activation>
@@ -549,7 +598,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- What others install: ./mvnw clean package -Prelease. It is not tested here; `verify` does that. All builds of a
+			<!-- What others install: ./mvnw clean package -Prelease. It is not tested here; .ci/run does that. All builds of a
 			     commit are equal if their umask is, as jars keep the modes of files -->
 			<id>release</id>
 			<modules>
@@ -567,7 +616,7 @@
 				<jdk>[25,)</jdk>
 			</activation>
 			<properties>
-				<test.processes>2</test.processes>
+				<slow-test.processes>2</slow-test.processes>
 			</properties>
 		</profile>
 		<profile>

@@ -21,20 +21,20 @@ stage() {
 
 reports() { find . -path '*/target/*-reports/TEST-*.xml' "$@"; }
 
+outcomes() { reports -exec "$JAVA_HOME/bin/java" tests/test-servers/src/main/java/id/kabar/testservers/TestReports.java {} +; }
+
 # maven_verify MODULES TESTS OPTION…: writes the outcomes to $scratch/latest. Empty MODULES and TESTS select everything.
 # Maven continues after a failed test, so that a retryable failure does not skip the modules that depend on it.
 maven_verify() {
   local selection=() code
-  [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false -Dspotless.skip
-    -Dmaven.compiler.useIncrementalCompilation=false) # the first stage has compiled and checked everything
+  [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false)
   shift 2
   reports -delete
   ./mvnw verify -B -ntp -Dmaven.test.failure.ignore "${selection[@]}" "$@" 2>&1 | tee "$scratch/maven.log"
   code=${PIPESTATUS[0]}
   # A test JVM that crashes leaves no report for its remaining classes.
   ! grep -qE 'SurefireBooterForkException|There was a timeout in the fork' "$scratch/maven.log" || code=1
-  reports -exec "$JAVA_HOME/bin/java" tests/test-servers/src/main/java/id/kabar/testservers/TestReports.java {} + >"$scratch/latest" &&
-    grep -qv '^SKIPPED' "$scratch/latest" && return "$code"
+  outcomes >"$scratch/latest" && grep -qv '^SKIPPED' "$scratch/latest" && return "$code"
 }
 
 # verify MODULES TESTS OPTION…: runs a class once more if every failure of the run is retryable.
@@ -54,6 +54,29 @@ verify() {
   fi
   sed 's/^RETRY/FAILED/' "$scratch/latest" >>"$results"
   return "$code"
+}
+
+# Each commit takes the next proof, so a repeated run of a commit repeats its proof. KABAR_CI_PROOF names another.
+prove_next() {
+  local -x KABAR_BUILD=no MAVEN_ARGS="$MAVEN_ARGS -Dkabar.test-servers=embedded"
+  local proofs proof code
+  mapfile -t proofs < <(./kabar prove --list | awk '$3 == "min" { print $1 }')
+  [ ${#proofs[@]} -gt 0 ] || return 1
+  proof=${KABAR_CI_PROOF:-${proofs[$(git rev-list --count HEAD) % ${#proofs[@]}]}}
+  reports -delete
+  ./kabar prove "$proof"
+  code=$?
+  outcomes | sed 's/^RETRY/FAILED/' >>"$results"
+  [ "$code" = 0 ] || tail -n 300 "target/prove/$proof.log"
+  return "$code"
+}
+
+# require_passed CLASS_SUFFIX MODULE…: fails if such a class was skipped in a module, or does not exist.
+require_passed() {
+  local suffix=$1 module
+  for module in "${@:2}"; do
+    grep -qP "^PASSED\t$module\t\S*$suffix\t" "$results" || { echo "No $suffix passed in $module." && return 1; }
+  done
 }
 
 section() { cut -f3- | cut -c1-1500 | sed "1i\\\\n=== $1"; }

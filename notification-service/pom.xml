@@ -207,7 +207,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
-					<!-- Two at a time, each with a PostgreSQL and a Kafka of its own, which some tests stop. Both wait a lot. -->
+					<!-- In the slow tier two at a time, each with a PostgreSQL and a Kafka of its own, which some tests stop. Both wait a lot. -->
 					<forkCount>${test.processes}</forkCount>
 				</configuration>
 			</plugin>

@@ -98,8 +98,7 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
 					<systemPropertyVariables>
-						<!-- These tests start each service dozens of times: see StartupCache -->
-						<kabar.aot>true</kabar.aot>
+						<kabar.aot>${kabar.aot}</kabar.aot>
 					</systemPropertyVariables>
 				</configuration>
 			</plugin>

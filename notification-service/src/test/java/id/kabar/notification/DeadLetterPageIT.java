@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** The dead-letter page in a browser. */
+@Tag("slow")
 class DeadLetterPageIT extends RunningService {
 
   @RegisterExtension static final Browser browser = new Browser();

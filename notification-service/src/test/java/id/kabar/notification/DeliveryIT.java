@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class DeliveryIT extends RunningService {
 
   @ParameterizedTest
   @ValueSource(ints = {429, 500, 503})
+  @Tag("slow")
   void whatTheProviderPutsOffIsNotTakenAsSentAndLeavesNoLetterIfItRecoversInTime(int status) {
     PROVIDER.answers(status);
     UUID event = records().paid();

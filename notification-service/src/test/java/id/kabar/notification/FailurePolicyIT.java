@@ -6,10 +6,12 @@ import id.kabar.notification.delivery.SuspensionReason;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Failures of one email, of the account and of a quota, as an operator sees them. */
+@Tag("slow")
 class FailurePolicyIT extends Impatient {
 
   private static final String REASON = "{\"reason\":\"test\"}";

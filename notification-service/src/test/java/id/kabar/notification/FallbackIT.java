@@ -12,11 +12,13 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resend as the primary provider, and the HTTP provider as its fallback. */
+@Tag("slow")
 class FallbackIT extends SeveralInstances {
 
   private final WireMockServer resend =

@@ -12,9 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two instances on one database, which together may make forty calls a second. */
+@Tag("slow")
 class InstancesIT extends SeveralInstances {
 
   /** Calls that may take so long leave an email little time to wait for its turn. */

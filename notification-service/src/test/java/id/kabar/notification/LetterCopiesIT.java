@@ -16,6 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * What the dead-letter topic holds of a record that failed for good. A letter that the topic does
  * not take is kept, holds nobody up, and is copied once.
  */
+@Tag("slow")
 class LetterCopiesIT extends RunningService {
 
   @Autowired MeterRegistry meters;

@@ -6,12 +6,14 @@ import id.kabar.testservers.TestPostgres;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 /** Our own database or the broker goes away: nothing is lost, nothing is blamed on an event. */
+@Tag("slow")
 class OutageIT extends Impatient {
 
   @Autowired KafkaListenerEndpointRegistry listeners;

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** The support page in a browser. */
+@Tag("slow")
 class OverviewPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();

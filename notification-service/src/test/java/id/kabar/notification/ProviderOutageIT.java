@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /** The provider is down: emails wait in the inbox, visibly, and nobody hammers it. */
+@Tag("slow")
 class ProviderOutageIT extends Impatient {
 
   @Autowired MeterRegistry meters;

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -19,6 +20,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
  * An instance is stuck when work is due and none is finished, however long emails wait for other
  * reasons. Its readiness and the alert NotificationsStuck go by the same figure.
  */
+@Tag("slow")
 class ReadinessIT extends Impatient {
 
   @Autowired KafkaListenerEndpointRegistry listeners;

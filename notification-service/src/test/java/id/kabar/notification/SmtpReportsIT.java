@@ -10,9 +10,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Delivery reports match emails that were sent over SMTP. */
+@Tag("slow")
 class SmtpReportsIT extends SeveralInstances {
 
   private final int webhookPort = Ports.free();

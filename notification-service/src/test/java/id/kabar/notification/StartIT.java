@@ -7,9 +7,11 @@ import id.kabar.testservers.TestKafka;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The topic comes last: with events in it, and with as many partitions as its owner wants. */
+@Tag("slow")
 class StartIT extends SeveralInstances {
 
   @Test

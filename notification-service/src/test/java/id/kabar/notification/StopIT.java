@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An instance that is told to stop ends its calls first, also those of a slow mail server. */
+@Tag("slow")
 class StopIT extends SeveralInstances {
 
   @Test

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Offsets that go backwards: the topic is no longer the one that was read. */
+@Tag("slow")
 class TopicIT extends RunningService {
 
   @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -97,6 +98,7 @@ class ApiDescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void passesRedoclyAndGeneratesAWorkingTypeScriptClient(@TempDir Path folder) throws Exception {
     OpenApiTools tools = new OpenApiTools(folder, description().toString());
     String client =

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,6 +21,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 @WholeService
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class DatabaseOutageIT {
 
   @Autowired Shop shop;

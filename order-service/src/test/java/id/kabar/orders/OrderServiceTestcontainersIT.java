@@ -3,6 +3,7 @@ package id.kabar.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -25,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 @Testcontainers(disabledWithoutDocker = true)
 @DisabledIfSystemProperty(named = "kabar.test-servers", matches = "embedded")
 @DirtiesContext
+@Tag("slow")
 class OrderServiceTestcontainersIT {
 
   @Container @ServiceConnection

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.PgBouncer;
 import id.kabar.testservers.TestPostgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The service with its database behind a real PgBouncer; needs Debian's package pgbouncer. */
+@Tag("slow")
 class PgBouncerIT {
 
   @Test

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.testservers.TestPostgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What cannot be settled is published once at most, and not again and again. */
+@Tag("slow")
 class CannotSettleIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real relay processes, killed at random and frozen in the middle of a round. */
+@Tag("slow")
 class CrashIT {
 
   private static final int KILLS = Proof.size("kabar.crash.kills", 2, 20);

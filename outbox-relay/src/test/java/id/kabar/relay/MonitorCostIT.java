@@ -6,12 +6,14 @@ import static org.mockito.Mockito.mock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Measuring the outbox stays cheap when a burst follows statistics of an empty table. */
+@Tag("slow")
 class MonitorCostIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.testservers.PgBouncer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A relay whose database lies behind a real PgBouncer; needs Debian's package pgbouncer. */
+@Tag("slow")
 class PgBouncerIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();

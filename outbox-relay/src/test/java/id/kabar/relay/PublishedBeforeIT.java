@@ -3,9 +3,11 @@ package id.kabar.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What was published before is nobody's burden. */
+@Tag("slow")
 class PublishedBeforeIT {
 
   private static final int PUBLISHED = Proof.size("kabar.published", 20_000, 5_000_000);

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Topics that go, come, and change while relays publish to them. */
+@Tag("slow")
 class TopicsIT {
 
   /** A record that was on its way to a topic that is gone is given up soon. */

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Executes docs/guides/relay-alone.md. */
+@Tag("slow")
 class UseTheRelayAloneIT {
 
   private static final Path DOCS = Path.of("../docs");

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each way to install Kabar begins in an empty folder and ends with an order that was mailed. */
+@Tag("slow")
 class InstallIT {
 
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();

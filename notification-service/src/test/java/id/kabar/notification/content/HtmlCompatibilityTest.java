@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Runs Mailpit's HTML check, which rates markup against the mail client data of caniemail.com. */
+@Tag("slow")
 class HtmlCompatibilityTest {
 
   private static final GivenContent SHOP =

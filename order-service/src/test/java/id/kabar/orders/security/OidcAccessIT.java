@@ -13,6 +13,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.springframework.test.context.DynamicPropertySource;
 /** The production access settings, with tokens from a real OpenID Connect issuer. */
 @WholeService
 @DirtiesContext
+@Tag("slow")
 class OidcAccessIT {
 
   private static final String CUSTOMER = "ani@oidc.example";

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -110,6 +111,7 @@ class WhyAnOutboxIT {
   }
 
   @Test
+  @Tag("slow")
   void anAfterCommitHookLosesItsEventWhenItsProcessDies() throws Exception {
     assertThat(runShortLivedShop("update shop_order set paid = true"))
         .isEqualTo(ShortLivedShop.DIED);
@@ -120,6 +122,7 @@ class WhyAnOutboxIT {
   }
 
   @Test
+  @Tag("slow")
   void anOutboxStillHasTheEventWhenItsProcessDies() throws Exception {
     assertThat(
             runShortLivedShop(

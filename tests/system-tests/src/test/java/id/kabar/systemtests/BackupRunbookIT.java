@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Executes the commands of docs/operations/backup-and-failover.md. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class BackupRunbookIT {
 
   @TempDir private Path backups;

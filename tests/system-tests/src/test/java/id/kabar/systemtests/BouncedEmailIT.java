@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A customer who has mistyped his address gets his email in the end. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class BouncedEmailIT {
 
   @Test

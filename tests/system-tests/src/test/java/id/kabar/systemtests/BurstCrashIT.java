@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** kill -9 during a burst over SMTP, with the default concurrency settings. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class BurstCrashIT {
 
   private static final int EMAILS = 120;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chaos scripts: they break what they say, and tell a broken promise from a kept one. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class ChaosIT {
 
   @Test

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
 import id.kabar.systemtests.Shop.Purchase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Who sees a customer's data, and how it goes. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class CustomersDataIT {
 
   @Test

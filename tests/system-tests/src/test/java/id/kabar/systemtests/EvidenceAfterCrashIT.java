@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A crash during a burst through a provider without idempotency keys. */
+@Tag("slow")
 class EvidenceAfterCrashIT {
 
   private static final int ORDERS = 300;

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
     matches = "true",
     disabledReason = "takes six minutes: ./kabar prove first-starts")
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class FirstStartIT {
 
   private static final int REPLICAS = 5;

@@ -9,12 +9,14 @@ import id.kabar.systemtests.Shop.Purchase;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /** K-3 on a fine day: a paid order is one email, however often its news comes. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class JourneyIT {
 
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";

@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole stack sends through a real Postfix, with only server, login and sender set. */
+@Tag("slow")
 class MailServerIT {
 
   /** Seconds that Postfix takes per email. Set it to measure how well its connections are used. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>In each build a short schedule, of a seed that never changes unless {@code kabar.prove.seed}
  * or {@code kabar.chaos.seeds} names others; {@code ./kabar prove} takes several long ones.
  */
+@Tag("slow")
 class NemesisIT {
 
   private static final int PATIENCE_SECONDS = 1_200; // for a patient end; most take the half

@@ -11,6 +11,7 @@ import id.kabar.systemtests.Shop.Purchase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * they die while dead letters are sent again.
  */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class NotificationCrashIT {
 
   /** How often a consumer is killed under load. */

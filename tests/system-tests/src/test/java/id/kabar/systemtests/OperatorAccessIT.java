@@ -4,12 +4,14 @@ import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.ServiceClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who is no operator sees whether a relay is well, and nothing else. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class OperatorAccessIT {
 
   @ParameterizedTest

@@ -6,12 +6,14 @@ import id.kabar.localstack.history.Figures;
 import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /** The history check accounts for what operators do; it runs after the test. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class OperatorActionsCheckIT {
 
   private static final Map<String, Object> REASON = Map.of("reason", "test");

@@ -12,6 +12,7 @@ import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * K-1 while the servers behind the services are away: nothing is lost, and nobody needs a restart.
  */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class OutageIT {
 
   private static final List<String> SERVICES = List.of(ORDER_SERVICE, RELAY, NOTIFICATION);

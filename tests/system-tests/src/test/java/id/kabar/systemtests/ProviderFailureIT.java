@@ -9,6 +9,7 @@ import id.kabar.systemtests.Shop.Purchase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * later.
  */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class ProviderFailureIT {
 
   /** No record may hold its partition longer. */

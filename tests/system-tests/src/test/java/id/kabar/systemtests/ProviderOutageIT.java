@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * time; then each customer has exactly one email, and no letter is open that needs nobody.
  */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class ProviderOutageIT {
 
   private static final int EVENTS = Proof.size("kabar.outage.events", 300, 2_000);

@@ -5,11 +5,13 @@ import static id.kabar.systemtests.Provider.Delivery.ONE_EMAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Shop.Purchase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** K-1 and K-6 while relays come, go and die: nothing is lost, and repeats are the exception. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class RelayCrashIT {
 
   private static final String OTHER_RELAY = RELAY + "#2";

@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.history.Figures;
 import id.kabar.localstack.history.History;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Who is asked to stop in the middle of its work stops soon, and leaves nothing half done. */
 @ExtendWith(RunningKabar.class)
+@Tag("slow")
 class ShutdownIT {
 
   @Test

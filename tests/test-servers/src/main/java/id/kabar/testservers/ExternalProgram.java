@@ -16,6 +16,7 @@ public final class ExternalProgram {
 
   /** Returns the program from the PATH or from the folders where Debian installs servers. */
   public static Path require(String name) {
+    requireSlowTier(name);
     String path = System.getenv().getOrDefault("PATH", "");
     return Stream.concat(
             Stream.of(path.split(File.pathSeparator, -1)),
@@ -38,11 +39,20 @@ public final class ExternalProgram {
 
   /** Returns the exception that skips or fails a test whose prerequisite is missing. */
   public static RuntimeException missing(String reason) {
+    requireSlowTier(reason);
     String message = reason + " (see .ci/install-tools)";
     if (Boolean.parseBoolean(System.getenv("KABAR_REQUIRE_PROGRAMS"))) {
       return new IllegalStateException(message);
     }
     System.out.println("Skipping a test: " + message);
     return new TestAbortedException(message);
+  }
+
+  /** The quick tier must behave the same whatever is installed. */
+  private static void requireSlowTier(String program) {
+    if (Boolean.getBoolean("kabar.quick-tier")) {
+      throw new IllegalStateException(
+          "A test of the quick tier needs another program (" + program + "); tag it \"slow\"");
+    }
   }
 }

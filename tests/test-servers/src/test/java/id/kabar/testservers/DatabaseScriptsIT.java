@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The scripts in databases, run by psql as the administrator of a managed server runs them. */
+@Tag("slow")
 class DatabaseScriptsIT {
 
   private static final String PASSWORD = "it's \"100%\" $HOME @ \\home;";

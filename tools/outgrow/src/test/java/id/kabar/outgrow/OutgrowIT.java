@@ -35,6 +35,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The same rows of the same table, published by Debezium with docs/outgrow/connector.json and then
  * by the real relay: in the topic nobody can tell them apart.
  */
+@Tag("slow")
 class OutgrowIT {
 
   private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -182,6 +183,7 @@ class SesProviderTest extends ProviderContract {
   }
 
   @Test
+  @Tag("slow")
   void sendsToAnIndependentSesEmulator() throws Exception {
     int port = Ports.free();
     String emulator = "http://127.0.0.1:" + port;

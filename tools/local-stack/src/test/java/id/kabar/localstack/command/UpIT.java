@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Starts that fail: each says why and leaves nothing running. */
 @ResourceLock(Resources.SYSTEM_OUT)
+@Tag("slow")
 class UpIT {
 
   @TempDir Path checkout;
