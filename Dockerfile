@@ -1,7 +1,7 @@
 # One target per service: docker build --target order-service .
 # Requires only Docker. A cache mount keeps Maven and the downloaded dependencies.
 
-ARG VERSION=0.2.0
+ARG VERSION=0.3.0
 ARG COMMIT=unknown
 
 # Builds all jars in one Maven run. Jars are reproducible, so unchanged services keep their library and application layers.

@@ -51,7 +51,7 @@
 
 	<properties>
 		<!-- The one version of all of Kabar. The images have it as their tag; ManifestWiringTest says where a new one is missing. -->
-		<revision>0.2.0</revision>
+		<revision>0.3.0</revision>
 		<java.version>25</java.version>
 		<surefire.skip>false</surefire.skip>
 		<!-- The quick tier; the profile "all" adds the slow one -->
@@ -476,7 +476,6 @@
 							</goals>
 							<configuration>
 								<includeScope>runtime</includeScope>
-								<silent>true</silent>
 								<outputDirectory>${project.build.directory}/lib</outputDirectory>
 							</configuration>
 						</execution>
