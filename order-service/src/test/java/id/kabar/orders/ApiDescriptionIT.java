@@ -67,10 +67,12 @@ class ApiDescriptionIT {
 
   @Test
   void anOrderIsDescribedAsItIsAnswered() {
-    String id = shop.placeOrder();
+    Answer withWarning = shop.post("/orders", Shop.ORDER.replace("}", ", \"data\": 1}"));
 
     assertThat(description().at("/components/schemas/OrderView/properties").propertyNames())
-        .containsExactlyInAnyOrderElementsOf(shop.get("/orders/" + id).json().propertyNames());
+        .containsExactlyInAnyOrderElementsOf(withWarning.json().propertyNames());
+    assertThat(description().at("/components/schemas/PlaceOrder/properties").propertyNames())
+        .contains("notify");
     assertThat(description().at("/components/schemas/OrderView/properties/customerEmail/type"))
         .hasToString("\"string\"");
   }

@@ -24,7 +24,7 @@ class ArchitectureTest {
 
   // The start of a statement, in a text block or in quotes.
   private static final Pattern SQL =
-      Pattern.compile("(.*\")?(select|insert into|update \\w+|delete from|notify\\b) ?.*");
+      Pattern.compile("(.*\")?(select|insert into|update \\w+|delete from|notify \\w+) ?.*");
 
   @ArchTest
   static final ArchRule packagesFormNoCycle =

@@ -1,5 +1,6 @@
 package id.kabar.orders;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -28,6 +29,7 @@ import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.http.HttpHeaders;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +42,13 @@ public class Shop implements AutoCloseable {
       """
       {"customerEmail": "ani@example.com", "totalAmount": 15000000}
       """;
+
+  /** The header of {@link WholeService}'s operator. */
+  public static String[] operator() {
+    return new String[] {
+      "Authorization", "Basic " + HttpHeaders.encodeBasicAuth("operator", "secret", UTF_8)
+    };
+  }
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -149,6 +158,22 @@ public class Shop implements AutoCloseable {
       request.header("Content-Type", "application/json");
     }
     return send(headers.length == 0 ? request : request.headers(headers));
+  }
+
+  /** Single quotes stand for double quotes, and the values for {@code %s}. */
+  @SuppressWarnings("AnnotateFormatMethod")
+  public Answer report(String path, String body, Object... values) {
+    return post(path, body.formatted(values).replace('\'', '"'));
+  }
+
+  /** A field of each of the order's events in the outbox, oldest first. */
+  public List<String> inOutbox(String order, String field) {
+    return sql()
+        .queryForList(
+            "select payload ->> ? from outbox_event where aggregate_id = ? order by position",
+            String.class,
+            field,
+            order);
   }
 
   public Answer get(String path, String... headers) {

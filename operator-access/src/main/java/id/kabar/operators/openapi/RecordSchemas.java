@@ -1,6 +1,7 @@
 package id.kabar.operators.openapi;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
@@ -48,6 +49,11 @@ final class RecordSchemas implements ModelConverter {
         + type.getSimpleName();
   }
 
+  private static String nameOf(RecordComponent field) {
+    JsonProperty renamed = field.getAccessor().getAnnotation(JsonProperty.class);
+    return renamed == null || renamed.value().isEmpty() ? field.getName() : renamed.value();
+  }
+
   /**
    * A nullable field may be omitted from a request. A response has it unless its record omits
    * nulls.
@@ -65,10 +71,10 @@ final class RecordSchemas implements ModelConverter {
               || type.isAnnotationPresent(JsonInclude.class)
               || field.getAccessor().isAnnotationPresent(JsonInclude.class);
       if (nullable) {
-        schema.getProperties().computeIfPresent(field.getName(), (_, property) -> orNull(property));
+        schema.getProperties().computeIfPresent(nameOf(field), (_, property) -> orNull(property));
       }
       if (!nullable || !omittable) {
-        required.add(field.getName());
+        required.add(nameOf(field));
       }
     }
     schema.setRequired(required);
@@ -77,7 +83,7 @@ final class RecordSchemas implements ModelConverter {
           .getProperties()
           .keySet()
           .retainAll(
-              List.of(type.getRecordComponents()).stream().map(RecordComponent::getName).toList());
+              List.of(type.getRecordComponents()).stream().map(RecordSchemas::nameOf).toList());
     }
   }
 

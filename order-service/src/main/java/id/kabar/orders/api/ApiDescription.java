@@ -31,11 +31,12 @@ class ApiDescription {
               .scheme("bearer")
               .bearerFormat("JWT")
               .description(
-                  "Required if an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:write, orders:all."));
+                  "Required if an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all."));
       api.getPaths()
           .forEach(
               (path, item) -> {
-                if (OrderPaths.include(path) || path.startsWith("/events")) {
+                if (OrderPaths.include(path)
+                    || path.matches("/(events.*|corrected-orders|rejected-reports)")) {
                   item.readOperations()
                       .forEach(
                           operation ->

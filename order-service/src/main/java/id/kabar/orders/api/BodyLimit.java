@@ -20,7 +20,6 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.servlet.HandlerExceptionResolver;
-import org.springframework.web.util.WebUtils;
 
 /**
  * Reads the whole body before anything else happens, up to a limit, whether or not the client
@@ -31,8 +30,9 @@ import org.springframework.web.util.WebUtils;
 @Order(BodyLimit.ORDER)
 public class BodyLimit extends OncePerRequestFilter {
 
-  static final int ORDER = Ordered.HIGHEST_PRECEDENCE + 100;
+  public static final int ORDER = Ordered.HIGHEST_PRECEDENCE + 100;
 
+  private static final String BODY = BodyLimit.class.getName() + ".body";
   private static final String IDENTITY = "identity";
 
   /**
@@ -99,6 +99,7 @@ public class BodyLimit extends OncePerRequestFilter {
   private void proceed(
       HttpServletRequest request, byte[] body, HttpServletResponse response, FilterChain chain)
       throws ServletException, IOException {
+    request.setAttribute(BODY, body);
     if (body.length > limit) {
       problems.resolveException(request, response, null, tooLarge());
     } else if (isCompressed(request, body)) {
@@ -127,13 +128,9 @@ public class BodyLimit extends OncePerRequestFilter {
         "The body is compressed. Send it as plain JSON, without a Content-Encoding.");
   }
 
-  /** The whole body of a request that came through this filter. */
+  /** What this filter has read of a request's body: all of it, unless the request was rejected. */
   public static byte[] bodyOf(HttpServletRequest request) {
-    BufferedRequest buffered = WebUtils.getNativeRequest(request, BufferedRequest.class);
-    if (buffered == null) {
-      throw new IllegalStateException("BodyLimit did not filter this request");
-    }
-    return buffered.body.clone();
+    return request.getAttribute(BODY) instanceof byte[] body ? body.clone() : new byte[0];
   }
 
   /** A request whose body is in memory and can be read again. */

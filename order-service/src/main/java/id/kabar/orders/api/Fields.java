@@ -1,15 +1,20 @@
 package id.kabar.orders.api;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the errors of a request's fields, so that one response lists them all. */
+/** Collects the errors and warnings of a request's fields, so that one response lists them all. */
 public final class Fields {
 
+  private static final int MAX_LISTED = 100;
+
   private final Map<String, String> errors = new LinkedHashMap<>();
+  private final Set<InvalidField> warnings = new LinkedHashSet<>();
 
   /** Returns the parsed value, or null if the value is null or invalid. */
   public <V, T> @Nullable T read(String name, @Nullable V value, Function<V, @Nullable T> parser) {
@@ -26,6 +31,17 @@ public final class Fields {
     errors.putIfAbsent(name, message);
   }
 
+  /** Records that a value was repaired or dropped. The message must not quote it. */
+  public void warn(String name, String message) {
+    if (warnings.size() < MAX_LISTED) {
+      warnings.add(new InvalidField(name, message));
+    }
+  }
+
+  List<InvalidField> warnings() {
+    return List.copyOf(warnings);
+  }
+
   /** Whether none of these fields, and none of their elements, has an error. */
   public boolean areValid(String... names) {
     return errors.keySet().stream()
@@ -38,6 +54,7 @@ public final class Fields {
     if (!errors.isEmpty()) {
       throw new InvalidRequest(
           errors.entrySet().stream()
+              .limit(MAX_LISTED)
               .map(error -> new InvalidField(error.getKey(), error.getValue()))
               .toList());
     }

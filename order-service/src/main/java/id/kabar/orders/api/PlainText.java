@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text that PostgreSQL can store and an email can show: bounded, and without control characters.
+ * An identifier that PostgreSQL can store and an email can show. Unlike {@link Cosmetic} text it is
+ * never repaired, because two identifiers could become one.
  */
 @Constraint(validatedBy = PlainText.Check.class)
 @Target(ElementType.FIELD)
@@ -21,9 +22,6 @@ public @interface PlainText {
 
   /** The maximum length in code points. */
   int max();
-
-  /** Whether line breaks are allowed. */
-  boolean multiline() default false;
 
   String message() default
       "must be one line of at most {max} characters, without control characters";
@@ -39,12 +37,10 @@ public @interface PlainText {
     private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
     private int max;
-    private boolean multiline;
 
     @Override
     public void initialize(PlainText constraint) {
       max = constraint.max();
-      multiline = constraint.multiline();
     }
 
     @Override
@@ -52,7 +48,7 @@ public @interface PlainText {
       return text == null
           || (text.codePointCount(0, text.length()) <= max
               && !CONTROL.matcher(text).find()
-              && (multiline || !LINE_BREAK.matcher(text).find()));
+              && !LINE_BREAK.matcher(text).find());
     }
   }
 }

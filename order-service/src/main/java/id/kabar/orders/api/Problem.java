@@ -27,6 +27,8 @@ public enum Problem {
   ORDER_NOT_PAID(HttpStatus.CONFLICT, "The order is not PAID"),
   ORDER_NUMBER_TAKEN(HttpStatus.CONFLICT, "The order number is already in use"),
   PAYMENT_MISMATCH(HttpStatus.CONFLICT, "The payment does not match the order"),
+  CUSTOMER_MISMATCH(HttpStatus.CONFLICT, "The order belongs to another customer"),
+  CUSTOMER_ERASED(HttpStatus.CONFLICT, "The order's customer was erased"),
   REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
   REFUND_EXCEEDS_PAYMENT(HttpStatus.CONFLICT, "The refunds would exceed the payment"),
   REQUEST_IN_PROGRESS(HttpStatus.CONFLICT, "A request with this key is in progress"),

@@ -1,18 +1,25 @@
 package id.kabar.orders.api;
 
+import static id.kabar.orders.api.ScalarFields.require;
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import jakarta.validation.Validator;
 import jakarta.validation.constraints.Size;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import tools.jackson.core.JacksonException;
@@ -28,32 +35,48 @@ final class RequestReader {
 
   private static final int MAX_UNKNOWN_FIELDS = 20;
 
-  // Checking thousands of decimal places for a fraction would be slow.
-  private static final int MAX_SCALE = 100;
+  /** A valid request, and the {@link Cosmetic} fields that were changed in it. */
+  record Result<T>(T request, List<InvalidField> warnings) {}
 
-  private record Shape(Constructor<?> constructor, List<RecordComponent> components) {
+  private record Field(String name, RecordComponent component, @Nullable Cosmetic cosmetic) {
+
+    static Field of(RecordComponent component) {
+      JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
+      return new Field(
+          renamed == null ? component.getName() : renamed.value(),
+          component,
+          component.getAccessor().getAnnotation(Cosmetic.class));
+    }
+  }
+
+  private record Shape(Constructor<?> constructor, List<Field> fields) {
 
     static Shape of(Class<?> type) {
       return new Shape(
-          BeanUtils.getResolvableConstructor(type), List.of(type.getRecordComponents()));
+          BeanUtils.getResolvableConstructor(type),
+          Stream.of(type.getRecordComponents()).map(Field::of).toList());
     }
 
-    boolean has(String field) {
-      return components.stream().anyMatch(component -> component.getName().equals(field));
+    boolean has(String name) {
+      return fields.stream().anyMatch(field -> field.name().equals(name));
     }
   }
 
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+  private final Map<Class<?>, FieldDefault> defaults = new HashMap<>();
   private final JsonMapper json;
   private final Validator validator;
+  private final Clock clock;
 
-  RequestReader(JsonMapper json, Validator validator) {
+  RequestReader(JsonMapper json, Validator validator, List<FieldDefault> defaults, Clock clock) {
     this.json = json;
     this.validator = validator;
+    this.clock = clock;
+    defaults.forEach(each -> this.defaults.put(each.type(), each));
   }
 
   /** Returns the valid request, or throws {@link InvalidRequest} with every error. */
-  <T> T read(JsonNode body, Class<T> type, String... alsoRequired) {
+  <T> Result<T> read(JsonNode body, Class<T> type, String... alsoRequired) {
     if (!body.isObject()) {
       throw new InvalidRequest("The body must be a JSON object.");
     }
@@ -68,21 +91,34 @@ final class RequestReader {
       checked.crossCheck(fields);
     }
     fields.requireValid();
-    return request;
+    return new Result<>(request, fields.warnings());
+  }
+
+  List<String> fieldsOf(Class<?> type) {
+    return shapes.computeIfAbsent(type, Shape::of).fields().stream().map(Field::name).toList();
   }
 
   private Object bind(
       JsonNode object, Class<?> type, String prefix, List<String> required, Fields fields) {
     Shape shape = shapes.computeIfAbsent(type, Shape::of);
     List<@Nullable Object> values = new ArrayList<>();
-    for (RecordComponent component : shape.components()) {
-      String name = component.getName();
-      JsonNode given = object.hasNonNull(name) ? object.get(name) : null;
+    for (Field field : shape.fields()) {
+      String path = prefix + field.name();
+      JsonNode given = object.hasNonNull(field.name()) ? object.get(field.name()) : null;
       Object value =
-          fields.read(
-              prefix + name, given, node -> convert(node, component, prefix + name, fields));
-      if (value == null && required.contains(name)) {
-        fields.reject(name, "is required");
+          field.cosmetic() == null
+              ? fields.read(path, given, node -> convert(node, field.component(), path, fields))
+              : repair(
+                  given,
+                  field.component().getType(),
+                  field.cosmetic(),
+                  warning -> fields.warn(path, warning));
+      FieldDefault fallback = defaults.get(field.component().getType());
+      if (value == null && fallback != null) {
+        value = fallback.value();
+      }
+      if (value == null && (fallback != null || required.contains(field.name()))) {
+        fields.reject(path, "is required");
       }
       values.add(value);
     }
@@ -97,10 +133,16 @@ final class RequestReader {
       JsonNode node, RecordComponent component, String path, Fields fields) {
     Class<?> type = component.getType();
     if (type == String.class) {
-      return text(node);
+      return ScalarFields.text(node);
     }
     if (type == Long.class) {
-      return wholeNumber(node);
+      return ScalarFields.amount(node);
+    }
+    if (type == BigDecimal.class) {
+      return ScalarFields.quantity(node);
+    }
+    if (type == Instant.class) {
+      return ScalarFields.pastTime(node, clock);
     }
     if (type == Boolean.class) {
       require(node.isBoolean(), "must be true or false");
@@ -109,40 +151,38 @@ final class RequestReader {
     if (type == List.class) {
       return list(node, component, path, fields);
     }
-    return type == JsonNode.class ? object(node) : valueType(node, type);
+    require(node.isString(), "must be a string");
+    return valueType(node.stringValue(), type);
   }
 
-  /** Order numbers, SKUs and references are integers in many shops. */
-  private static @Nullable String text(JsonNode node) {
-    require(node.isString() || node.isIntegralNumber(), "must be a string");
-    String text = TypedText.trimmed(node.asString());
-    return text.isEmpty() ? null : text;
+  private @Nullable Object repair(
+      @Nullable JsonNode node, Class<?> type, Cosmetic rules, Consumer<String> warn) {
+    Object value = null;
+    try {
+      if (node != null) {
+        value =
+            type == JsonNode.class
+                ? DataRepair.of(node, warn)
+                : repairText(node, type, rules, warn);
+      }
+    } catch (InvalidValue invalid) {
+      warn.accept("was dropped: it " + invalid.getMessage());
+    }
+    if (value == null && !rules.orElse().isEmpty()) {
+      warn.accept("is missing, so emails show " + rules.orElse());
+      return rules.orElse();
+    }
+    return value;
   }
 
-  /**
-   * 150000, 150000.0 and 1.5e5 are equal. Values beyond a long are clamped, so that the field's
-   * constraint reports its range.
-   */
-  private static long wholeNumber(JsonNode node) {
-    String unit = "; amounts are in the currency's minor unit";
-    require(node.isNumber(), "must be a whole number without quotes" + unit);
-    BigDecimal value =
-        node.decimalValue()
-            .min(BigDecimal.valueOf(Long.MAX_VALUE))
-            .max(BigDecimal.valueOf(Long.MIN_VALUE));
-    require(
-        value.scale() <= MAX_SCALE && value.stripTrailingZeros().scale() <= 0,
-        "must be a whole number" + unit);
-    return value.longValueExact();
+  private @Nullable Object repairText(
+      JsonNode node, Class<?> type, Cosmetic rules, Consumer<String> warn) {
+    require(node.isString() || node.isNumber(), "must be a string");
+    String text = TextRepair.of(node.asString(), rules, warn);
+    return text == null || type == String.class ? text : valueType(text, type);
   }
 
-  /** PHP encodes an empty map as an empty array. */
-  private static @Nullable JsonNode object(JsonNode node) {
-    require(node.isObject() || (node.isArray() && node.isEmpty()), "must be a JSON object");
-    return node.isEmpty() ? null : node;
-  }
-
-  /** Stops one element past the list's {@code @Size}, which bounds the number of errors. */
+  /** Stops one element past the list's {@code @Size}, which bounds the work. */
   private @Nullable List<Object> list(
       JsonNode node, RecordComponent component, String path, Fields fields) {
     require(
@@ -158,18 +198,11 @@ final class RequestReader {
     return elements.isEmpty() ? null : elements;
   }
 
-  private @Nullable Object valueType(JsonNode node, Class<?> type) {
-    require(node.isString(), "must be a string");
+  private @Nullable Object valueType(String text, Class<?> type) {
     try {
-      return json.treeToValue(node, type);
+      return json.treeToValue(json.stringNode(text), type);
     } catch (JacksonException failure) {
       throw failure.getCause() instanceof InvalidValue invalid ? invalid : failure;
-    }
-  }
-
-  private static void require(boolean condition, String rule) {
-    if (!condition) {
-      throw new InvalidValue(rule);
     }
   }
 }

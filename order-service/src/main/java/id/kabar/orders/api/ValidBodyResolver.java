@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Validator;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -16,20 +17,25 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Resolves {@link ValidBody} parameters. */
 @Component
 class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigurer {
 
   private final JacksonJsonHttpMessageConverter converter;
+  private final JsonMapper json;
   private final RequestReader reader;
 
-  ValidBodyResolver(JsonMapper json, Validator validator) {
+  ValidBodyResolver(
+      JsonMapper json, Validator validator, List<FieldDefault> defaults, Clock clock) {
     this.converter = new JacksonJsonHttpMessageConverter(json);
-    this.reader = new RequestReader(json, validator);
+    this.json = json;
+    this.reader = new RequestReader(json, validator, defaults, clock);
   }
 
   @Override
@@ -50,11 +56,29 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
       @Nullable WebDataBinderFactory binders)
       throws IOException {
     HttpServletRequest http = requireNonNull(request.getNativeRequest(HttpServletRequest.class));
-    JsonNode body =
-        http.getInputStream().isFinished()
-            ? MissingNode.getInstance()
-            : (JsonNode) converter.read(JsonNode.class, new ServletServerHttpRequest(http));
     ValidBody rules = requireNonNull(parameter.getParameterAnnotation(ValidBody.class));
-    return reader.read(body, parameter.getParameterType(), rules.require());
+    Class<?> type = parameter.getParameterType();
+    JsonNode body = rules.optional() ? ownFields(http, type) : wholeBody(http);
+    RequestReader.Result<?> result = reader.read(body, type, rules.require());
+    if (!result.warnings().isEmpty()) {
+      http.setAttribute(ValidBody.WARNINGS, result.warnings());
+    }
+    return result.request();
+  }
+
+  private JsonNode wholeBody(HttpServletRequest http) throws IOException {
+    return http.getInputStream().isFinished()
+        ? MissingNode.getInstance()
+        : (JsonNode) converter.read(JsonNode.class, new ServletServerHttpRequest(http));
+  }
+
+  private JsonNode ownFields(HttpServletRequest http, Class<?> type) {
+    try {
+      return json.readTree(BodyLimit.bodyOf(http)) instanceof ObjectNode object
+          ? object.retain(reader.fieldsOf(type))
+          : json.createObjectNode();
+    } catch (JacksonException notJson) {
+      return json.createObjectNode();
+    }
   }
 }

@@ -2,10 +2,10 @@ package id.kabar.orders.customer;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The language of a customer's emails, as a canonical BCP 47 tag. */
 public record CustomerLocale(@JsonValue String value) {
@@ -17,14 +17,15 @@ public record CustomerLocale(@JsonValue String value) {
 
   /**
    * Reads a language tag, a POSIX locale ({@code en_US.UTF-8}) or the first entry of an
-   * Accept-Language header. Returns null for anything else: an email in the default language is
-   * better than a rejected order.
+   * Accept-Language header.
+   *
+   * @throws InvalidValue for anything else
    */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  public static @Nullable CustomerLocale read(String text) {
+  public static CustomerLocale read(String text) {
     String tag = TypedText.trimmed(END_OF_TAG.split(text, 2)[0]).replace('_', '-');
     if (tag.length() > MAX_LENGTH || !LANGUAGE.matcher(tag).matches()) {
-      return null;
+      throw new InvalidValue("must be a language tag, such as en-GB");
     }
     return new CustomerLocale(Locale.forLanguageTag(tag).toLanguageTag());
   }

@@ -35,6 +35,7 @@ public record EmailAddress(@JsonValue String value) {
   /** Spaces, controls, halves of characters, and what Unicode has not assigned. */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{C}]");
 
+  private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\u201c-\u201f]");
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]+\"");
 
   private static final Pattern DOMAIN =
@@ -83,6 +84,24 @@ public record EmailAddress(@JsonValue String value) {
       throw new InvalidValue("must end in the domain of its mailbox, such as example.com");
     }
     return new EmailAddress(text);
+  }
+
+  /**
+   * Checks an address that emails will go to. Search and erasure accept more, because stored orders
+   * may have such addresses.
+   *
+   * @throws InvalidValue if it has typographic quotes or is a placeholder
+   */
+  public EmailAddress asRecipient() {
+    if (TYPOGRAPHIC_QUOTE.matcher(value).find()) {
+      throw new InvalidValue(
+          "must not contain quotes; use a plain address such as ani@example.com");
+    }
+    if (value.toLowerCase(Locale.ROOT).endsWith("@kabar.invalid")) {
+      throw new InvalidValue(
+          "must be the customer's address; kabar.invalid is reserved for placeholders");
+    }
+    return this;
   }
 
   /**

@@ -13,7 +13,16 @@ public final class PersonalFields {
   /** Optional, so they are removed. */
   public static final List<String> OPTIONAL =
       List.of(
-          "customerName", "items", "data", "reason", "carrier", "trackingNumber", "trackingUrl");
+          "customerName",
+          "items",
+          "lines",
+          "adjustments",
+          "data",
+          "details",
+          "reason",
+          "carrier",
+          "trackingNumber",
+          "trackingUrl");
 
   private PersonalFields() {}
 }

@@ -5,11 +5,13 @@ import id.kabar.orders.customer.CustomerSql;
 /** The statements of {@link Erasures}. */
 final class ErasureSql {
 
+  /** Also the orders that had the address before a correction; a partial index finds those. */
   static final String ORDERS_OF =
       """
       select id::text, created_at, version, customer_email
       from orders
-      where
+      where (former_emails is not null and exists (select from unnest(former_emails) former where former ~ :pattern))
+         or
       """
           + CustomerSql.HAS_ADDRESS;
 
@@ -72,15 +74,24 @@ final class ErasureSql {
       """
       with refunds as (
         update refund
-        set reason = null
+        set reason = null, details = null
         where order_id = any(:orders::uuid[])
       ), shipments as (
         update shipment
-        set carrier = null, tracking_number = null, tracking_url = null
+        set carrier = null, tracking_number = null, tracking_url = null, details = null
+        where order_id = any(:orders::uuid[])
+      ), tracking_updates as (
+        update tracking_update
+        set carrier = null, tracking_number = null, tracking_url = null, details = null
+        where order_id = any(:orders::uuid[])
+      ), corrections as (
+        update address_correction
+        set reason = null, requested_by = null
         where order_id = any(:orders::uuid[])
       )
       update orders
-      set customer_email = 'erased@kabar.invalid', customer_name = null, items = null, data = null, version = version + 1
+      set customer_email = 'erased@kabar.invalid', former_emails = null, customer_name = null,
+          items = null, adjustments = null, data = null, version = version + 1
       where id = any(:orders::uuid[])
       """;
 

@@ -73,7 +73,11 @@ class Erasures {
       lateEvents += erasePublishedEvents(changed, begun);
     }
     Set<String> spellings = new TreeSet<>(customer.spellings());
-    orders.forEach(order -> spellings.add(order.customerEmail()));
+    // Not the other addresses of a corrected order: their owners have not requested an erasure.
+    orders.stream()
+        .map(Found::customerEmail)
+        .filter(stored -> customer.isSameMailbox(new EmailAddress(stored)))
+        .forEach(spellings::add);
     String message =
         ids.isEmpty()
             ? "No order has this address. Check its spelling; it may also have been erased before."

@@ -1,17 +1,13 @@
 package id.kabar.orders.event;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.UUID;
 
 /** A pending order was cancelled. */
-public record OrderCancelled(UUID eventId, @JsonUnwrapped OrderSnapshot order, Instant occurredAt)
-    implements OrderEvent {
-
-  /** A cancelled order has no other event. */
-  @JsonProperty
-  int sequence() {
-    return 1;
-  }
-}
+public record OrderCancelled(
+    UUID eventId,
+    @JsonUnwrapped OrderSnapshot order,
+    Instant occurredAt,
+    @JsonUnwrapped EventPosition position)
+    implements OrderEvent {}

@@ -5,17 +5,30 @@ import id.kabar.orders.outbox.Outbox;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Something that happened to an order. Each event carries all that its email needs. */
-public sealed interface OrderEvent permits OrderPaid, OrderRefunded, OrderShipped, OrderCancelled {
+public sealed interface OrderEvent
+    permits OrderConfirmed, OrderPaid, OrderRefunded, ParcelEvent, OrderCancelled {
 
   UUID eventId();
 
   OrderSnapshot order();
 
+  /** When Kabar recorded it. Consumers compare this with their own clocks and checkpoints. */
   Instant occurredAt();
+
+  EventPosition position();
+
+  /** The outbox event types. */
+  static Stream<String> types() {
+    return Stream.of(OrderEvent.class, ParcelEvent.class)
+        .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+        .filter(Class::isRecord)
+        .map(Class::getSimpleName);
+  }
 
   /** The outbox event type, which selects the topic. */
   default String type() {
@@ -38,7 +51,7 @@ public sealed interface OrderEvent permits OrderPaid, OrderRefunded, OrderShippe
         "Order",
         orderId,
         type(),
-        json.writeValueAsString(personalFields ? this : withoutPersonalFields(json)),
+        json.writeValueAsString(personalFields ? complete(json) : withoutPersonalFields(json)),
         Map.of(
             "ce_specversion",
             "1.0",
@@ -54,6 +67,18 @@ public sealed interface OrderEvent permits OrderPaid, OrderRefunded, OrderShippe
             occurredAt().toString(),
             "content-type",
             "application/json"));
+  }
+
+  /**
+   * Consumers may read {@code items} with an integer quantity and an unsigned price, as the schema
+   * states. Other items go into the field {@code lines}, which such consumers ignore.
+   */
+  private Object complete(JsonMapper json) {
+    if (order().receipt().hasOnlyPlainItems()) {
+      return this;
+    }
+    ObjectNode payload = json.valueToTree(this);
+    return payload.set("lines", payload.remove("items"));
   }
 
   private ObjectNode withoutPersonalFields(JsonMapper json) {

@@ -2,6 +2,7 @@ package id.kabar.orders.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.orders.receipt.Details;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * All or part of a payment was refunded.
  *
  * @param refundedAmount the order's refunds up to and including this one
+ * @param refundedAt set if the shop reported the time
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderRefunded(
@@ -20,5 +22,7 @@ public record OrderRefunded(
     String reference,
     long amount,
     long refundedAmount,
-    @Nullable String reason)
+    @Nullable String reason,
+    @Nullable Instant refundedAt,
+    @Nullable Details details)
     implements OrderEvent {}

@@ -5,13 +5,14 @@ import id.kabar.orders.event.OrderEvent;
 import jakarta.persistence.Id;
 import jakarta.persistence.MappedSuperclass;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Persistable;
 
 /**
- * The stored form of an event that follows a payment. It detects repeated requests, and the event
- * can be rebuilt from it.
+ * The stored form of an event that the order's own row does not hold. It detects repeated requests,
+ * and the event can be rebuilt from it.
  */
 @MappedSuperclass
 abstract class FollowUp implements Persistable<UUID> {
@@ -22,12 +23,13 @@ abstract class FollowUp implements Persistable<UUID> {
   Instant createdAt;
   int sequence;
   private @Nullable UUID previousEventId;
-  private Instant previousEventAt;
+  private @Nullable Instant previousEventAt;
 
   @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
   protected FollowUp() {}
 
-  FollowUp(OrderEvent event, EventPosition position, String reference) {
+  FollowUp(OrderEvent event, String reference) {
+    EventPosition position = event.position();
     this.eventId = event.eventId();
     this.orderId = event.order().orderId();
     this.reference = reference;
@@ -39,8 +41,18 @@ abstract class FollowUp implements Persistable<UUID> {
 
   abstract OrderEvent toEvent(Order order);
 
+  static void requireSameReference(List<Mismatch.Difference> differences) {
+    Mismatch.requireNone(
+        Mismatch.Subject.REFERENCE, "This reference was already used for the order", differences);
+  }
+
   EventPosition positionIn(Order order) {
-    return new EventPosition(sequence, order.paymentEventId(), previousEventId, previousEventAt);
+    return new EventPosition(sequence, paymentEventIdIn(order), previousEventId, previousEventAt);
+  }
+
+  /** A payment does not refer to itself. */
+  private @Nullable UUID paymentEventIdIn(Order order) {
+    return eventId.equals(order.paymentEventId()) ? null : order.paymentEventIdAt(createdAt);
   }
 
   @Override

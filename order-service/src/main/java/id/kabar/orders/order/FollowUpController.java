@@ -1,11 +1,11 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.event.OrderRefunded;
-import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.ParcelEvent;
 import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -13,13 +13,14 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -31,52 +32,6 @@ import org.springframework.web.bind.annotation.RestController;
     produces = MediaType.APPLICATION_JSON_VALUE)
 class FollowUpController {
 
-  @Schema(name = "RefundView")
-  record RefundView(
-      UUID orderId,
-      UUID eventId,
-      String reference,
-      long amount,
-      String currency,
-      @Schema(description = "The order's refunds up to and including this one") long refundedAmount,
-      @Nullable String reason,
-      Instant createdAt) {
-
-    static RefundView of(OrderRefunded event) {
-      return new RefundView(
-          event.order().orderId(),
-          event.eventId(),
-          event.reference(),
-          event.amount(),
-          event.order().currency(),
-          event.refundedAmount(),
-          event.reason(),
-          event.occurredAt());
-    }
-  }
-
-  @Schema(name = "ShipmentView")
-  record ShipmentView(
-      UUID orderId,
-      UUID eventId,
-      String reference,
-      @Nullable String carrier,
-      @Nullable String trackingNumber,
-      @Nullable String trackingUrl,
-      Instant createdAt) {
-
-    static ShipmentView of(OrderShipped event) {
-      return new ShipmentView(
-          event.order().orderId(),
-          event.eventId(),
-          event.reference(),
-          event.carrier(),
-          event.trackingNumber(),
-          event.trackingUrl(),
-          event.occurredAt());
-    }
-  }
-
   @Target(ElementType.METHOD)
   @Retention(RetentionPolicy.RUNTIME)
   @ApiResponse(responseCode = "201", description = "Recorded; the customer gets one email")
@@ -85,7 +40,7 @@ class FollowUpController {
   @ApiResponse(
       responseCode = "409",
       description =
-          "The order is not paid, the reference was used with other values, or refunds would exceed the payment")
+          "The order is not paid or has another customer, the reference was used with other values, or refunds would exceed the payment")
   @interface IdempotentResponses {}
 
   private final OrderFollowUps followUps;
@@ -100,43 +55,56 @@ class FollowUpController {
   @IdempotentResponses
   @PostMapping("/orders/{id}/refunds")
   ResponseEntity<RefundView> refund(
-      @PathVariable UUID id, @RequestBody(required = true) @ValidBody RefundOrder request) {
-    return recordRefund(id, request);
+      @PathVariable UUID id,
+      @RequestBody(required = true) @ValidBody RefundOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordRefund(id, request, warnings);
   }
 
   @Operation(summary = "Report a refund by order number")
   @IdempotentResponses
   @PostMapping("/refunds")
   ResponseEntity<RefundView> refundByNumber(
-      @RequestBody(required = true) @ValidBody(require = "orderNumber") RefundOrder request) {
-    return recordRefund(null, request);
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") RefundOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordRefund(null, request, warnings);
   }
 
   @Operation(summary = "Report a shipment")
   @IdempotentResponses
   @PostMapping("/orders/{id}/shipments")
   ResponseEntity<ShipmentView> ship(
-      @PathVariable UUID id, @RequestBody(required = true) @ValidBody ShipOrder request) {
-    return recordShipment(id, request);
+      @PathVariable UUID id,
+      @RequestBody(required = true) @ValidBody ShipOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordShipment(id, request, warnings);
   }
 
   @Operation(summary = "Report a shipment by order number")
   @IdempotentResponses
   @PostMapping("/shipments")
   ResponseEntity<ShipmentView> shipByNumber(
-      @RequestBody(required = true) @ValidBody(require = "orderNumber") ShipOrder request) {
-    return recordShipment(null, request);
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") ShipOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordShipment(null, request, warnings);
   }
 
-  private ResponseEntity<RefundView> recordRefund(@Nullable UUID id, RefundOrder request) {
+  private ResponseEntity<RefundView> recordRefund(
+      @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
     Recorded<OrderRefunded> refund = followUps.refund(id, request);
-    return ResponseEntity.status(refund.status()).body(RefundView.of(refund.value()));
+    return ResponseEntity.status(refund.status()).body(RefundView.of(refund.value(), warnings));
   }
 
-  private ResponseEntity<ShipmentView> recordShipment(@Nullable UUID id, ShipOrder request) {
+  private ResponseEntity<ShipmentView> recordShipment(
+      @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
-    Recorded<OrderShipped> shipment = followUps.ship(id, request);
-    return ResponseEntity.status(shipment.status()).body(ShipmentView.of(shipment.value()));
+    Recorded<? extends ParcelEvent> shipment = followUps.ship(id, request);
+    return ResponseEntity.status(shipment.status())
+        .body(ShipmentView.of(shipment.value(), warnings));
   }
 }

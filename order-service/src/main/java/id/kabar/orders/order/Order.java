@@ -3,18 +3,20 @@ package id.kabar.orders.order;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.orders.api.InvalidField;
-import id.kabar.orders.api.InvalidRequest;
-import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.OrderConfirmed;
+import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.event.OrderTrackingAdded;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.order.Mismatch.Difference;
 import id.kabar.orders.receipt.Receipt;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -35,8 +37,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Persistable;
 
 /**
- * An order is PENDING until it is paid or cancelled; a paid order can be refunded and shipped. Each
- * transition checks its rules before it changes anything. The caller holds the row lock.
+ * An order is PENDING until it is paid or cancelled. A paid order can be refunded and shipped; one
+ * that is paid later can be shipped while it is pending. Each transition checks its rules before it
+ * changes anything, and throws an {@link OrderRejection}. The caller holds the row lock.
+ *
+ * <p>The payment or cancellation of an ordinary order is its first event, and is stored in this
+ * row. Every other event is a {@link FollowUp}.
  */
 @Entity(name = "ShopOrder")
 @Table(name = "orders")
@@ -48,7 +54,7 @@ class Order implements Persistable<UUID> {
   @Version private @Nullable Integer version;
 
   private @Nullable String orderNumber;
-  private String customerEmail;
+  @Embedded private Recipient recipient;
   private @Nullable String customerName;
   private @Nullable String customerLocale;
   private long totalAmount;
@@ -60,8 +66,11 @@ class Order implements Persistable<UUID> {
 
   private Instant createdAt;
   private @Nullable Instant paidAt;
+  private @Nullable Instant paymentRecordedAt; // null unless the shop reported paidAt
+  private boolean paymentSilent;
   private long refundedAmount;
 
+  private @Nullable UUID confirmationEventId; // null unless it is paid later
   private @Nullable UUID paymentEventId;
   private int followUps;
   private @Nullable UUID lastEventId;
@@ -73,7 +82,7 @@ class Order implements Persistable<UUID> {
   Order(UUID id, PlaceOrder request, Clock clock) {
     this.id = id;
     this.orderNumber = request.orderNumber();
-    this.customerEmail = request.customerEmail().value();
+    this.recipient = new Recipient(request.customerEmail().value(), null);
     this.totalAmount = request.totalAmount();
     this.currency = request.currencyCode();
     this.status = OrderStatus.PENDING;
@@ -82,47 +91,64 @@ class Order implements Persistable<UUID> {
   }
 
   /**
-   * Pays the order, or throws {@link OrderNotPending}.
+   * Lets the customer pay later. Returns the confirmation, unless it is silent.
    *
    * @param namespace distinguishes this installation's event ids
    */
-  OrderPaid pay(UUID namespace, Clock clock) {
-    changeStatus(OrderStatus.PAID);
-    paidAt = now(clock);
-    // An order that a failover lost is created again with a new id, but with the same number.
-    paymentEventId =
-        orderNumber == null
-            ? EventIds.ofOrder(id, "payment")
-            : eventIdByNumber(namespace, orderNumber, "payment");
-    return new OrderPaid(paymentEventId, snapshot());
+  Optional<OrderConfirmed> confirm(boolean silent, UUID namespace, Clock clock) {
+    if (status != OrderStatus.PENDING || isPaidLater()) {
+      throw Mismatch.numberTaken();
+    }
+    confirmationEventId = eventId(namespace, "confirmation");
+    Instant now = now(clock);
+    return silent
+        ? Optional.empty()
+        : Optional.of(
+            new OrderConfirmed(
+                confirmationEventId, snapshot(), now, advance(confirmationEventId, now)));
   }
 
-  /** Cancels the order, or throws {@link OrderNotPending}. */
-  OrderCancelled cancel(UUID namespace, Clock clock) {
-    changeStatus(OrderStatus.CANCELLED);
-    UUID eventId =
-        orderNumber == null
-            ? EventIds.ofOrder(id, "cancellation")
-            : eventIdByNumber(namespace, orderNumber, "cancellation");
-    return new OrderCancelled(eventId, snapshot(), now(clock));
+  /** Pays the order. Returns the event, unless the payment is silent. */
+  Optional<OrderPaid> pay(PayOrder payment, UUID namespace, Clock clock) {
+    requirePending(OrderStatus.PAID);
+    Instant now = now(clock);
+    UUID eventId = eventId(namespace, "payment");
+    EventPosition position =
+        isPaidLater() && !payment.isSilent() ? advance(eventId, now) : EventPosition.FIRST;
+    status = OrderStatus.PAID;
+    paidAt = requireNonNullElse(payment.paidAt(), now);
+    paymentRecordedAt = payment.paidAt() == null ? null : now;
+    paymentSilent = payment.isSilent();
+    paymentEventId = eventId;
+    return paymentSilent
+        ? Optional.empty()
+        : Optional.of(new OrderPaid(eventId, snapshot(), now, position));
   }
 
-  /** Cancellations are published only if a setting enables them. */
-  void markPublished(OrderCancelled event) {
-    lastEventId = event.eventId();
-    lastEventAt = event.occurredAt();
+  /** Cancels the order. Returns the event, unless the cancellation is silent. */
+  Optional<OrderCancelled> cancel(boolean silent, UUID namespace, Clock clock) {
+    requirePending(OrderStatus.CANCELLED);
+    status = OrderStatus.CANCELLED;
+    UUID eventId = eventId(namespace, "cancellation");
+    Instant now = now(clock);
+    return silent
+        ? Optional.empty()
+        : Optional.of(new OrderCancelled(eventId, snapshot(), now, advance(eventId, now)));
   }
 
   /** Refunds part of a paid order, up to what has not been refunded yet. */
   OrderRefunded refund(RefundOrder request, Clock clock) {
-    requirePaid("refunded");
+    if (status != OrderStatus.PAID) {
+      throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
+    }
     long refundable = totalAmount - refundedAmount;
     if (request.amount() > refundable) {
-      throw Conflicts.refundTooLarge(request.amount(), refundable, totalAmount);
+      throw new RefundTooLarge(request.amount(), refundable, totalAmount);
     }
     refundedAmount += request.amount();
     UUID eventId = followUpEventId("refund", request.reference(), request.amount().toString());
     Instant now = now(clock);
+    // A second erasure could not find an erased order by its address, so it takes no personal data.
     return new OrderRefunded(
         eventId,
         snapshot(),
@@ -131,57 +157,83 @@ class Order implements Persistable<UUID> {
         request.reference(),
         request.amount(),
         refundedAmount,
-        unlessErased(request.reason()));
+        isErased() ? null : request.reason(),
+        request.refundedAt(),
+        isErased() ? null : request.details());
   }
 
-  /** Ships all or part of a paid order. */
-  OrderShipped ship(ShipOrder request, Clock clock) {
-    requirePaid("shipped");
-    UUID eventId = followUpEventId("shipment", request.reference());
+  /** Ships all or part of the order. */
+  OrderShipped ship(Parcel parcel, Clock clock) {
+    if (status != OrderStatus.PAID && !(status == OrderStatus.PENDING && isPaidLater())) {
+      throw new OrderNotPaid(
+          id,
+          status,
+          "only a PAID order, or a PENDING one that was placed with payLater, can be shipped");
+    }
+    UUID eventId = followUpEventId("shipment", parcel.reference());
     Instant now = now(clock);
     return new OrderShipped(
         eventId,
         snapshot(),
         now,
         advance(eventId, now),
-        request.reference(),
-        unlessErased(request.carrier()),
-        unlessErased(request.trackingNumber()),
-        unlessErased(request.trackingUrl()));
+        isErased() ? parcel.withoutPersonalFields() : parcel);
   }
 
-  /** Rejects a payment that has this order's number but another customer or amount. */
-  void requireSameAs(PlaceOrder request) {
-    List<InvalidField> differences = new ArrayList<>();
-    if (!isErased() && !customerEmail().isSameMailbox(request.customerEmail())) {
-      differences.add(new InvalidField("customerEmail", "differs from the order's"));
+  /** Announces the tracking details of a parcel that was shipped without any. */
+  OrderTrackingAdded addTracking(Parcel parcel, Clock clock) {
+    UUID eventId = followUpEventId("tracking", parcel.reference());
+    Instant now = now(clock);
+    return new OrderTrackingAdded(eventId, snapshot(), now, advance(eventId, now), parcel);
+  }
+
+  /** Returns false if the order already has this address. */
+  boolean correctAddress(EmailAddress address) {
+    if (isErased()) {
+      throw new CustomerErased(id);
     }
+    if (address.equals(recipient.current())) {
+      return false;
+    }
+    recipient = recipient.correctedTo(address);
+    return true;
+  }
+
+  /** Rejects a request that has this order's number but another customer or amount. */
+  void requireSameAs(PlaceOrder request, Mismatch.Subject subject) {
+    List<Difference> differences = new ArrayList<>(compareCustomer(request.customerEmail()));
     if (request.totalAmount() != totalAmount) {
-      differences.add(Conflicts.difference("totalAmount", request.totalAmount(), totalAmount));
+      differences.add(Difference.of("totalAmount", request.totalAmount(), totalAmount));
     }
     if (!request.currencyCode().equals(currency)) {
-      differences.add(Conflicts.difference("currency", request.currencyCode(), currency));
+      differences.add(Difference.of("currency", request.currencyCode(), currency));
     }
-    if (!differences.isEmpty()) {
-      throw Conflicts.paymentMismatch(id, differences);
-    }
+    Mismatch.requireNone(subject, "Order " + id + " already has this orderNumber", differences);
+  }
+
+  /** Rejects a report that names another customer, as one from another store would. */
+  void requireCustomer(@Nullable EmailAddress address) {
+    Mismatch.requireNone(
+        Mismatch.Subject.CUSTOMER,
+        "The report does not belong to order " + id,
+        compareCustomer(address));
+  }
+
+  private List<Difference> compareCustomer(@Nullable EmailAddress address) {
+    return address == null || recipient.matches(address)
+        ? List.of()
+        : List.of(new Difference("customerEmail", "differs from the order's"));
   }
 
   /**
    * Takes the optional fields that the request supplies. Only a pending order that is not erased
    * changes.
-   *
-   * @throws InvalidRequest if the resulting items and data exceed their size limit
    */
   void takeDetails(PlaceOrder request) {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
-    Receipt merged = receipt().updatedBy(request.receipt());
-    if (merged.bytes() > Receipt.MAX_BYTES) {
-      throw tooLarge(merged, request);
-    }
-    receipt = merged;
+    receipt = receipt().updatedBy(request.receipt());
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }
@@ -190,58 +242,64 @@ class Order implements Persistable<UUID> {
     }
   }
 
-  private static InvalidRequest tooLarge(Receipt merged, PlaceOrder request) {
-    String message =
-        "would bring the pending order's items and data to %s bytes as JSON; the limit is %s"
-            .formatted(merged.bytes(), Receipt.MAX_BYTES);
-    return new InvalidRequest(
-        List.of(new InvalidField(request.data() == null ? "items" : "data", message)));
-  }
-
-  private void changeStatus(OrderStatus next) {
+  private void requirePending(OrderStatus next) {
     if (status != OrderStatus.PENDING) {
-      throw new OrderNotPending(this, next);
-    }
-    status = next;
-  }
-
-  private void requirePaid(String action) {
-    if (status != OrderStatus.PAID) {
-      throw Problem.ORDER_NOT_PAID.exception(
-          "Order %s is %s; only a PAID order can be %s.".formatted(id, status, action));
+      throw new OrderNotPending(id, status, next, paidAt);
     }
   }
 
   /**
-   * Includes customer and amount, so that a lost number that the shop reuses for another order is
-   * still mailed.
+   * An order that a failover lost is created again with a new id, but with the same number.
+   * Customer and amount are included, so that a lost number that the shop reuses is still mailed.
    */
-  private UUID eventIdByNumber(UUID namespace, String number, String event) {
-    return EventIds.named(
-        namespace, event, number, customerEmail().mailbox(), Long.toString(totalAmount), currency);
+  private UUID eventId(UUID namespace, String event) {
+    return orderNumber == null
+        ? EventIds.ofOrder(id, event)
+        : EventIds.named(
+            namespace,
+            event,
+            orderNumber,
+            recipient.original().mailbox(),
+            Long.toString(totalAmount),
+            currency);
   }
 
   private UUID followUpEventId(String... names) {
-    return EventIds.named(requireNonNullElse(paymentEventId, id), names);
+    return EventIds.named(
+        requireNonNullElse(confirmationEventId, requireNonNullElse(paymentEventId, id)), names);
   }
 
   private EventPosition advance(UUID eventId, Instant now) {
-    boolean first = followUps == 0;
+    boolean afterPayment = startsWithPayment() && followUps == 0;
     followUps++;
     var position =
         new EventPosition(
-            followUps + 1,
-            paymentEventId,
-            first ? paymentEventId : lastEventId,
-            requireNonNull(first ? paidAt : lastEventAt));
+            startsWithPayment() ? followUps + 1 : followUps,
+            paymentEventIdAt(now),
+            afterPayment ? paymentEventId : lastEventId,
+            afterPayment ? paymentRecordedAt() : lastEventAt);
     lastEventId = eventId;
     lastEventAt = now;
     return position;
   }
 
-  /** A second erasure could not find this order by its address. */
-  private @Nullable String unlessErased(@Nullable String personal) {
-    return isErased() ? null : personal;
+  private boolean startsWithPayment() {
+    return hasReceipt() && !isPaidLater();
+  }
+
+  /** The event that this row stores. A payment whose id was not stored takes the given one. */
+  Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
+    if (startsWithPayment()) {
+      UUID eventId = requireNonNullElse(paymentEventId, defaultPaymentId);
+      return Optional.of(
+          new OrderPaid(
+              eventId, snapshot(), requireNonNull(paymentRecordedAt()), EventPosition.FIRST));
+    }
+    return status == OrderStatus.CANCELLED && !isPaidLater() && lastEventId != null
+        ? Optional.of(
+            new OrderCancelled(
+                lastEventId, snapshot(), requireNonNull(lastEventAt), EventPosition.FIRST))
+        : Optional.empty();
   }
 
   /**
@@ -252,22 +310,37 @@ class Order implements Persistable<UUID> {
   }
 
   OrderSnapshot snapshot() {
+    return snapshotAt(Instant.MAX);
+  }
+
+  /** The order for an event of that time: without a payment that was recorded after it. */
+  OrderSnapshot snapshotAt(Instant time) {
     return new OrderSnapshot(
         id,
         customerEmail().forMailServers(),
         totalAmount,
         currency,
-        paidAt,
+        wasPaidAt(time) ? paidAt : null,
         customerLocale,
         customerName == null ? null : new CustomerName(customerName),
         orderNumber,
         receipt());
   }
 
-  Optional<OrderCancelled> publishedCancellation() {
-    return status == OrderStatus.CANCELLED && lastEventId != null
-        ? Optional.of(new OrderCancelled(lastEventId, snapshot(), requireNonNull(lastEventAt)))
-        : Optional.empty();
+  @Nullable UUID paymentEventIdAt(Instant time) {
+    return hasReceipt() && wasPaidAt(time) ? paymentEventId : null;
+  }
+
+  /**
+   * An ordinary order has no event before its payment, whatever the clocks of two instances say.
+   */
+  private boolean wasPaidAt(Instant time) {
+    Instant recorded = paymentRecordedAt();
+    return recorded != null && (!isPaidLater() || !time.isBefore(recorded));
+  }
+
+  private @Nullable Instant paymentRecordedAt() {
+    return paymentRecordedAt == null ? paidAt : paymentRecordedAt;
   }
 
   /** Hibernate loads an embeddable whose columns are all null as null. */
@@ -276,7 +349,16 @@ class Order implements Persistable<UUID> {
   }
 
   boolean isErased() {
-    return customerEmail().equals(EmailAddress.ERASED);
+    return recipient.isErased();
+  }
+
+  boolean isPaidLater() {
+    return confirmationEventId != null;
+  }
+
+  /** Whether it is paid, and the payment has an event. */
+  boolean hasReceipt() {
+    return status == OrderStatus.PAID && !paymentSilent;
   }
 
   boolean hasFollowUps() {
@@ -305,7 +387,7 @@ class Order implements Persistable<UUID> {
   }
 
   EmailAddress customerEmail() {
-    return new EmailAddress(customerEmail);
+    return recipient.current();
   }
 
   OrderStatus status() {
@@ -314,10 +396,6 @@ class Order implements Persistable<UUID> {
 
   Instant createdAt() {
     return createdAt;
-  }
-
-  @Nullable Instant paidAt() {
-    return paidAt;
   }
 
   long refundedAmount() {

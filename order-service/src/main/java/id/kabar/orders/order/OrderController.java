@@ -2,6 +2,7 @@ package id.kabar.orders.order;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.security.Caller;
@@ -13,14 +14,15 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -53,25 +55,40 @@ class OrderController {
       description = "The order of this number has another customer or amount, or is cancelled")
   @PostMapping(path = "/payments", consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<OrderView> reportPayment(
-      @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request) {
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
     Recorded<Order> payment =
         duplicates.run(requireNonNull(request.orderNumber()), () -> payments.placeAndPay(request));
-    return withLocation(payment.status(), payment.value());
+    return withLocation(payment, warnings);
   }
 
-  @Operation(summary = "Place an order")
+  @Operation(
+      summary = "Place an order",
+      description =
+          "With payLater, the customer gets one order confirmation, and the request is idempotent by orderNumber.")
+  @ApiResponse(
+      responseCode = "200",
+      description = "With payLater: the order was already confirmed or paid")
   @ApiResponse(responseCode = "201", description = "The PENDING order; Location is its URL")
   @ApiResponse(responseCode = "409", description = "Another order has this number")
   @PostMapping(path = "/orders", consumes = MediaType.APPLICATION_JSON_VALUE)
-  ResponseEntity<OrderView> place(@RequestBody(required = true) @ValidBody PlaceOrder request) {
+  ResponseEntity<OrderView> place(
+      @RequestBody(required = true) @ValidBody PlaceOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    request.requireNoPayment();
     caller.requireOwn(request.customerEmail());
     if (request.orderNumber() != null && caller.customer() != null) {
       // A customer who took a future number would block the payment of that order.
       throw Problem.NOT_ALLOWED.exception(
           "A customer token cannot set orderNumber. Omit it, or use the shop's token.");
     }
-    return withLocation(HttpStatus.CREATED, payments.place(request));
+    if (request.isPaidLater()) {
+      caller.requireWholeShop(); // the confirmation shows payment instructions from the request
+    }
+    return withLocation(payments.place(request), warnings);
   }
 
   @Operation(summary = "Get an order")
@@ -110,8 +127,11 @@ class OrderController {
   @ApiResponse(responseCode = "404", description = "Order not found")
   @ApiResponse(responseCode = "409", description = "The order is already paid, or cancelled")
   @PostMapping("/orders/{id}/pay")
-  OrderView pay(@PathVariable UUID id) {
-    return OrderView.of(payments.pay(id));
+  OrderView pay(@PathVariable UUID id, @RequestBody @ValidBody(optional = true) PayOrder payment) {
+    if (!payment.equals(PayOrder.NOW)) {
+      caller.requireWholeShop();
+    }
+    return OrderView.of(payments.pay(id, payment));
   }
 
   @Operation(
@@ -125,9 +145,10 @@ class OrderController {
     return OrderView.of(payments.cancel(id));
   }
 
-  private static ResponseEntity<OrderView> withLocation(HttpStatus status, Order order) {
-    return ResponseEntity.status(status)
-        .location(URI.create("/orders/" + order.id()))
-        .body(OrderView.of(order));
+  private static ResponseEntity<OrderView> withLocation(
+      Recorded<Order> order, @Nullable List<InvalidField> warnings) {
+    return ResponseEntity.status(order.status())
+        .location(URI.create("/orders/" + order.value().id()))
+        .body(OrderView.of(order.value(), warnings));
   }
 }

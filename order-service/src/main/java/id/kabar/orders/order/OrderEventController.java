@@ -6,10 +6,15 @@ import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderRefunded;
-import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.event.ParcelEvent;
 import id.kabar.orders.outbox.WaitingEvents;
+import id.kabar.orders.receipt.Adjustment;
+import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
+import id.kabar.orders.rejection.RejectedReport;
+import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -61,7 +66,10 @@ class OrderEventController {
       @Schema(description = "The event, including its personal fields") JsonNode data) {}
 
   @Schema(name = "EventList")
-  record EventList(List<EventView> events) {}
+  record EventList(
+      List<EventView> events,
+      List<AddressCorrection.View> corrections,
+      List<RejectedReport> rejectedReports) {}
 
   /** The address is in the form that mail servers accept. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -75,24 +83,32 @@ class OrderEventController {
       @Nullable String reason,
       @Nullable String carrier,
       @Nullable String trackingNumber,
-      @Nullable String trackingUrl) {
+      @Nullable String trackingUrl,
+      @Nullable List<Adjustment> adjustments,
+      @Nullable Details details) {
 
     static Customer of(OrderSnapshot order, @Nullable OrderEvent event) {
+      Parcel parcel = event instanceof ParcelEvent it ? it.parcel() : null;
+      OrderRefunded refund = event instanceof OrderRefunded it ? it : null;
       return new Customer(
           order.customerEmail(),
           order.customerName(),
           order.receipt().items(),
           order.receipt().data(),
-          event instanceof OrderRefunded refund ? refund.reason() : null,
-          event instanceof OrderShipped shipment ? shipment.carrier() : null,
-          event instanceof OrderShipped shipment ? shipment.trackingNumber() : null,
-          event instanceof OrderShipped shipment ? shipment.trackingUrl() : null);
+          refund == null ? null : refund.reason(),
+          parcel == null ? null : parcel.carrier(),
+          parcel == null ? null : parcel.trackingNumber(),
+          parcel == null ? null : parcel.trackingUrl(),
+          order.receipt().adjustments(),
+          parcel != null ? parcel.details() : refund == null ? null : refund.details());
     }
   }
 
   private final VisibleOrders orders;
   private final OrderEvents events;
   private final WaitingEvents waiting;
+  private final AddressCorrections corrections;
+  private final RejectedReports rejected;
   private final Caller caller;
   private final JsonMapper json;
 
@@ -100,11 +116,15 @@ class OrderEventController {
       VisibleOrders orders,
       OrderEvents events,
       WaitingEvents waiting,
+      AddressCorrections corrections,
+      RejectedReports rejected,
       Caller caller,
       JsonMapper json) {
     this.orders = orders;
     this.events = events;
     this.waiting = waiting;
+    this.corrections = corrections;
+    this.rejected = rejected;
     this.caller = caller;
     this.json = json;
   }
@@ -133,12 +153,12 @@ class OrderEventController {
   @ApiResponse(
       responseCode = "200",
       description =
-          "NONE: the order is not paid. WAITING: the event is in the outbox. PUBLISHED: it is in Kafka, unless an operator discarded it")
+          "NONE: the order is not paid, or was paid with notify false. WAITING: the event is in the outbox. PUBLISHED: it is in Kafka, unless an operator discarded it")
   @ApiResponse(responseCode = "404", description = "Order not found")
   @GetMapping("/event")
   PaymentEvent event(@PathVariable UUID id) {
     caller.requireWholeShop();
-    if (orders.find(id).status() != OrderStatus.PAID) {
+    if (!orders.find(id).hasReceipt()) {
       return new PaymentEvent(State.NONE, null, null);
     }
     return waiting.find(id.toString()).stream()
@@ -148,7 +168,7 @@ class OrderEventController {
         .orElse(new PaymentEvent(State.PUBLISHED, null, null));
   }
 
-  @Operation(summary = "List an order's payment, refunds, shipments and cancellation")
+  @Operation(summary = "List an order's events, address corrections and rejected reports")
   @ApiResponse(responseCode = "200", description = "The events, oldest first")
   @ApiResponse(responseCode = "404", description = "Order not found")
   @GetMapping("/events")
@@ -160,7 +180,9 @@ class OrderEventController {
     List<WaitingEvents.Event> unpublished = waiting.find(id.toString());
     List<WaitingEvents.Discarded> discarded = waiting.discarded(id);
     return new EventList(
-        all.stream().map(event -> view(order, event, unpublished, discarded)).toList());
+        all.stream().map(event -> view(order, event, unpublished, discarded)).toList(),
+        corrections.findByOrderIdOrderById(id).stream().map(AddressCorrection::view).toList(),
+        rejected.ofOrder(id, order.orderNumber()));
   }
 
   private EventView view(

@@ -1,10 +1,13 @@
 package id.kabar.orders.order;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.orders.event.EventIds;
+import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.event.OrderRefunded;
+import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.OrderTrackingAdded;
 import id.kabar.orders.outbox.Outbox;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
@@ -17,8 +20,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Publishes the events of orders, and rebuilds them from the order tables, which outlive the outbox
- * archive.
+ * Stores and publishes the events of orders, and rebuilds them from the order tables, which outlive
+ * the outbox archive.
  */
 @Component
 public class OrderEvents {
@@ -29,6 +32,8 @@ public class OrderEvents {
   private final Orders orders;
   private final Refunds refunds;
   private final Shipments shipments;
+  private final TrackingUpdates updates;
+  private final Milestones milestones;
   private final Outbox outbox;
   private final JsonMapper json;
   private final EventSettings settings;
@@ -37,6 +42,8 @@ public class OrderEvents {
       Orders orders,
       Refunds refunds,
       Shipments shipments,
+      TrackingUpdates updates,
+      Milestones milestones,
       Outbox outbox,
       JsonMapper json,
       EventSettings settings,
@@ -44,16 +51,26 @@ public class OrderEvents {
     this.orders = orders;
     this.refunds = refunds;
     this.shipments = shipments;
+    this.updates = updates;
+    this.milestones = milestones;
     this.outbox = outbox;
     this.json = json;
     this.settings = settings;
-    for (Class<?> type : OrderEvent.class.getPermittedSubclasses()) {
-      meters.counter(
-          "outbox.appended", "type", type.getSimpleName()); // reported as 0 until the first event
-    }
+    // Reported as 0 until the first event
+    OrderEvent.types().forEach(type -> meters.counter("outbox.appended", "type", type));
   }
 
-  void publish(OrderEvent event) {
+  void publish(Order order, OrderEvent event) {
+    switch (event) {
+      case OrderRefunded it -> refunds.save(new Refund(it));
+      case OrderShipped it -> shipments.save(new Shipment(it));
+      case OrderTrackingAdded it -> updates.save(new TrackingUpdate(it));
+      case OrderConfirmed _, OrderPaid _, OrderCancelled _ -> {
+        if (order.isPaidLater()) {
+          milestones.save(new Milestone(event));
+        }
+      }
+    }
     outbox.append(event.toOutboxEvent(json, settings.addresses()));
   }
 
@@ -87,15 +104,12 @@ public class OrderEvents {
 
   private List<OrderEvent> of(Order order, UUID defaultPaymentId) {
     List<OrderEvent> events = new ArrayList<>();
-    order.publishedCancellation().ifPresent(events::add);
-    if (order.status() == OrderStatus.PAID) {
-      events.add(
-          new OrderPaid(
-              requireNonNullElse(order.paymentEventId(), defaultPaymentId), order.snapshot()));
-    }
+    order.ownEvent(defaultPaymentId).ifPresent(events::add);
     if (order.hasFollowUps()) {
       List<FollowUp> followUps = new ArrayList<>(refunds.findByOrderId(order.id()));
       followUps.addAll(shipments.findByOrderId(order.id()));
+      followUps.addAll(updates.findByOrderId(order.id()));
+      followUps.addAll(milestones.findByOrderId(order.id()));
       followUps.sort(Comparator.comparingInt(followUp -> followUp.sequence));
       followUps.forEach(followUp -> events.add(followUp.toEvent(order)));
     }

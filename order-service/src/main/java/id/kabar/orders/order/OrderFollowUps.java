@@ -1,7 +1,9 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderRefunded;
-import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.event.ParcelEvent;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,50 +18,72 @@ import org.springframework.web.ErrorResponseException;
  * identifies the order.
  */
 @Service
-@Transactional(noRollbackFor = ErrorResponseException.class)
+@Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
 class OrderFollowUps {
 
   private final VisibleOrders orders;
   private final Refunds refunds;
   private final Shipments shipments;
+  private final TrackingUpdates updates;
   private final OrderEvents events;
   private final Clock clock;
 
   OrderFollowUps(
-      VisibleOrders orders, Refunds refunds, Shipments shipments, OrderEvents events, Clock clock) {
+      VisibleOrders orders,
+      Refunds refunds,
+      Shipments shipments,
+      TrackingUpdates updates,
+      OrderEvents events,
+      Clock clock) {
     this.orders = orders;
     this.refunds = refunds;
     this.shipments = shipments;
+    this.updates = updates;
     this.events = events;
     this.clock = clock;
   }
 
   Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
     Order order = orders.lock(id, request.orderNumber());
+    order.requireCustomer(request.customerEmail());
     Optional<Refund> earlier = refunds.findByOrderIdAndReference(order.id(), request.reference());
     if (earlier.isPresent()) {
       earlier.get().requireSameAs(request);
       return new Recorded<>(earlier.get().toEvent(order), false);
     }
-    OrderRefunded event = order.refund(request, clock);
-    refunds.save(new Refund(event));
-    events.publish(event);
-    return new Recorded<>(event, true);
+    return publish(order, order.refund(request, clock));
   }
 
-  Recorded<OrderShipped> ship(@Nullable UUID id, ShipOrder request) {
+  Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
     Order order = orders.lock(id, request.orderNumber());
-    Optional<Shipment> earlier =
-        shipments.findByOrderIdAndReference(order.id(), request.reference());
-    if (earlier.isPresent()) {
-      if (!order.isErased()) {
-        earlier.get().requireSameAs(request);
-      }
-      return new Recorded<>(earlier.get().toEvent(order), false);
+    order.requireCustomer(request.customerEmail());
+    Parcel parcel = request.parcel();
+    Shipment shipment =
+        shipments.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
+    if (shipment == null) {
+      return publish(order, order.ship(parcel, clock));
     }
-    OrderShipped event = order.ship(request, clock);
-    shipments.save(new Shipment(event));
-    events.publish(event);
+    TrackingUpdate update =
+        updates.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
+    if (update != null) {
+      return repeated(order, update, parcel);
+    }
+    Optional<Parcel> tracked =
+        order.isErased() ? Optional.empty() : shipment.withTrackingOf(parcel);
+    return tracked.isPresent()
+        ? publish(order, order.addTracking(tracked.get(), clock))
+        : repeated(order, shipment, parcel);
+  }
+
+  private static Recorded<ParcelEvent> repeated(Order order, ParcelReport earlier, Parcel parcel) {
+    if (!order.isErased()) {
+      earlier.requireSameAs(parcel);
+    }
+    return new Recorded<>(earlier.toEvent(order), false);
+  }
+
+  private <E extends OrderEvent> Recorded<E> publish(Order order, E event) {
+    events.publish(order, event);
     return new Recorded<>(event, true);
   }
 }

@@ -1,16 +1,16 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.api.Problem;
 import java.util.UUID;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.ErrorResponseException;
 
-final class OrderNotFound extends ErrorResponseException {
+/** No order has the id or the number, or the caller may not see it. */
+final class OrderNotFound extends OrderRejection {
 
   OrderNotFound(UUID id) {
+    super("There is no order " + id + ".");
+  }
+
+  OrderNotFound() {
     super(
-        HttpStatus.NOT_FOUND,
-        Problem.ORDER_NOT_FOUND.detail("There is no order " + id + "."),
-        null);
+        "No order has this orderNumber. Report its payment first, with POST /payments; add \"notify\": false if the customer already has a receipt.");
   }
 }

@@ -1,9 +1,9 @@
 package id.kabar.orders.order;
 
-import static java.util.Objects.requireNonNull;
-
-import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.OrderConfirmed;
+import id.kabar.orders.event.OrderEvent;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.springframework.web.ErrorResponseException;
  * surrounding transaction stores it as the response.
  */
 @Service
-@Transactional(noRollbackFor = ErrorResponseException.class)
+@Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
 class OrderPayments {
 
   private final Orders orders;
@@ -46,23 +46,31 @@ class OrderPayments {
     this.clock = clock;
   }
 
-  Order place(PlaceOrder request) {
-    String number = request.orderNumber();
-    if (number != null) {
-      orders.lockNumber(number);
-      if (orders.existsByOrderNumber(number)) {
-        throw Conflicts.orderNumberTaken();
+  /** With {@code payLater}, changes nothing if the order of that number is confirmed or paid. */
+  Recorded<Order> place(PlaceOrder request) {
+    Order order = findLocked(request.orderNumber()).orElse(null);
+    if (order == null) {
+      order = new Order(ids.get(), request, clock);
+    } else if (!request.isPaidLater()) {
+      throw Mismatch.numberTaken();
+    } else {
+      order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
+      if (order.isPaidLater() || order.status() == OrderStatus.PAID) {
+        return new Recorded<>(order, false);
       }
+      order.takeDetails(request);
     }
-    Order order = new Order(ids.get(), request, clock);
     events.requirePublishable(order);
-    return orders.save(order);
+    Optional<OrderConfirmed> event =
+        request.isPaidLater()
+            ? order.confirm(request.payment().isSilent(), namespace(), clock)
+            : Optional.empty();
+    return new Recorded<>(save(order, event), true);
   }
 
-  Order pay(UUID id) {
+  Order pay(UUID id, PayOrder payment) {
     Order order = visible.lock(id);
-    events.publish(order.pay(namespace(), clock));
-    return order;
+    return save(order, order.pay(payment, namespace(), clock));
   }
 
   /**
@@ -71,30 +79,39 @@ class OrderPayments {
    */
   Recorded<Order> placeAndPay(PlaceOrder request) {
     UUID installation = namespace();
-    String number = requireNonNull(request.orderNumber());
-    orders.lockNumber(number);
-    Order order = orders.findLockedByOrderNumber(number).orElse(null);
+    Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
       order = new Order(ids.get(), request, clock);
     } else {
-      order.requireSameAs(request);
+      order.requireSameAs(request, Mismatch.Subject.PAYMENT);
       if (order.status() == OrderStatus.PAID) {
         return new Recorded<>(order, false);
       }
       order.takeDetails(request);
     }
     events.requirePublishable(order);
-    events.publish(order.pay(installation, clock));
-    return new Recorded<>(orders.save(order), true); // after pay(): a new order needs no update
+    return new Recorded<>(save(order, order.pay(request.payment(), installation, clock)), true);
   }
 
   Order cancel(UUID id) {
     Order order = visible.lock(id);
-    OrderCancelled event = order.cancel(namespace(), clock);
-    if (settings.cancellations()) {
-      events.publish(event);
-      order.markPublished(event);
+    return save(order, order.cancel(!settings.cancellations(), namespace(), clock));
+  }
+
+  private Optional<Order> findLocked(@Nullable String number) {
+    if (number == null) {
+      return Optional.empty();
     }
+    orders.lockNumber(number);
+    return orders.findLockedByOrderNumber(number);
+  }
+
+  /** Called after the transition, so that a new order needs no update. */
+  private Order save(Order order, Optional<? extends OrderEvent> event) {
+    if (order.isNew()) {
+      orders.save(order);
+    }
+    event.ifPresent(it -> events.publish(order, it));
     return order;
   }
 

@@ -2,7 +2,7 @@ package id.kabar.orders.order;
 
 import id.kabar.orders.customer.CustomerSql;
 
-/** The native queries of {@link Orders}. */
+/** The native queries of {@link Orders} and {@link AddressCorrections}. */
 final class OrderSql {
 
   // A unique violation would abort the transaction, which may still have to store its response.
@@ -34,6 +34,13 @@ final class OrderSql {
       where status = coalesce(cast(:status as text), status) and id < :before
       order by id desc
       limit :limit
+      """;
+
+  static final String CORRECTED_SINCE =
+      """
+      select distinct order_id
+      from address_correction
+      where corrected_at >= :since
       """;
 
   private OrderSql() {}

@@ -1,8 +1,11 @@
 package id.kabar.orders.order;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -30,9 +33,19 @@ record OrderView(
     @Nullable Boolean taxIncluded,
     @Nullable Long discountAmount,
     @Schema(description = "The sum of all refunds") long refundedAmount,
-    @Nullable JsonNode data) {
+    @Nullable JsonNode data,
+    @Nullable List<Adjustment> adjustments,
+    @Schema(description = "The total minus all other parts") @Nullable Long roundingAmount,
+    boolean payLater,
+    @Schema(description = "The fields of the request that were repaired or dropped; absent if none")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable List<InvalidField> warnings) {
 
   static OrderView of(Order order) {
+    return of(order, null);
+  }
+
+  static OrderView of(Order order, @Nullable List<InvalidField> warnings) {
     OrderSnapshot details = order.snapshot();
     Receipt receipt = details.receipt();
     return new OrderView(
@@ -44,7 +57,7 @@ record OrderView(
         details.customerName(),
         order.status(),
         order.createdAt(),
-        order.paidAt(),
+        details.paidAt(),
         order.orderNumber(),
         receipt.items(),
         receipt.shippingAmount(),
@@ -52,6 +65,10 @@ record OrderView(
         receipt.taxIncluded(),
         receipt.discountAmount(),
         order.refundedAmount(),
-        receipt.data());
+        receipt.data(),
+        receipt.adjustments(),
+        receipt.roundingAmount(),
+        order.isPaidLater(),
+        warnings);
   }
 }

@@ -39,8 +39,6 @@ interface Orders extends Repository<Order, UUID> {
   @NativeQuery(OrderSql.EVENT_ID_NAMESPACE)
   UUID eventIdNamespace();
 
-  boolean existsByOrderNumber(String orderNumber);
-
   @Transactional(readOnly = true)
   List<Order> findByOrderNumberAndIdLessThan(String orderNumber, UUID before);
 

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 /** The ISO 4217 code of a currency that is in use today. */
 record PaymentCurrency(@JsonValue String code) {
 
+  /** ISO 4217's code for no currency. */
+  static final String UNKNOWN = "XXX";
+
   // In force, though no country's first currency, by which the JDK tells those in force.
   private static final Set<String> BESIDE_ANOTHER =
       Set.of("BOV", "CHE", "CHW", "CLF", "COU", "MXV", "USN", "UYI", "VED", "XAD");

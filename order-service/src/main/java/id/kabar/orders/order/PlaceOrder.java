@@ -1,25 +1,26 @@
 package id.kabar.orders.order;
 
-import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.customer.CustomerLocale;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
-import id.kabar.orders.receipt.TemplateData;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -31,17 +32,21 @@ record PlaceOrder(
             description = "In the currency's minor unit: Rp 150.000 is 15000000",
             example = "15000000")
         @NotNull
-        @Min(1)
+        @Min(0)
         @Max(Receipt.MAX_AMOUNT)
         Long totalAmount,
-    @Schema(type = "string", description = "ISO 4217; IDR if omitted", example = "IDR")
+    @Schema(
+            type = "string",
+            description = "ISO 4217; orders.default-currency if omitted",
+            example = "IDR")
         @Nullable PaymentCurrency currency,
     @Schema(
             type = "string",
             description = "The language of the emails (BCP 47); ignored if not recognized",
             example = "id")
+        @Cosmetic
         @Nullable CustomerLocale customerLocale,
-    @Schema(type = "string", example = "Ani Wijaya", maxLength = CustomerName.MAX_LENGTH)
+    @Schema(type = "string", example = "Ani Wijaya") @Cosmetic(max = CustomerName.MAX_LENGTH)
         @Nullable CustomerName customerName,
     @Schema(
             description = "The shop's own number; unique and case-sensitive",
@@ -57,58 +62,79 @@ record PlaceOrder(
             example = "true")
         @Nullable Boolean taxIncluded,
     @Schema(example = "500000") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long discountAmount,
-    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @TemplateData
-        @Nullable JsonNode data)
+    @Size(max = Receipt.MAX_ADJUSTMENTS) @Nullable List<@Valid Adjustment> adjustments,
+    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+        @Nullable JsonNode data,
+    @Schema(
+            description =
+                "For POST /orders: sends an order confirmation, and allows shipments before the payment")
+        @Nullable Boolean payLater,
+    @Schema(description = "For POST /payments: when the customer paid; now if omitted")
+        @Nullable Instant paidAt,
+    @Schema(
+            description =
+                "False records the payment, or the order with payLater, without its email")
+        @JsonProperty("notify")
+        @Nullable Boolean notifies)
     implements CrossChecked {
 
-  private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\u201c-\u201f]");
-
   String currencyCode() {
-    return currency == null ? "IDR" : currency.code();
+    return requireNonNull(currency).code();
+  }
+
+  boolean isPaidLater() {
+    return Boolean.TRUE.equals(payLater);
+  }
+
+  PayOrder payment() {
+    return new PayOrder(paidAt, notifies);
   }
 
   Receipt receipt() {
-    return parts().addingUpTo(totalAmount);
+    return receipt(new Fields());
   }
 
-  private Receipt parts() {
-    return new Receipt(items, shippingAmount, taxAmount, taxIncluded, discountAmount, data);
+  private Receipt receipt(Fields fields) {
+    return new Receipt(
+            items, shippingAmount, taxAmount, taxIncluded, discountAmount, adjustments, null, data)
+        .addingUpTo(
+            totalAmount, currency == null ? PaymentCurrency.UNKNOWN : currency.code(), fields);
   }
 
   @Override
   public void crossCheck(Fields fields) {
-    if (fields.areValid("customerEmail")) {
-      checkNewAddress(fields);
-    }
-    if (fields.areValid("totalAmount", "taxAmount")
-        && !Boolean.FALSE.equals(taxIncluded)
-        && taxAmount != null
-        && taxAmount > totalAmount + requireNonNullElse(discountAmount, 0L)) {
-      fields.reject("taxAmount", "must not exceed totalAmount before the discount");
+    fields.read("customerEmail", customerEmail, EmailAddress::asRecipient);
+    for (int i = 0; items != null && i < items.size(); i++) {
+      Item item = items.get(i);
+      if (item.unitAmount() == null
+          && item.lineAmount() == null
+          && (item.quantity() == null || item.quantity().signum() != 0)) {
+        fields.reject(
+            "items[" + i + "].unitAmount", "is required unless the item has a lineAmount");
+      }
     }
     if (fields.areValid(
-        "totalAmount", "items", "shippingAmount", "taxAmount", "taxIncluded", "discountAmount")) {
-      fields.read("totalAmount", totalAmount, parts()::addingUpTo);
-    }
-    if (fields.areValid("items", "data") && parts().bytes() > Receipt.MAX_BYTES) {
-      fields.reject(
-          "items",
-          "and data have %s bytes as JSON; the limit is %s"
-              .formatted(parts().bytes(), Receipt.MAX_BYTES));
+        "totalAmount",
+        "items",
+        "shippingAmount",
+        "taxAmount",
+        "taxIncluded",
+        "discountAmount",
+        "adjustments")) {
+      receipt(fields);
     }
   }
 
-  /** Search and erasure accept these addresses, because stored orders may have them. */
-  private void checkNewAddress(Fields fields) {
-    if (TYPOGRAPHIC_QUOTE.matcher(customerEmail.value()).find()) {
-      fields.reject(
-          "customerEmail", "must not contain quotes; use a plain address such as ani@example.com");
+  /** Rejects the fields of a payment, which placing an order would silently lose. */
+  void requireNoPayment() {
+    Fields fields = new Fields();
+    if (paidAt != null) {
+      fields.reject("paidAt", "belongs to the payment; send it to POST /payments");
     }
-    if (customerEmail.value().toLowerCase(Locale.ROOT).endsWith("@kabar.invalid")) {
-      fields.reject(
-          "customerEmail",
-          "must be the customer's address; kabar.invalid is reserved for placeholders");
+    if (payment().isSilent() && !isPaidLater()) {
+      fields.reject("notify", "has no effect without payLater; send it with the payment");
     }
+    fields.requireValid();
   }
 
   @Override

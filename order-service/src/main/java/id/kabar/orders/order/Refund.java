@@ -1,8 +1,12 @@
 package id.kabar.orders.order;
 
 import id.kabar.orders.event.OrderRefunded;
+import id.kabar.orders.receipt.Details;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
+import java.time.Instant;
 import java.util.List;
+import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 
@@ -14,20 +18,26 @@ class Refund extends FollowUp {
   private long amount;
   private long refundedAmount;
   private @Nullable String reason;
+  private @Nullable Instant refundedAt;
+
+  @Convert(converter = Details.Column.class)
+  @ColumnTransformer(write = "cast(? as json)")
+  private @Nullable Details details;
 
   protected Refund() {}
 
   Refund(OrderRefunded event) {
-    super(event, event.position(), event.reference());
+    super(event, event.reference());
     this.amount = event.amount();
     this.refundedAmount = event.refundedAmount();
     this.reason = event.reason();
+    this.refundedAt = event.refundedAt();
+    this.details = event.details();
   }
 
   void requireSameAs(RefundOrder request) {
     if (request.amount() != amount) {
-      throw Conflicts.referenceReused(
-          List.of(Conflicts.difference("amount", request.amount(), amount)));
+      requireSameReference(List.of(Mismatch.Difference.of("amount", request.amount(), amount)));
     }
   }
 
@@ -35,12 +45,14 @@ class Refund extends FollowUp {
   OrderRefunded toEvent(Order order) {
     return new OrderRefunded(
         eventId,
-        order.snapshot(),
+        order.snapshotAt(createdAt),
         createdAt,
         positionIn(order),
         reference,
         amount,
         refundedAmount,
-        reason);
+        reason,
+        refundedAt,
+        details);
   }
 }

@@ -1,12 +1,23 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.api.Cosmetic;
+import id.kabar.orders.api.CrossChecked;
+import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.receipt.Details;
+import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The body of a refund request. */
 record RefundOrder(
@@ -29,9 +40,25 @@ record RefundOrder(
         @Min(1)
         @Max(Receipt.MAX_AMOUNT)
         Long amount,
-    @Schema(description = "Shown to the customer", example = "Damaged in transit", maxLength = 500)
-        @PlainText(
-            max = 500,
-            multiline = true,
-            message = "must be at most {max} characters, without control characters")
-        @Nullable String reason) {}
+    @Schema(description = "Shown to the customer", example = "Damaged in transit")
+        @Cosmetic(max = 500, form = Cosmetic.Form.LINES)
+        @Nullable String reason,
+    @Schema(description = "When it was refunded; now if omitted") @Nullable Instant refundedAt,
+    @Schema(type = "string", description = "Must be the order's address, or one that was corrected")
+        @Nullable EmailAddress customerEmail,
+    @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
+    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+        @Nullable JsonNode data)
+    implements CrossChecked {
+
+  @Nullable Details details() {
+    return Details.of(items, data, new Fields());
+  }
+
+  @Override
+  public void crossCheck(Fields fields) {
+    if (fields.areValid("items")) {
+      Details.of(items, data, fields);
+    }
+  }
+}

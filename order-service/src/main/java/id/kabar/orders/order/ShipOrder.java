@@ -1,9 +1,22 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.api.Cosmetic;
+import id.kabar.orders.api.CrossChecked;
+import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.receipt.Details;
+import id.kabar.orders.receipt.Item;
+import id.kabar.orders.receipt.Receipt;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The body of a shipment request. */
 record ShipOrder(
@@ -21,12 +34,33 @@ record ShipOrder(
         @NotNull
         @PlainText(max = 100)
         String reference,
-    @Schema(example = "JNE", maxLength = 100) @PlainText(max = 100) @Nullable String carrier,
-    @Schema(example = "JP1234567890", maxLength = 100) @PlainText(max = 100)
-        @Nullable String trackingNumber,
-    @Schema(example = "https://tracking.example/JP1234567890", maxLength = 2000)
-        @PlainText(max = 2000)
-        @jakarta.validation.constraints.Pattern(
-            regexp = "^[Hh][Tt][Tt][Pp][Ss]?://[^\\s/?#\"<>][^\\s\"<>]*$",
-            message = "must be an http or https URL without spaces, quotes or angle brackets")
-        @Nullable String trackingUrl) {}
+    @Schema(example = "JNE") @Cosmetic(max = 100) @Nullable String carrier,
+    @Schema(example = "JP1234567890") @Cosmetic(max = 100) @Nullable String trackingNumber,
+    @Schema(example = "https://tracking.example/JP1234567890")
+        @Cosmetic(max = 2000, form = Cosmetic.Form.URL)
+        @Nullable String trackingUrl,
+    @Schema(description = "When it was shipped; now if omitted") @Nullable Instant shippedAt,
+    @Schema(type = "string", description = "Must be the order's address, or one that was corrected")
+        @Nullable EmailAddress customerEmail,
+    @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
+    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+        @Nullable JsonNode data)
+    implements CrossChecked {
+
+  Parcel parcel() {
+    return new Parcel(
+        reference,
+        carrier,
+        trackingNumber,
+        trackingUrl,
+        shippedAt,
+        Details.of(items, data, new Fields()));
+  }
+
+  @Override
+  public void crossCheck(Fields fields) {
+    if (fields.areValid("items")) {
+      Details.of(items, data, fields);
+    }
+  }
+}

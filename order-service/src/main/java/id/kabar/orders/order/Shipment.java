@@ -1,66 +1,52 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.api.InvalidField;
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.Parcel;
 import jakarta.persistence.Entity;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.hibernate.annotations.Immutable;
-import org.jspecify.annotations.Nullable;
 
 /** A recorded shipment. */
 @Entity
 @Immutable
-class Shipment extends FollowUp {
-
-  private @Nullable String carrier;
-  private @Nullable String trackingNumber;
-  private @Nullable String trackingUrl;
+class Shipment extends ParcelReport {
 
   protected Shipment() {}
 
   Shipment(OrderShipped event) {
-    super(event, event.position(), event.reference());
-    this.carrier = event.carrier();
-    this.trackingNumber = event.trackingNumber();
-    this.trackingUrl = event.trackingUrl();
+    super(event);
   }
 
   /**
-   * A repeated request may omit fields. It may not change or add any, because no second email would
-   * show them.
+   * Returns this parcel with the tracking fields that a later request adds, if it had neither a
+   * tracking number nor a URL. A carrier that it had cannot change.
    */
-  void requireSameAs(ShipOrder request) {
-    List<InvalidField> differences =
-        Stream.of(
-                compare("carrier", request.carrier(), carrier),
-                compare("trackingNumber", request.trackingNumber(), trackingNumber),
-                compare("trackingUrl", request.trackingUrl(), trackingUrl))
-            .flatMap(Optional::stream)
-            .toList();
-    if (!differences.isEmpty()) {
-      throw Conflicts.referenceReused(differences);
+  Optional<Parcel> withTrackingOf(Parcel later) {
+    Parcel own = parcel();
+    boolean trackable = own.trackingNumber() != null || own.trackingUrl() != null;
+    boolean addsCarrier = own.carrier() == null && later.carrier() != null;
+    if (trackable
+        || !(addsCarrier || later.trackingNumber() != null || later.trackingUrl() != null)) {
+      return Optional.empty();
     }
-  }
-
-  private static Optional<InvalidField> compare(
-      String field, @Nullable String given, @Nullable String recorded) {
-    return given == null || given.equals(recorded)
-        ? Optional.empty()
-        : Optional.of(new InvalidField(field, "differs from the recorded shipment's"));
+    if (!addsCarrier) {
+      requireSameReference(compare("carrier", later.carrier(), own.carrier()).stream().toList());
+    }
+    return Optional.of(
+        new Parcel(
+            reference,
+            addsCarrier ? later.carrier() : own.carrier(),
+            later.trackingNumber(),
+            later.trackingUrl(),
+            requireNonNullElse(own.shippedAt(), createdAt),
+            own.details() == null ? later.details() : own.details()));
   }
 
   @Override
   OrderShipped toEvent(Order order) {
     return new OrderShipped(
-        eventId,
-        order.snapshot(),
-        createdAt,
-        positionIn(order),
-        reference,
-        carrier,
-        trackingNumber,
-        trackingUrl);
+        eventId, order.snapshotAt(createdAt), createdAt, positionIn(order), parcel());
   }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
-import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.security.Caller;
 import java.util.List;
@@ -41,10 +40,7 @@ class VisibleOrders {
       return orders
           .findLockedByOrderNumber(requireNonNull(number))
           .filter(this::isVisible)
-          .orElseThrow(
-              () ->
-                  Problem.ORDER_NOT_FOUND.exception(
-                      "No order has this orderNumber. Report its payment first, with POST /payments."));
+          .orElseThrow(OrderNotFound::new);
     }
     Order order = lock(id);
     if (number != null && !number.equals(order.orderNumber())) {

@@ -1,31 +1,65 @@
 package id.kabar.orders.receipt;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.orders.api.PlainText;
+import id.kabar.orders.api.Cosmetic;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/** One line of an order. */
+/** One line of an order, a parcel or a refund. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Item(
-    @Schema(example = "Kopi Gayo 250 g", maxLength = 250) @NotNull @PlainText(max = 250)
-        String name,
-    @Schema(example = "2") @NotNull @Min(1) @Max(1_000_000) Long quantity,
-    @Schema(
-            description = "The price of one unit, in the currency's minor unit",
-            example = "7000000")
+    @Schema(example = "Kopi Gayo 250 g") @Cosmetic(max = 250, orElse = "—") String name,
+    @Schema(description = "May have decimals, as in 0.75 kg", example = "2")
         @NotNull
-        @Min(0)
+        @DecimalMin("-1000000")
+        @DecimalMax("1000000")
+        BigDecimal quantity,
+    @Schema(
+            description =
+                "The price of one unit, in the currency's minor unit; negative for a voucher. An order's item needs this or lineAmount",
+            example = "7000000")
+        @Min(-Receipt.MAX_AMOUNT)
         @Max(Receipt.MAX_AMOUNT)
-        Long unitAmount,
-    @Schema(example = "KG-250", maxLength = 100) @PlainText(max = 100) @Nullable String sku) {
+        @Nullable Long unitAmount,
+    @Schema(example = "KG-250") @Cosmetic(max = 100) @Nullable String sku,
+    @Schema(description = "What the shop charges for the whole line; printed as given")
+        @Min(-Receipt.MAX_AMOUNT)
+        @Max(Receipt.MAX_AMOUNT)
+        @Nullable Long lineAmount,
+    @Schema(description = "The unit of the quantity, such as kg") @Cosmetic(max = 20)
+        @Nullable String unit,
+    @Schema(description = "Options, such as size and color")
+        @Cosmetic(max = 500, form = Cosmetic.Form.LINES)
+        @Nullable String description) {
 
+  /** Zero for an item without a price. */
   BigInteger amount() {
-    return BigInteger.valueOf(quantity).multiply(BigInteger.valueOf(unitAmount));
+    if (lineAmount != null || unitAmount == null) {
+      return BigInteger.valueOf(requireNonNullElse(lineAmount, 0L));
+    }
+    return quantity
+        .multiply(BigDecimal.valueOf(unitAmount))
+        .setScale(0, RoundingMode.HALF_UP)
+        .toBigInteger();
+  }
+
+  /** Whether the quantity and the price are what the field {@code items} of an event allows. */
+  boolean isPlain() {
+    return quantity.scale() <= 0 && unitAmount != null && unitAmount >= 0;
+  }
+
+  Item with(BigDecimal newQuantity, @Nullable Long newUnitAmount, @Nullable Long newLineAmount) {
+    return new Item(name, newQuantity, newUnitAmount, sku, newLineAmount, unit, description);
   }
 
   @Override

@@ -41,8 +41,15 @@ abstract class JsonColumn<T> implements AttributeConverter<T, String> {
   }
 
   @Immutable
-  static class Items extends JsonColumn<List<Item>> {
-    Items() {
+  static class AdjustmentList extends JsonColumn<List<Adjustment>> {
+    AdjustmentList() {
+      super(new TypeReference<>() {});
+    }
+  }
+
+  @Immutable
+  static class ItemList extends JsonColumn<List<Item>> {
+    ItemList() {
       super(new TypeReference<>() {});
     }
   }

@@ -1,101 +1,85 @@
 package id.kabar.orders.receipt;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.Fields;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Embeddable;
-import java.math.BigInteger;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The parts of an order's total, in the currency's minor unit, and the shop's data for templates.
+ *
+ * @param roundingAmount the total minus all other parts; null if that is 0
  */
 @Embeddable
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Receipt(
-    @Convert(converter = JsonColumn.Items.class) @ColumnTransformer(write = "cast(? as json)")
+    @Convert(converter = JsonColumn.ItemList.class) @ColumnTransformer(write = "cast(? as json)")
         @Nullable List<Item> items,
     @Nullable Long shippingAmount,
     @Nullable Long taxAmount,
     @Nullable Boolean taxIncluded,
     @Nullable Long discountAmount,
+    @Convert(converter = JsonColumn.AdjustmentList.class)
+        @ColumnTransformer(write = "cast(? as json)")
+        @Nullable List<Adjustment> adjustments,
+    @Nullable Long roundingAmount,
     @Convert(converter = JsonColumn.Data.class) @ColumnTransformer(write = "cast(? as json)")
         @Nullable JsonNode data) {
 
   /** Beyond this, a reader that parses numbers as doubles would see another amount. */
   public static final long MAX_AMOUNT = (1L << 53) - 1;
 
-  public static final int MAX_ITEMS = 500;
+  /** The limit of a request; a body of the default maximum size holds few more. */
+  public static final int MAX_ITEMS = 10_000;
+
+  public static final int MAX_ADJUSTMENTS = 100;
 
   /** The limit for {@link #bytes()}. */
-  public static final int MAX_BYTES = 256 * 1024;
+  static final int MAX_BYTES = 256 * 1024;
 
-  public static final Receipt EMPTY = new Receipt(null, null, null, null, null, null);
+  public static final Receipt EMPTY = new Receipt(null, null, null, null, null, null, null, null);
 
-  /** The size of items and data as JSON. */
+  /** The size of items, adjustments and data as JSON. */
   public int bytes() {
-    return JsonColumn.bytesOf(items) + JsonColumn.bytesOf(data);
+    return JsonColumn.bytesOf(items) + bytesBesideItems();
+  }
+
+  private int bytesBesideItems() {
+    return JsonColumn.bytesOf(adjustments) + JsonColumn.bytesOf(data);
+  }
+
+  /** Whether every item has a whole quantity and a price that is not negative. */
+  public boolean hasOnlyPlainItems() {
+    return items == null || items.stream().allMatch(Item::isPlain);
   }
 
   /**
-   * Checks the parts against the total, and infers {@code taxIncluded} if it is missing.
-   *
-   * @throws InvalidValue with the sum, if the parts do not add up
+   * Repairs reported parts and checks them against the total. Infers {@code taxIncluded} if it is
+   * missing, and records the rounding difference. The result is valid if no error was recorded.
    */
-  public Receipt addingUpTo(long total) {
-    boolean included =
-        taxIncluded == null ? !addsUp(total, false) && addsUp(total, true) : taxIncluded;
-    if (!addsUp(total, included)) {
-      throw new InvalidValue(describeSum(total, included));
+  public Receipt addingUpTo(long total, String currency, Fields fields) {
+    Receipt repaired = withItems(Items.repaired(items, fields));
+    if (!fields.areValid("items")) {
+      return this;
     }
+    var sum = new Sum(repaired, total, new Rounding(currency));
+    sum.check(fields);
     return new Receipt(
-        items,
-        shippingAmount,
-        taxAmount,
-        taxAmount == null ? null : included,
-        discountAmount,
-        data);
-  }
-
-  /** Without items, the subtotal is whatever remains of the total. */
-  private boolean addsUp(long total, boolean included) {
-    int comparison = sum(included).compareTo(BigInteger.valueOf(total));
-    return items == null ? comparison <= 0 : comparison == 0;
-  }
-
-  private BigInteger sum(boolean included) {
-    return subtotal()
-        .add(
-            BigInteger.valueOf(
-                orZero(shippingAmount)
-                    + (included ? 0 : orZero(taxAmount))
-                    - orZero(discountAmount)));
-  }
-
-  private BigInteger subtotal() {
-    return items == null
-        ? BigInteger.ZERO
-        : items.stream().map(Item::amount).reduce(BigInteger.ZERO, BigInteger::add);
-  }
-
-  private String describeSum(long total, boolean included) {
-    String tax = included ? "" : " + taxAmount " + orZero(taxAmount);
-    String alternative =
-        taxIncluded == null && orZero(taxAmount) > 0
-            ? " (" + sum(true) + " if the prices include tax)"
-            : "";
-    return "is %s, but items %s + shippingAmount %s%s - discountAmount %s = %s%s"
-        .formatted(
-            total,
-            subtotal(),
-            orZero(shippingAmount),
-            tax,
-            orZero(discountAmount),
-            sum(included),
-            alternative);
+            repaired.items,
+            shippingAmount,
+            taxAmount,
+            taxAmount == null ? null : sum.taxIncluded(),
+            discountAmount,
+            adjustments,
+            sum.roundingAmount(),
+            data)
+        .shortened(fields);
   }
 
   /**
@@ -104,19 +88,35 @@ public record Receipt(
    */
   public Receipt updatedBy(Receipt later) {
     boolean hasCharges =
-        later.shippingAmount != null || later.taxAmount != null || later.discountAmount != null;
+        Stream.of(later.shippingAmount, later.taxAmount, later.discountAmount, later.adjustments)
+            .anyMatch(Objects::nonNull);
     Receipt parts = later.items != null || (items == null && hasCharges) ? later : this;
     return new Receipt(
-        parts.items,
-        parts.shippingAmount,
-        parts.taxAmount,
-        parts.taxIncluded,
-        parts.discountAmount,
-        later.data == null ? data : later.data);
+            parts.items,
+            parts.shippingAmount,
+            parts.taxAmount,
+            parts.taxIncluded,
+            parts.discountAmount,
+            parts.adjustments,
+            parts.roundingAmount,
+            later.data == null ? data : later.data)
+        .shortened(new Fields());
   }
 
-  private static long orZero(@Nullable Long amount) {
-    return amount == null ? 0 : amount;
+  private Receipt shortened(Fields fields) {
+    return withItems(Items.shortened(items, bytesBesideItems(), fields));
+  }
+
+  private Receipt withItems(@Nullable List<Item> other) {
+    return new Receipt(
+        other,
+        shippingAmount,
+        taxAmount,
+        taxIncluded,
+        discountAmount,
+        adjustments,
+        roundingAmount,
+        data);
   }
 
   @Override

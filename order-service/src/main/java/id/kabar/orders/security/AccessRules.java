@@ -25,7 +25,14 @@ class AccessRules {
 
   /** Closed to customers unless an earlier rule matches, so a new route starts out closed. */
   private static final String[] API = {
-    "/orders/**", "/payments/**", "/refunds/**", "/shipments/**", "/events/**"
+    "/orders/**",
+    "/payments/**",
+    "/refunds/**",
+    "/shipments/**",
+    "/corrections/**",
+    "/corrected-orders/**",
+    "/rejected-reports/**",
+    "/events/**"
   };
 
   private final Caller caller;
@@ -53,6 +60,9 @@ class AccessRules {
                 ? anyCaller(Scope.PAY, Scope.WRITE)
                 : shopOnly(Scope.PAY, Scope.WRITE));
     routes.requestMatchers("/payments").access(shopOnly(Scope.PAY, Scope.WRITE));
+    routes
+        .requestMatchers("/corrections", "/orders/*/corrections")
+        .access(shopOnly(Scope.CORRECT, Scope.WRITE));
     routes.requestMatchers(API).access(shopOnly(Scope.WRITE));
     routes.requestMatchers(PUBLIC).permitAll();
     routes.anyRequest().authenticated();

@@ -71,7 +71,9 @@ class ApiAccess {
   @Bean
   @Order(1)
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
-    return door.guard(http.securityMatcher("/erasures", "/diagnostics"), "operator-credentials");
+    return door.guard(
+        http.securityMatcher("/erasures", "/diagnostics", "/rejected-reports/*/dismiss"),
+        "operator-credentials");
   }
 
   /** Replaces Spring Security's default, which rejects the access tokens of RFC 9068. */

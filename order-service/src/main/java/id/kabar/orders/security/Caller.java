@@ -1,5 +1,7 @@
 package id.kabar.orders.security;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
@@ -21,13 +23,12 @@ public class Caller {
 
   /** The only customer whose orders exist for this caller; null if all do. */
   public @Nullable EmailAddress customer() {
-    Authentication caller = SecurityContextHolder.getContext().getAuthentication();
-    if (claim == null
-        || !(caller != null && caller.getPrincipal() instanceof Jwt token)
-        || Scope.ALL.isGrantedTo(caller)) {
+    if (isShop()) {
       return null;
     }
-    String address = token.getClaimAsString(claim);
+    Authentication caller = requireNonNull(SecurityContextHolder.getContext().getAuthentication());
+    Jwt token = (Jwt) requireNonNull(caller.getPrincipal());
+    String address = token.getClaimAsString(requireNonNull(claim));
     if (address == null) {
 
       throw Problem.NOT_ALLOWED.exception(
@@ -42,6 +43,21 @@ public class Caller {
       throw Problem.NOT_ALLOWED.exception(
           "The token's claim " + claim + " " + e.getMessage() + ".");
     }
+  }
+
+  /** The subject of the caller's token; null if the API is open. */
+  public @Nullable String name() {
+    Authentication caller = SecurityContextHolder.getContext().getAuthentication();
+    return caller == null ? null : caller.getName();
+  }
+
+  /** Whether the caller acts for the whole shop. Unlike {@link #customer()}, it never throws. */
+  public boolean isShop() {
+    Authentication caller = SecurityContextHolder.getContext().getAuthentication();
+    return claim == null
+        || caller == null
+        || !(caller.getPrincipal() instanceof Jwt)
+        || Scope.ALL.isGrantedTo(caller);
   }
 
   public boolean covers(EmailAddress address) {

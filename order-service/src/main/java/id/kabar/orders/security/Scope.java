@@ -8,12 +8,14 @@ import org.springframework.security.core.authority.SimpleGrantedAuthority;
 /** The OAuth 2.0 scopes of the orders API. */
 enum Scope {
   READ,
-  /** Every change; includes {@link #PLACE} and {@link #PAY}. */
+  /** Every change; includes {@link #PLACE}, {@link #PAY} and {@link #CORRECT}. */
   WRITE,
   /** Place and cancel orders. */
   PLACE,
   /** Report payments. */
   PAY,
+  /** Correct addresses. */
+  CORRECT,
   /** Extends the token's other scopes to the orders of all customers. */
   ALL;
 

@@ -1,6 +1,10 @@
 package id.kabar.orders.api;
 
+import id.kabar.orders.order.GivenDefaults;
 import jakarta.validation.Validation;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,13 +17,27 @@ public final class Requests {
 
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+  public static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
+
   private static final RequestReader READER =
-      new RequestReader(JSON, Validation.buildDefaultValidatorFactory().getValidator());
+      new RequestReader(
+          JSON,
+          Validation.buildDefaultValidatorFactory().getValidator(),
+          List.of(GivenDefaults.currency("IDR")),
+          Clock.fixed(NOW, ZoneOffset.UTC));
 
   private Requests() {}
 
   public static <T> T read(JsonNode body, Class<T> type) {
-    return READER.read(body, type);
+    return READER.read(body, type).request();
+  }
+
+  /** The messages by field. Single quotes stand for double quotes. */
+  public static Map<String, String> warnings(String body, Class<?> type) {
+    return READER.read(JSON.readTree(body.replace('\'', '"')), type).warnings().stream()
+        .collect(
+            Collectors.toMap(
+                InvalidField::field, InvalidField::message, (one, other) -> one + "; " + other));
   }
 
   /** Single quotes stand for double quotes. */

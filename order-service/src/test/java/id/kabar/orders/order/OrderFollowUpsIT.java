@@ -74,6 +74,42 @@ class OrderFollowUpsIT {
   }
 
   @Test
+  void trackingThatIsAddedLaterIsOneUpdate() throws Exception {
+    String path = "/orders/" + id + "/shipments";
+    String untracked =
+        "{'reference': '1', 'carrier': 'JNE', 'data': {'deliveryAddress': 'Locker 7'}}";
+    post(path, untracked);
+    assertThat(
+            post(path, "{'reference': '1', 'carrier': 'DHL', 'trackingNumber': 'T'}")
+                .fieldsAtFault())
+        .containsExactly("carrier");
+
+    List<Answer> responses =
+        Shop.atOnce(5, () -> post(path, "{'reference': '1', 'trackingNumber': 'T'}"));
+
+    assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(post(path, untracked).body())
+        .isEqualTo(responses.getFirst().body())
+        .contains("JNE", "Locker 7");
+    assertThat(post(path, "{'reference': '1', 'trackingNumber': 'U'}").type())
+        .isEqualTo("reference-reused");
+    assertThat(inOutbox("trackingNumber")).containsExactly(null, null, "T");
+  }
+
+  @Test
+  void reportOfAnotherStoresCustomerIsRejected() {
+    String report = "{'orderNumber': '%s', 'reference': '1', 'customerEmail': '%s'%s}";
+
+    assertThat(shop.report("/shipments", report, number, "budi@example.com", "").type())
+        .isEqualTo("customer-mismatch");
+    assertThat(shop.report("/refunds", report, number, "budi@example.com", ", 'amount': 1").type())
+        .isEqualTo("customer-mismatch");
+    assertThat(shop.eventsOf(id)).isOne();
+    assertThat(shop.report("/shipments", report, number, "ANI@example.com", "").status())
+        .isEqualTo(201);
+  }
+
+  @Test
   void requiresAPaidOrder() {
     id = shop.placeOrder();
 
@@ -129,12 +165,7 @@ class OrderFollowUpsIT {
   }
 
   private List<String> inOutbox(String field) {
-    return shop.sql()
-        .queryForList(
-            "select payload ->> ? from outbox_event where aggregate_id = ? order by position",
-            String.class,
-            field,
-            id);
+    return shop.inOutbox(id, field);
   }
 
   private Answer refund(String reference, long amount) {

@@ -8,6 +8,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.outbox.Outbox;
@@ -68,7 +69,9 @@ class OrderPaidTest {
                 "zh-Hant-TW",
                 new CustomerName("山田 太郎"),
                 null,
-                Receipt.EMPTY));
+                Receipt.EMPTY),
+            Instant.EPOCH,
+            EventPosition.FIRST);
 
     String payload = paid.toOutboxEvent(json, true).payload();
 
@@ -111,7 +114,9 @@ class OrderPaidTest {
             null,
             null,
             null,
-            Receipt.EMPTY));
+            Receipt.EMPTY),
+        paidAt,
+        EventPosition.FIRST);
   }
 
   private static Schema schema() throws IOException {

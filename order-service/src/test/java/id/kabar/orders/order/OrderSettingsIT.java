@@ -16,6 +16,7 @@ import org.springframework.test.context.TestPropertySource;
     properties = {
       "orders.events.addresses=false",
       "orders.events.cancellations=true",
+      "orders.default-currency=EUR",
       "orders.compatibility.order-not-pending=true"
     })
 class OrderSettingsIT {
@@ -31,6 +32,21 @@ class OrderSettingsIT {
     Answer listed = shop.get("/orders/" + id + "/events");
     assertThat(listed.text("events/0/type")).isEqualTo("id.kabar.OrderCancelled.v1");
     assertThat(shop.payloadOf(id)).contains(listed.text("events/0/eventId"));
+  }
+
+  @Test
+  void cancellationFollowsTheConfirmation() {
+    Answer order = shop.post("/orders", Shop.ORDER.replace("}", ", \"payLater\": true}"));
+
+    shop.cancel(order.text("id"));
+
+    assertThat(shop.inOutbox(order.text("id"), "sequence")).containsExactly("1", "2");
+    assertThat(shop.get("/orders/" + order.text("id") + "/events").json().get("events")).hasSize(2);
+  }
+
+  @Test
+  void orderWithoutACurrencyHasTheConfiguredOne() {
+    assertThat(shop.post("/orders", Shop.ORDER).text("currency")).isEqualTo("EUR");
   }
 
   @Test

@@ -3,13 +3,17 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import id.kabar.orders.api.Requests;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventPosition;
+import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.Parcel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +21,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +29,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 class OrderTest {
@@ -36,45 +42,135 @@ class OrderTest {
       """
       {'customerEmail': 'private@example.com', 'customerName': 'private', 'customerLocale': 'id', 'orderNumber': 'INV/1',
        'totalAmount': 100, 'shippingAmount': 5, 'taxAmount': 5, 'discountAmount': 10, 'data': {'street': 'private'},
-       'items': [{'name': 'private', 'quantity': 1, 'unitAmount': 100}]}
+       'adjustments': [{'label': 'private', 'amount': -1}],
+       'items': [{'name': 'private', 'quantity': 1, 'unitAmount': 100, 'description': 'private', 'unit': 'kg'}]}
       """;
-  private static final RefundOrder REFUND = new RefundOrder(null, "1", 40L, "private");
-  private static final ShipOrder SHIPMENT =
-      new ShipOrder(null, "1", "private", "private", "https://example.com/private");
+  private static final String WEIGHED =
+      BODY.replace("1, 'unitAmount': 100", "0.5, 'unitAmount': 200");
+  private static final String DETAILS =
+      "'items': [{'name': 'private', 'quantity': 0.5}], 'data': {'street': 'private'}}";
+  private static final RefundOrder REFUND =
+      Requests.read(
+          "{'reference': '1', 'amount': 40, 'reason': 'private', 'refundedAt': '2026-11-01T00:00:00Z', "
+              + DETAILS,
+          RefundOrder.class);
+  private static final Parcel SHIPMENT =
+      Requests.read(
+              "{'reference': '1', 'carrier': 'private', 'trackingNumber': 'private', 'trackingUrl': 'https://example.com/private',"
+                  + " 'shippedAt': '2026-11-01T00:00:00Z', "
+                  + DETAILS,
+              ShipOrder.class)
+          .parcel();
 
+  /** Every type of event, of ordinary orders and of orders that are paid later. */
   static List<OrderEvent> events() {
-    Order order = order(BODY);
+    Order paid = order(BODY);
+    Order paidLater = order(WEIGHED.replace("INV/1", "INV/2"));
+    Order refused = order(WEIGHED.replace("INV/1", "INV/3"));
+    Order confirmed = order(BODY.replace("INV/1", "INV/4"));
     return List.of(
-        order.pay(NAMESPACE, CLOCK),
-        order.refund(REFUND, CLOCK),
-        order.ship(SHIPMENT, CLOCK),
-        order(BODY).cancel(NAMESPACE, CLOCK));
+        pay(paid),
+        paid.refund(REFUND, CLOCK),
+        paid.ship(SHIPMENT, CLOCK),
+        paid.addTracking(SHIPMENT, CLOCK),
+        order(BODY).cancel(false, NAMESPACE, CLOCK).orElseThrow(),
+        confirm(confirmed),
+        confirm(paidLater),
+        paidLater.ship(SHIPMENT, CLOCK),
+        paidLater.pay(new PayOrder(Instant.EPOCH, null), NAMESPACE, CLOCK).orElseThrow(),
+        paidLater.refund(REFUND, CLOCK),
+        confirm(refused),
+        refused.cancel(false, NAMESPACE, CLOCK).orElseThrow());
   }
 
   @ParameterizedTest
   @MethodSource("events")
   void eventsMatchTheirSchemasWithAndWithoutPersonalFields(OrderEvent event) throws IOException {
-    String text = schemaOf(event.type());
-    Map<String, String> referenced =
-        Map.of("https://kabar.id/events/order-paid.v1.json", schemaOf("OrderPaid"));
-    var schema =
-        SchemaRegistry.withDefaultDialect(
-                SpecificationVersion.DRAFT_2020_12, registry -> registry.schemas(referenced))
-            .getSchema(text, InputFormat.JSON);
+    Schema schema = schema(schemaOf(event.type()));
+
     String complete = event.toOutboxEvent(JSON, true).payload();
     String anonymous = event.toOutboxEvent(JSON, false).payload();
 
     assertThat(schema.validate(complete, InputFormat.JSON)).isEmpty();
     assertThat(schema.validate(anonymous, InputFormat.JSON)).isEmpty();
-    assertThat(JSON.readTree(complete).propertyNames())
-        .hasSameElementsAs(JSON.readTree(text).get("properties").propertyNames());
     assertThat(anonymous).doesNotContain("private");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"OrderPaid", "OrderRefunded", "OrderShipped", "OrderCancelled"})
+  void schemaDescribesExactlyThePublishedFields(String type) throws IOException {
+    assertThat(events())
+        .filteredOn(event -> event.type().equals(type))
+        .flatMap(event -> JSON.readTree(event.toOutboxEvent(JSON, true).payload()).propertyNames())
+        .hasSameElementsAs(JSON.readTree(schemaOf(type)).get("properties").propertyNames());
+  }
+
+  @Test
+  void paymentsMatchTheReleasedSchemaWhateverTheirItems() throws IOException {
+    Schema released =
+        schema(Files.readString(Path.of("src/test/resources/released/56b6b35-order-paid.v1.json")));
+    String voucher =
+        BODY.replace(
+                "'items': [", "'items': [{'name': 'Voucher', 'quantity': 1, 'unitAmount': -50}, ")
+            .replace("'unitAmount': 100", "'unitAmount': 150");
+
+    assertThat(List.of(BODY, WEIGHED, voucher))
+        .map(body -> pay(order(body)).toOutboxEvent(JSON, true).payload())
+        .allSatisfy(payload -> assertThat(released.validate(payload, InputFormat.JSON)).isEmpty());
+  }
+
+  @Test
+  void receiptOfAnOrderThatIsPaidLaterFollowsItsShipment() {
+    Order order = order(BODY);
+
+    OrderConfirmed confirmed = confirm(order);
+    OrderShipped shipped = order.ship(SHIPMENT, CLOCK);
+    OrderPaid paid = pay(order);
+
+    assertThat(confirmed.position()).isEqualTo(EventPosition.FIRST);
+    assertThat(shipped.position())
+        .isEqualTo(new EventPosition(2, null, confirmed.eventId(), CLOCK.instant()));
+    assertThat(paid.position())
+        .isEqualTo(new EventPosition(3, null, shipped.eventId(), CLOCK.instant()));
+    assertThat(order.refund(REFUND, CLOCK).position())
+        .isEqualTo(new EventPosition(4, paid.eventId(), paid.eventId(), CLOCK.instant()));
+  }
+
+  @Test
+  void shipmentAfterASilentPaymentWaitsForNoReceipt() {
+    Order order = order(BODY);
+
+    assertThat(order.pay(new PayOrder(null, false), NAMESPACE, CLOCK)).isEmpty();
+
+    assertThat(order.ship(SHIPMENT, CLOCK).position()).isEqualTo(EventPosition.FIRST);
+  }
+
+  /** A consumer would take an old event for one that it may have sent before a restore. */
+  @Test
+  void latePaymentKeepsItsDateButOccursWhenItIsRecorded() {
+    Order order = order(BODY);
+    Instant earlier = CLOCK.instant().minus(Duration.ofDays(3));
+
+    OrderPaid paid = order.pay(new PayOrder(earlier, null), NAMESPACE, CLOCK).orElseThrow();
+
+    assertThat(paid.order().paidAt()).isEqualTo(earlier);
+    assertThat(paid.toOutboxEvent(JSON, true).headers())
+        .containsEntry("ce_time", CLOCK.instant().toString());
+    assertThat(order.ship(SHIPMENT, CLOCK).position().previousEventAt()).isEqualTo(CLOCK.instant());
+  }
+
+  @Test
+  void correctionDoesNotChangeThePaymentId() {
+    Order corrected = order(BODY);
+    corrected.correctAddress(new EmailAddress("right@example.com"));
+
+    assertThat(pay(corrected).eventId()).isEqualTo(pay(order(BODY)).eventId());
   }
 
   @Test
   void eachEventNamesItsPredecessor() {
     Order order = order(BODY);
-    UUID payment = order.pay(NAMESPACE, CLOCK).eventId();
+    UUID payment = pay(order).eventId();
     OrderShipped shipped = order.ship(SHIPMENT, Clock.offset(CLOCK, Duration.ofDays(1)));
 
     assertThat(shipped.position())
@@ -93,18 +189,17 @@ class OrderTest {
   /** The expected value was computed with sha256sum. */
   @Test
   void paymentIdIsTheSameInEveryVersion() {
-    assertThat(order(BODY).pay(NAMESPACE, CLOCK).eventId())
-        .hasToString("9c60601d-7eed-8689-9094-ce1c16778596");
+    assertThat(pay(order(BODY)).eventId()).hasToString("9c60601d-7eed-8689-9094-ce1c16778596");
   }
 
   @Test
   void anotherInstallationNumberOrCustomerGetsAnotherPaymentId() {
     assertThat(
             List.of(
-                order(BODY).pay(NAMESPACE, CLOCK),
-                order(BODY).pay(UUID.randomUUID(), CLOCK),
-                order(BODY.replace("INV/1", "INV/2")).pay(NAMESPACE, CLOCK),
-                order(BODY.replace("private@", "budi@")).pay(NAMESPACE, CLOCK)))
+                pay(order(BODY)),
+                order(BODY).pay(PayOrder.NOW, UUID.randomUUID(), CLOCK).orElseThrow(),
+                pay(order(BODY.replace("INV/1", "INV/2"))),
+                pay(order(BODY.replace("private@", "budi@")))))
         .extracting(OrderPaid::eventId)
         .doesNotHaveDuplicates();
   }
@@ -113,10 +208,29 @@ class OrderTest {
     return new Order(UUID.randomUUID(), Requests.read(body, PlaceOrder.class), CLOCK);
   }
 
+  private static OrderPaid pay(Order order) {
+    return order.pay(PayOrder.NOW, NAMESPACE, CLOCK).orElseThrow();
+  }
+
+  private static OrderConfirmed confirm(Order order) {
+    return order.confirm(false, NAMESPACE, CLOCK).orElseThrow();
+  }
+
+  private static Schema schema(String text) throws IOException {
+    Map<String, String> referenced = new HashMap<>();
+    for (String type : List.of("OrderPaid", "OrderShipped", "OrderCancelled")) {
+      referenced.put("https://kabar.id/events/" + fileOf(type), schemaOf(type));
+    }
+    return SchemaRegistry.withDefaultDialect(
+            SpecificationVersion.DRAFT_2020_12, registry -> registry.schemas(referenced))
+        .getSchema(text, InputFormat.JSON);
+  }
+
   private static String schemaOf(String type) throws IOException {
-    return Files.readString(
-        Path.of(
-            "../docs/events",
-            type.replace("Order", "order-").toLowerCase(Locale.ROOT) + ".v1.json"));
+    return Files.readString(Path.of("../docs/events", fileOf(type)));
+  }
+
+  private static String fileOf(String type) {
+    return type.replaceAll("(?<=.)[A-Z]", "-$0").toLowerCase(Locale.ROOT) + ".v1.json";
   }
 }

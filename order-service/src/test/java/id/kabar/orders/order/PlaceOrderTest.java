@@ -2,6 +2,7 @@ package id.kabar.orders.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.InvalidValue;
@@ -63,6 +64,8 @@ class PlaceOrderTest {
 
   @ParameterizedTest
   @CsvSource({
+    "0, 0",
+    "0.0, 0",
     "1, 1",
     "9007199254740991, 9007199254740991",
     "150000.0, 150000",
@@ -89,6 +92,28 @@ class PlaceOrderTest {
         .withMessageContaining("no longer exists");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2026-11-30T02:30:00Z",
+        "2026-11-30T09:30+07:00",
+        "2026-11-30 09:30:00+07",
+        "2026-11-30T09:30:00+0700",
+        "2026-11-30 09:30:00 +0700",
+        "2026-11-30T02:30:00.0000001Z"
+      })
+  void readsTimesAsShopsWriteThem(String time) {
+    assertThat(with("paidAt", '"' + time + '"').paidAt()).isEqualTo("2026-11-30T02:30:00Z");
+  }
+
+  @Test
+  void defaultCurrencyIsACurrentCodeOrNone() {
+    assertThat(GivenDefaults.currency("eur").value()).isEqualTo(new PaymentCurrency("EUR"));
+    assertThat(GivenDefaults.currency("none").value()).isNull();
+    assertThatThrownBy(() -> GivenDefaults.currency("euro"))
+        .hasMessageContaining("orders.default-currency");
+  }
+
   /** A field, and what it cannot be. */
   @ParameterizedTest
   @CsvSource(
@@ -96,11 +121,11 @@ class PlaceOrderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          customerLocale | 1 | ["id"]
-          customerName   | "Ani\\r\\nBcc: x" | "Ani\\u0000x" | "Ani\\u2028x" | "Ani \\u202ego" | "\\ud83d"
           currency       | "rupiah" | "" | "IDRX" | "ABC" | "XAU" | "XXX" | 360 | []
-          totalAmount    | 0 | -1 | -0 | 0.0 | 10.5 | 1e-3 | 4503599627370497.25 | 9007199254740991.5
+          totalAmount    | -1 | 10.5 | 1e-3 | 4503599627370497.25 | 9007199254740991.5
           totalAmount    | 9007199254740992 | 9223372036854775808 | 123456789012345678901234567890
+          paidAt         | "2026-11-30" | "2026-11-30T10:00:00" | "30.11.2026 10:00 +01:00" | 1796032800
+          paidAt         | "2026-12-02T12:00:01Z" | "1970-01-01T00:00:00Z" | "0001-01-01T00:00:00Z"
           totalAmount    | 1e999999999 | 1e-999999999 | "15000" | true | null | [1] | {}
           """)
   void refusesWhatAFieldCannotBe(ArgumentsAccessor row) {
@@ -116,7 +141,6 @@ class PlaceOrderTest {
     assertThat(with("customerName", '"' + "👩".repeat(100) + '"').customerName()).isNotNull();
 
     assertThat(with("customerLocale", '"' + language + "f\"").customerLocale()).isNull();
-    assertRefused("customerName", '"' + "a".repeat(101) + '"');
     for (String digits : List.of("9".repeat(900), "1." + "0".repeat(900), "0." + "0".repeat(900))) {
       assertRefused("totalAmount", digits);
     }

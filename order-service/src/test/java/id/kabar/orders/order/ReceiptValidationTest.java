@@ -3,14 +3,10 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.api.Requests;
-import java.util.Collections;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ReceiptValidationTest {
 
@@ -40,7 +36,13 @@ class ReceiptValidationTest {
   void sumDoesNotOverflow() {
     String twoTo64 = "{'name': 'x', 'quantity': 4096, 'unitAmount': 4503599627370496}";
 
-    assertThat(errors(100, "'items': [" + twoTo64 + "," + ITEM + "]").get("totalAmount"))
+    String largest = "{'name': 'x', 'quantity': 1, 'unitAmount': 4503599627370496}";
+
+    assertThat(errors(100, "'items': [" + twoTo64 + "," + ITEM + "]"))
+        .containsOnlyKeys("items[0].unitAmount");
+    assertThat(
+            errors(100, "'items': [" + (largest + ",").repeat(4096) + ITEM + "]")
+                .get("totalAmount"))
         .endsWith("= 18446744073709551716");
   }
 
@@ -58,66 +60,59 @@ class ReceiptValidationTest {
                 100,
                 "'items': ["
                     + ITEM
-                    + ", {'name': ' ', 'quantity': '2', 'unitAmount': -1, 'sku': 'a\\nb', 'price': 1}]"))
-        .containsOnlyKeys(
-            "items[1].name",
-            "items[1].quantity",
-            "items[1].unitAmount",
-            "items[1].sku",
-            "items[1].price")
-        .containsEntry("items[1].name", "is required");
+                    + ", {'name': 'a', 'quantity': '2', 'unitAmount': 1.5, 'price': 1}]"))
+        .containsOnlyKeys("items[1].quantity", "items[1].unitAmount", "items[1].price");
+    assertThat(errors(100, "'items': [{'name': 'a'}]"))
+        .containsOnlyKeys("items[0].quantity", "items[0].unitAmount");
     assertThat(errors(100, "'items': [null]")).containsOnlyKeys("items");
   }
 
-  @Test
-  void limitsTheNumberAndSizeOfItems() {
-    assertThat(errors(50_000, items(500, "x".repeat(250)))).isEmpty();
-    assertThat(errors(50_100, items(501, "x")))
-        .isEqualTo(Map.of("items", "must have at most 500 elements"));
-    assertThat(errors(100, items(1, "x".repeat(251)))).containsOnlyKeys("items[0].name");
-    assertThat(errors(50_000, items(500, "茶".repeat(250))).get("items"))
-        .endsWith("the limit is 262144");
-  }
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          EUR | 6836    | -1   | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 2279}]
+          EUR | 6836    |      | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 2279, 'lineAmount': 6836}]
+          EUR | 5000    |      | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 2279, 'lineAmount': 5000}]
+          EUR | 6836    |      | 'items': [{'name': 'a', 'quantity': 3, 'lineAmount': 6836}]
+          EUR | 900     |      | 'items': [{'name': 'a', 'quantity': 0.75, 'unit': 'kg', 'unitAmount': 1200}]
+          EUR | 300     |      | 'items': [{'name': 'a', 'quantity': 0.30000000000000004, 'unitAmount': 1000}]
+          EUR | 700     |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1200}, {'name': 'b', 'quantity': 1, 'unitAmount': -500}]
+          EUR | 700     |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1200}, {'name': 'b', 'quantity': -1, 'unitAmount': 500}]
+          EUR | 1300    |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1200}], 'adjustments': [{'label': 'Fee', 'amount': 100}, {'label': 'VAT', 'amount': 79, 'included': true}]
+          EUR | 0       |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1190}], 'taxAmount': 190, 'adjustments': [{'label': 'Gift card', 'amount': -1190}]
+          EUR | 0       |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1190}], 'discountAmount': 1190
+          CHF | 1995    | -2   | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1997}]
+          IDR | 1000000 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 333300}]
+          SEK | 8000    | 40   | 'items': [{'name': 'a', 'quantity': 4, 'unitAmount': 1990}]
+          """)
+  void acceptsAmountsAsShopsComputeThem(String currency, long total, Long rounding, String parts) {
+    PlaceOrder request =
+        Requests.read(order(total, "'currency': '" + currency + "', " + parts), PlaceOrder.class);
 
-  static Stream<String> invalidData() {
-    return Stream.of(
-        "'text'",
-        "[1]",
-        "{'a': '\\u0000'}",
-        "{'\\u0000': 1}",
-        "{'a': ['\\ud83d']}",
-        "{'a': 1e999999}",
-        "{'a':".repeat(11) + 1 + "}".repeat(11),
-        "{'a': '" + "x".repeat(32 * 1024) + "'}");
+    assertThat(request.receipt().roundingAmount()).isEqualTo(rounding);
   }
 
   @ParameterizedTest
-  @MethodSource("invalidData")
-  void rejectsDataThatCouldNotBeStoredOrMailed(String data) {
-    assertThat(errors(1, "'data': " + data)).containsOnlyKeys("data");
+  @CsvSource({
+    "EUR, 3, 2279, 683600", "EUR, 3, 2279, 68", "EUR, 3, 2279, 6847", "EUR, 1, 1000, 1100",
+    "EUR, 1000, 1, 10", "IDR, 2, 4750000, 95000", "IDR, 2, 4750000, 9501000", "JPY, 1, 700, 710"
+  })
+  void rejectsADifferenceThatRoundingCannotExplain(
+      String currency, int quantity, long price, long total) {
+    String parts =
+        "'currency': '%s', 'items': [{'name': 'a', 'quantity': %s, 'unitAmount': %s}]"
+            .formatted(currency, quantity, price);
+
+    assertThat(errors(total, parts)).containsOnlyKeys("totalAmount");
   }
 
   @Test
   void acceptsAnIntegerAsOrderNumber() {
     assertThat(Requests.read(order(1, "'orderNumber': 1042"), PlaceOrder.class).orderNumber())
         .isEqualTo("1042");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "javascript:void(0)",
-        "tracking.example/1",
-        "https://",
-        "https://tracking.example/a b"
-      })
-  void trackingUrlMustBeAWebAddress(String url) {
-    assertThat(Requests.errors("{'reference': 'a', 'trackingUrl': '" + url + "'}", ShipOrder.class))
-        .containsOnlyKeys("trackingUrl");
-  }
-
-  private static String items(int count, String name) {
-    return "'items': " + Collections.nCopies(count, ITEM.replace("Kopi", name));
   }
 
   private static Map<String, String> errors(long total, String fields) {

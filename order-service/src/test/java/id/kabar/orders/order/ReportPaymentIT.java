@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
 
 /** {@code POST /payments}, and order numbers. */
 @WholeService
@@ -73,12 +74,15 @@ class ReportPaymentIT {
     String data =
         ", \"customerName\": \"Ani\", \"data\": {\"note\": \"%s\"}}".formatted("x".repeat(30_000));
 
-    Answer rejected = shop.post("/payments", plain.replace("}", data));
+    Answer paid = shop.post("/payments", plain.replace("}", data));
 
-    assertThat(rejected.status()).isEqualTo(400);
-    assertThat(rejected.fieldsAtFault()).containsExactly("data");
-    assertThat(shop.get("/orders/" + placed.text("id")).body()).isEqualTo(placed.body());
-    assertThat(shop.post("/payments", plain).status()).isEqualTo(201);
+    assertThat(paid.status()).isEqualTo(201);
+    assertThat(
+            paid.json().get("items").findValues("unitAmount").stream()
+                .mapToInt(JsonNode::asInt)
+                .sum())
+        .isEqualTo(500);
+    assertThat(shop.payloadOf(paid.text("id")).getBytes(UTF_8)).hasSizeLessThan(272 * 1024);
   }
 
   @Test

@@ -118,6 +118,35 @@ class ApiAccessIT {
   }
 
   @Test
+  void customerCannotUseTheShopsOptionsOrFillTheRejectedReports() {
+    String[] ani = of("ani@example.com");
+    String[] reader = token("orders:read orders:all", Map.of());
+    String order = "/orders/" + order("ani@example.com", ani).text("id");
+    String correction = "{\"customerEmail\": \"budi@example.com\"}";
+
+    assertThat(
+            List.of(
+                shop.post("/orders", Shop.ORDER.replace("}", ", \"payLater\": true}"), ani),
+                shop.post(order + "/pay", "{\"notify\": false}", ani),
+                shop.post(order + "/corrections", correction, ani),
+                shop.post(order + "/corrections", correction, reader),
+                shop.get("/corrected-orders", ani),
+                shop.get("/rejected-reports", ani)))
+        .extracting(Shop.Answer::status)
+        .containsOnly(403);
+    assertThat(shop.pay("01930000-0000-7000-8000-000000000001", ani).status()).isEqualTo(404);
+    assertThat(shop.post("/payments", "{}").status()).isEqualTo(401);
+    assertThat(shop.get("/rejected-reports", reader).text("open")).isEqualTo("0");
+    assertThat(
+            shop.post(
+                    order + "/corrections",
+                    correction,
+                    token("orders:correct orders:all", Map.of()))
+                .status())
+        .isEqualTo(201);
+  }
+
+  @Test
   void nobodyGetsAnothersAnswerUnderHisKey() {
     String[] ani = of("ani@two.example");
     String order = order("ani@two.example", ani).text("id");

@@ -1,0 +1,94 @@
+package id.kabar.orders.api;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads the numbers, identifiers and times of a request. Each method throws {@link InvalidValue}.
+ */
+final class ScalarFields {
+
+  // Checking thousands of decimal places for a fraction would be slow.
+  private static final int MAX_SCALE = 100;
+
+  private static final int QUANTITY_SCALE = 6;
+
+  /** Later than the zero times that databases and languages use for "never". */
+  private static final Instant EARLIEST = Instant.parse("1971-01-01T00:00:00Z");
+
+  /** Covers a shop that labels its local time as UTC. */
+  private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofDays(1);
+
+  private ScalarFields() {}
+
+  /** Order numbers and references are integers in many shops. */
+  static @Nullable String text(JsonNode node) {
+    require(node.isString() || node.isIntegralNumber(), "must be a string");
+    String text = TypedText.trimmed(node.asString());
+    return text.isEmpty() ? null : text;
+  }
+
+  /** 150000, 150000.0 and 1.5e5 are equal. */
+  static long amount(JsonNode node) {
+    String unit = "; amounts are in the currency's minor unit";
+    require(node.isNumber(), "must be a whole number without quotes" + unit);
+    BigDecimal value = clamped(node);
+    require(
+        value.scale() <= MAX_SCALE && value.stripTrailingZeros().scale() <= 0,
+        "must be a whole number" + unit);
+    return value.longValueExact();
+  }
+
+  /** Drops the noise of binary fractions, such as 0.30000000000000004. */
+  static BigDecimal quantity(JsonNode node) {
+    String rule = "must be a number without quotes, such as 2 or 0.75";
+    require(node.isNumber(), rule);
+    BigDecimal value = clamped(node);
+    require(Math.abs(value.scale()) <= MAX_SCALE, rule);
+    BigDecimal rounded = value.setScale(QUANTITY_SCALE, RoundingMode.HALF_UP).stripTrailingZeros();
+    return rounded.setScale(Math.max(0, rounded.scale()), RoundingMode.UNNECESSARY);
+  }
+
+  /** Values beyond a long are clamped, so that the field's constraint reports its range. */
+  private static BigDecimal clamped(JsonNode node) {
+    return node.decimalValue()
+        .min(BigDecimal.valueOf(Long.MAX_VALUE))
+        .max(BigDecimal.valueOf(Long.MIN_VALUE));
+  }
+
+  /** Reads the time of something that has happened, in PostgreSQL's precision. */
+  static @Nullable Instant pastTime(JsonNode node, Clock clock) {
+    String rule =
+        "must be a time with its offset, such as 2026-12-24T09:30:00+07:00 or 2026-12-24T02:30:00Z";
+    require(node.isString(), rule);
+    String text = text(node);
+    if (text == null) {
+      return null;
+    }
+    Instant time;
+    try {
+      // Also as SQL and PHP write it: 2026-12-24 09:30:00+07 and 2026-12-24T09:30:00+0700.
+      String iso = text.replaceFirst(" ", "T").replaceFirst(" ?([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
+      time = OffsetDateTime.parse(iso).toInstant();
+    } catch (DateTimeException e) {
+      throw new InvalidValue(rule);
+    }
+    require(time.isAfter(EARLIEST), "must be after 1970; omit it if the time is unknown");
+    require(time.isBefore(clock.instant().plus(MAX_CLOCK_DIFFERENCE)), "must not be in the future");
+    return time.truncatedTo(ChronoUnit.MICROS);
+  }
+
+  static void require(boolean condition, String rule) {
+    if (!condition) {
+      throw new InvalidValue(rule);
+    }
+  }
+}

@@ -1,0 +1,7 @@
+package id.kabar.orders.event;
+
+/** An event about one shipment. */
+public sealed interface ParcelEvent extends OrderEvent permits OrderShipped, OrderTrackingAdded {
+
+  Parcel parcel();
+}

@@ -1,0 +1,50 @@
+package id.kabar.orders.order;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+
+/** A request names something that is already recorded, but with other values. */
+final class Mismatch extends OrderRejection {
+
+  /** What the request conflicts with. */
+  enum Subject {
+    ORDER_NUMBER,
+    PAYMENT,
+    CUSTOMER,
+    REFERENCE
+  }
+
+  /** The message completes a sentence that starts with the field. */
+  record Difference(String field, String message) {
+
+    static Difference of(String field, Object given, Object recorded) {
+      return new Difference(field, "is " + given + ", but " + recorded + " is recorded");
+    }
+  }
+
+  final Subject subject;
+  final List<Difference> differences;
+
+  private Mismatch(Subject subject, String message, List<Difference> differences) {
+    super(message);
+    this.subject = subject;
+    this.differences = differences;
+  }
+
+  static Mismatch numberTaken() {
+    return new Mismatch(
+        Subject.ORDER_NUMBER,
+        "Another order has this orderNumber. Find it with GET /orders?orderNumber=, or pay it with POST /payments.",
+        List.of());
+  }
+
+  /** Throws unless the list is empty. */
+  static void requireNone(Subject subject, String summary, List<Difference> differences) {
+    if (!differences.isEmpty()) {
+      String list =
+          differences.stream().map(it -> it.field() + " " + it.message()).collect(joining("; "));
+      throw new Mismatch(subject, summary + ": " + list + ". Nothing was changed.", differences);
+    }
+  }
+}

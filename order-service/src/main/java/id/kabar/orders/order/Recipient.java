@@ -1,0 +1,44 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.customer.EmailAddress;
+import jakarta.persistence.Embeddable;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The address of an order, and the addresses that it had before corrections, oldest first. */
+@Embeddable
+record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
+
+  EmailAddress current() {
+    return new EmailAddress(customerEmail);
+  }
+
+  EmailAddress original() {
+    return all().findFirst().orElseThrow();
+  }
+
+  boolean isErased() {
+    return current().equals(EmailAddress.ERASED);
+  }
+
+  /** An erased order matches every address, so that a repeated request stays harmless. */
+  boolean matches(EmailAddress address) {
+    return isErased() || all().anyMatch(address::isSameMailbox);
+  }
+
+  Recipient correctedTo(EmailAddress address) {
+    return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList());
+  }
+
+  private Stream<EmailAddress> all() {
+    return Stream.concat(
+            Stream.ofNullable(formerEmails).flatMap(List::stream), Stream.of(customerEmail))
+        .map(EmailAddress::new);
+  }
+
+  @Override
+  public String toString() {
+    return "(a recipient)";
+  }
+}

@@ -1,0 +1,103 @@
+package id.kabar.orders.receipt;
+
+import id.kabar.orders.api.Fields;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the parts of a receipt with its total. Without items, the subtotal is what remains. */
+record Sum(Receipt parts, long total, Rounding rounding) {
+
+  /** As reported, or else the reading that comes closer to the total. */
+  boolean taxIncluded() {
+    Boolean reported = parts.taxIncluded();
+    return reported != null
+        ? reported
+        : difference(true).abs().compareTo(difference(false).abs()) < 0;
+  }
+
+  @Nullable Long roundingAmount() {
+    long difference = difference(taxIncluded()).longValue();
+    return difference == 0 ? null : difference;
+  }
+
+  void check(Fields fields) {
+    long tax = orZero(parts.taxAmount());
+    if (!Boolean.FALSE.equals(parts.taxIncluded())
+        && BigInteger.valueOf(tax).compareTo(totalBeforeDeductions()) > 0) {
+      fields.reject("taxAmount", "must not exceed totalAmount before the discount");
+    } else if (!addsUp()) {
+      fields.reject("totalAmount", describe());
+    }
+  }
+
+  private boolean addsUp() {
+    BigInteger difference = difference(taxIncluded());
+    List<Item> items = parts.items();
+    if (difference.signum() == 0 || items == null) {
+      return difference.signum() == 0;
+    }
+    LongStream charges =
+        LongStream.of(
+            orZero(parts.shippingAmount()),
+            taxIncluded() ? 0 : orZero(parts.taxAmount()),
+            orZero(parts.discountAmount()));
+    LongStream rounded = LongStream.concat(charges, adjustments()).filter(amount -> amount != 0);
+    return rounding.explains(difference, items, LongStream.concat(LongStream.of(total), rounded));
+  }
+
+  private BigInteger difference(boolean taxIncluded) {
+    BigInteger difference = BigInteger.valueOf(total).subtract(sum(taxIncluded));
+    return parts.items() == null ? difference.min(BigInteger.ZERO) : difference;
+  }
+
+  private BigInteger sum(boolean taxIncluded) {
+    long charges =
+        orZero(parts.shippingAmount())
+            + (taxIncluded ? 0 : orZero(parts.taxAmount()))
+            - orZero(parts.discountAmount())
+            + adjustments().sum();
+    return Items.sum(parts.items()).add(BigInteger.valueOf(charges));
+  }
+
+  /** An order that a gift card pays has the total 0, and still has tax. */
+  private BigInteger totalBeforeDeductions() {
+    long deducted =
+        orZero(parts.discountAmount()) - adjustments().filter(amount -> amount < 0).sum();
+    List<Item> vouchers =
+        Stream.ofNullable(parts.items())
+            .flatMap(List::stream)
+            .filter(item -> item.amount().signum() < 0)
+            .toList();
+    return BigInteger.valueOf(total + deducted).subtract(Items.sum(vouchers));
+  }
+
+  private LongStream adjustments() {
+    return Stream.ofNullable(parts.adjustments())
+        .flatMap(List::stream)
+        .mapToLong(Adjustment::added);
+  }
+
+  private String describe() {
+    boolean included = Boolean.TRUE.equals(parts.taxIncluded());
+    long tax = orZero(parts.taxAmount());
+    return "is %s, but items %s + shippingAmount %s%s - discountAmount %s%s = %s%s"
+        .formatted(
+            total,
+            Items.sum(parts.items()),
+            orZero(parts.shippingAmount()),
+            included ? "" : " + taxAmount " + tax,
+            orZero(parts.discountAmount()),
+            parts.adjustments() == null ? "" : " + adjustments " + adjustments().sum(),
+            sum(included),
+            parts.taxIncluded() == null && tax > 0
+                ? " (" + sum(true) + " if the prices include tax)"
+                : "");
+  }
+
+  private static long orZero(@Nullable Long amount) {
+    return amount == null ? 0 : amount;
+  }
+}

@@ -1,0 +1,28 @@
+package id.kabar.orders.rejection;
+
+import id.kabar.orders.api.InvalidField;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A report that was rejected, with the problem of its latest attempt. It has no personal data.
+ *
+ * @param kind payment, refund, shipment, or order for an order with payLater
+ * @param orderId set if the request's path had one
+ * @param reference of a refund or shipment
+ */
+public record RejectedReport(
+    long id,
+    String kind,
+    @Nullable UUID orderId,
+    @Nullable String orderNumber,
+    @Nullable String reference,
+    int attempts,
+    Instant firstAt,
+    Instant lastAt,
+    int status,
+    String type,
+    String detail,
+    List<InvalidField> errors) {}

@@ -1,0 +1,75 @@
+package id.kabar.orders.rejection;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.api.TypedText;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.security.Principal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lists rejected reports, and lets an operator dismiss one. */
+@RestController
+@RequestMapping(path = "/rejected-reports", produces = MediaType.APPLICATION_JSON_VALUE)
+class RejectedReportController {
+
+  private static final Logger log = LoggerFactory.getLogger(RejectedReportController.class);
+
+  @Schema(name = "RejectedReportList")
+  record Listing(
+      @Schema(description = "The number of all open reports") int open,
+      @Schema(description = "The newest 100") List<RejectedReport> reports) {}
+
+  private final RejectedReports reports;
+
+  RejectedReportController(RejectedReports reports) {
+    this.reports = reports;
+  }
+
+  @Tag(name = "orders")
+  @Operation(summary = "List the reports that were rejected and not repeated successfully")
+  @ApiResponse(responseCode = "200", description = "The open reports")
+  @GetMapping
+  Listing listRejectedReports(@RequestParam(required = false) @Nullable String orderNumber) {
+    if (orderNumber != null && orderNumber.indexOf(0) >= 0) {
+      throw new InvalidRequest(
+          List.of(new InvalidField("orderNumber", "must not contain NUL characters")));
+    }
+    return new Listing(
+        reports.count(),
+        orderNumber == null ? reports.newest() : reports.ofNumber(TypedText.trimmed(orderNumber)));
+  }
+
+  @Tag(name = "operators")
+  @Operation(summary = "Dismiss a rejected report", description = "Requires operator credentials.")
+  @ApiResponse(responseCode = "200", description = "The dismissed report")
+  @ApiResponse(responseCode = "404", description = "No open report has this id")
+  @PostMapping("/{id}/dismiss")
+  RejectedReport dismissRejectedReport(@PathVariable long id, Principal operator) {
+    RejectedReport report =
+        reports
+            .dismiss(id)
+            .orElseThrow(
+                () ->
+                    Problem.NOT_FOUND.exception("No open rejected report has the id " + id + "."));
+    log.info(
+        "Operator {} dismissed the rejected {} report of order {}",
+        operator.getName(),
+        report.kind(),
+        report.orderNumber() == null ? report.orderId() : report.orderNumber());
+    return report;
+  }
+}

@@ -1,0 +1,127 @@
+package id.kabar.orders.rejection;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The open rejected reports: at most 10,000, for at most 30 days. */
+@Component
+public class RejectedReports {
+
+  private static final Logger log = LoggerFactory.getLogger(RejectedReports.class);
+
+  private static final int MAX_KEPT = 10_000;
+  private static final int MAX_LISTED = 100;
+  private static final Duration RETENTION = Duration.ofDays(30);
+
+  private final JdbcClient jdbc;
+  private volatile double sampledCount = Double.NaN;
+
+  RejectedReports(JdbcClient jdbc, MeterRegistry meters) {
+    this.jdbc = jdbc;
+    Gauge.builder("orders.rejected.reports", () -> sampledCount)
+        .description("Rejected reports that were neither repeated successfully nor dismissed")
+        .register(meters);
+  }
+
+  void add(Report report, Rejection rejection) {
+    statement(RejectedReportSql.RECORD, report)
+        .param("problem", JsonMapper.shared().writeValueAsString(rejection))
+        .update();
+  }
+
+  void resolve(Report accepted) {
+    statement(RejectedReportSql.RESOLVE, accepted).update();
+  }
+
+  Optional<RejectedReport> dismiss(long id) {
+    return jdbc.sql(RejectedReportSql.DISMISS)
+        .param("id", id)
+        .query(RejectedReports::read)
+        .optional();
+  }
+
+  /** The newest first. */
+  public List<RejectedReport> ofOrder(UUID id, @Nullable String number) {
+    return ofNumber(number == null ? id.toString() : number);
+  }
+
+  List<RejectedReport> ofNumber(String number) {
+    return jdbc.sql(RejectedReportSql.OF_ORDER)
+        .param("order", number)
+        .param("limit", MAX_LISTED)
+        .query(RejectedReports::read)
+        .list();
+  }
+
+  List<RejectedReport> newest() {
+    return jdbc.sql(RejectedReportSql.NEWEST)
+        .param("limit", MAX_LISTED)
+        .query(RejectedReports::read)
+        .list();
+  }
+
+  int count() {
+    return jdbc.sql(RejectedReportSql.COUNT).query(Integer.class).single();
+  }
+
+  @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
+  void pruneAndSample() {
+    try {
+      int pruned =
+          jdbc.sql(RejectedReportSql.PRUNE)
+              .param("retention", RETENTION.toString())
+              .param("limit", MAX_KEPT)
+              .update();
+      if (pruned > 0) {
+        log.warn("Deleted {} rejected reports that were too old or too many", pruned);
+      }
+      sampledCount = count();
+    } catch (DataAccessException e) {
+      if (!Double.isNaN(sampledCount)) {
+        log.warn("Failed to count the rejected reports: {}", e.getMostSpecificCause().getMessage());
+      }
+      sampledCount = Double.NaN;
+    }
+  }
+
+  private JdbcClient.StatementSpec statement(String sql, Report report) {
+    return jdbc.sql(sql)
+        .param("kind", report.kind())
+        .param("order", report.orderId())
+        .param("number", report.orderNumber())
+        .param("reference", report.reference());
+  }
+
+  private static RejectedReport read(ResultSet row, int number) throws SQLException {
+    Rejection problem = JsonMapper.shared().readValue(row.getString("problem"), Rejection.class);
+    return new RejectedReport(
+        row.getLong("id"),
+        row.getString("kind"),
+        row.getObject("order_id", UUID.class),
+        row.getString("order_number"),
+        row.getString("reference"),
+        row.getInt("attempts"),
+        row.getObject("first_at", OffsetDateTime.class).toInstant(),
+        row.getObject("last_at", OffsetDateTime.class).toInstant(),
+        problem.status(),
+        problem.type(),
+        problem.describe(),
+        problem.errors());
+  }
+}

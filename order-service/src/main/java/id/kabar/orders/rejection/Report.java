@@ -1,0 +1,83 @@
+package id.kabar.orders.rejection;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.api.TypedText;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What a request reports, as far as its path and a possibly malformed body reveal it. */
+record Report(
+    String kind, @Nullable UUID orderId, @Nullable String orderNumber, @Nullable String reference) {
+
+  private static final Pattern PATH =
+      Pattern.compile(
+          "/orders|/(payment|refund|shipment)s|/orders/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(?:pay|(refund|shipment)s)");
+
+  private static final Set<String> FIELDS = Set.of("orderNumber", "reference", "payLater");
+
+  /** The identifiers that the API accepts; any other text may be personal, or unfit for a log. */
+  private static final Pattern IDENTIFIER =
+      Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,100}");
+
+  static boolean isPossibleAt(String path) {
+    return PATH.matcher(path).matches();
+  }
+
+  /** Returns nothing for a request that would cause no email. */
+  static Optional<Report> of(String path, byte[] body) {
+    Matcher route = PATH.matcher(path);
+    Map<String, String> fields = topLevelFields(body);
+    if (!route.matches()
+        || (path.equals("/orders") && "false".equals(fields.getOrDefault("payLater", "false")))) {
+      return Optional.empty();
+    }
+    String id = route.group(2);
+    String kind =
+        id == null
+            ? requireNonNullElse(route.group(1), "order")
+            : requireNonNullElse(route.group(3), "payment");
+    return Optional.of(
+        id == null
+            ? new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields))
+            : new Report(kind, UUID.fromString(id), null, referenceOf(kind, fields)));
+  }
+
+  private static @Nullable String referenceOf(String kind, Map<String, String> fields) {
+    return kind.equals("refund") || kind.equals("shipment") ? fields.get("reference") : null;
+  }
+
+  /** Reads up to the first syntax error, because a malformed report often still has its number. */
+  private static Map<String, String> topLevelFields(byte[] body) {
+    Map<String, String> fields = new HashMap<>();
+    try (JsonParser parser = JsonMapper.shared().createParser(body)) {
+      parser.nextToken();
+      for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+        JsonToken value = parser.nextToken();
+        if (FIELDS.contains(name)
+            && value != null
+            && value.isScalarValue()
+            && value != JsonToken.VALUE_NULL) {
+          String text = TypedText.trimmed(parser.getString());
+          if (IDENTIFIER.matcher(text).matches()) {
+            fields.put(name, text);
+          }
+        }
+        parser.skipChildren();
+      }
+      return fields;
+    } catch (JacksonException malformed) {
+      return fields;
+    }
+  }
+}

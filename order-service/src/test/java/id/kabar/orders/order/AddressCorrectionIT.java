@@ -1,0 +1,116 @@
+package id.kabar.orders.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.WholeService;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+
+@WholeService
+class AddressCorrectionIT {
+
+  @Autowired Shop shop;
+
+  private final String number = "INV/" + UUID.randomUUID();
+  private final String wrong = "wrong-" + UUID.randomUUID() + "@example.com";
+  private final String right = "right-" + UUID.randomUUID() + "@example.com";
+  private String id;
+
+  @BeforeEach
+  void payWithTheWrongAddress() {
+    id = pay(wrong).text("id");
+  }
+
+  @Test
+  void laterEventsHaveTheNewAddressAndTheCorrectionIsAuditedOnce() {
+    String since = shop.get("/corrected-orders").text("next");
+
+    assertThat(List.of(correct(right), correct(right)))
+        .extracting(Answer::status)
+        .containsExactly(201, 200);
+
+    shop.report(
+        "/shipments",
+        "{'orderNumber': '%s', 'reference': '1', 'customerEmail': '%s'}",
+        number,
+        wrong);
+    assertThat(shop.inOutbox(id, "customerEmail")).containsExactly(wrong, right);
+    assertThat(
+            shop.get("/orders/" + id + "/events")
+                .json()
+                .get("corrections")
+                .findValuesAsString("requestedBy"))
+        .containsExactly("sari");
+    assertThat(shop.get("/corrected-orders?since=" + since).body()).contains(id);
+    assertThat(shop.get("/orders?customerEmail=" + wrong).json().get("orders")).isEmpty();
+  }
+
+  @Test
+  void paymentCanBeRepeatedWithEveryAddressThatTheOrderHad() {
+    correct("second@example.com");
+    correct(right);
+
+    assertThat(List.of(wrong, "second@example.com", right, "other@example.com"))
+        .map(address -> pay(address).status())
+        .containsExactly(200, 200, 200, 409);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void erasureOfEitherAddressRemovesBothAndAllDetails(boolean byFormer) {
+    correct(right);
+    String details = "'items': [{'name': '%2$s', 'quantity': 1}], 'data': {'a': '%2$s'}}";
+    shop.report(
+        "/refunds",
+        "{'orderNumber': '%s', 'reference': '1', 'amount': 1, " + details,
+        number,
+        right);
+    shop.report("/shipments", "{'orderNumber': '%s', 'reference': '1', " + details, number, right);
+    shop.report(
+        "/shipments",
+        "{'orderNumber': '%s', 'reference': '1', 'trackingNumber': '%s'}",
+        number,
+        right);
+    String requested = byFormer ? wrong : right;
+
+    Answer erased = shop.post("/erasures", "{\"address\": \"" + requested + "\"}", Shop.operator());
+
+    assertThat(erased.text("orderIds/0")).isEqualTo(id);
+    assertThat(erased.body())
+        .as("the other address may have orders of its own")
+        .doesNotContain(byFormer ? right : wrong);
+    assertThat(List.of(wrong, right)).flatMap(shop.database()::columnsWith).isEmpty();
+    assertThat(correct(right).type()).isEqualTo("customer-erased");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nobody", "erased@kabar.invalid", "a@b.co, c@d.co"})
+  void rejectsWhatIsNoCustomersAddress(String address) {
+    assertThat(correct(address).fieldsAtFault()).containsExactly("customerEmail");
+  }
+
+  private Answer pay(String address) {
+    return shop.report(
+        "/payments",
+        "{'orderNumber': '%s', 'customerEmail': '%s', 'totalAmount': 5, 'adjustments': [{'label': '%2$s', 'amount': 1}],"
+            + " 'items': [{'name': '%2$s', 'quantity': 0.5, 'unitAmount': 8}]}",
+        number,
+        address);
+  }
+
+  private Answer correct(String address) {
+    return shop.report(
+        "/corrections",
+        "{'orderNumber': '%s', 'customerEmail': '%s', 'requestedBy': 'sari', 'reason': 'not %s'}",
+        number,
+        address,
+        wrong);
+  }
+}

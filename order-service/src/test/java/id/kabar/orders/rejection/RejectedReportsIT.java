@@ -1,0 +1,126 @@
+package id.kabar.orders.rejection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.JsonNode;
+
+@WholeService
+@ExtendWith(OutputCaptureExtension.class)
+class RejectedReportsIT {
+
+  private static final String PAYMENT =
+      "{'orderNumber': '%s', 'customerEmail': 'hidden@example.com', 'totalAmount': %s}";
+
+  @Autowired Shop shop;
+
+  private final String number = "INV/" + UUID.randomUUID();
+
+  @Autowired RejectedReports reports;
+
+  @Test
+  void rejectedPaymentIsLoggedAndKeptWithoutPersonalDataUntilItSucceeds(CapturedOutput log) {
+    String invalid = PAYMENT.formatted(number, "-1, 'hidden@example.com': 1").replace('\'', '"');
+    shop.post("/payments", invalid);
+    shop.post("/payments", invalid, "Idempotency-Key", number); // its transaction is rolled back
+
+    assertThat(open())
+        .singleElement()
+        .asString()
+        .contains("\"attempts\":2", "totalAmount must be at least 0");
+    assertThat(log.getAll())
+        .contains("Rejected the payment report of order " + number)
+        .doesNotContain("hidden");
+    assertThat(shop.database().columnsWith("hidden"))
+        .noneMatch(column -> column.contains("rejected_report"));
+
+    shop.report("/payments", PAYMENT, number, 1);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
+  void shipmentIsResolvedOnlyByItsOwnReferenceWhicheverRouteReportsIt() {
+    shop.report("/shipments", "{'orderNumber': '%s', 'reference': 'A'}", number);
+    String id = shop.report("/payments", PAYMENT, number, 1).text("id");
+    shop.report(
+        "/orders/" + id + "/shipments", "{'reference': 'B', 'customerEmail': 'other@example.com'}");
+    assertThat(
+            shop.get("/orders/" + id + "/events")
+                .json()
+                .get("rejectedReports")
+                .findValuesAsString("status"))
+        .containsExactly("409", "404");
+
+    shop.report("/orders/" + id + "/shipments", "{'reference': 'A'}");
+    assertThat(open().findValuesAsString("reference")).containsExactly("B");
+
+    shop.report("/shipments", "{'orderNumber': '%s', 'reference': 'B'}", number);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
+  void malformedAndOversizedReportsAreKept() {
+    shop.report("/refunds", "{'orderNumber': '%s', 'amount': 1,,", number);
+    shop.post("/shipments", " ".repeat(512 * 1024 + 1));
+
+    assertThat(open().findValuesAsString("type"))
+        .singleElement()
+        .asString()
+        .endsWith("malformed-json");
+    assertThat(shop.get("/rejected-reports").text("reports/0/type")).endsWith("body-too-large");
+  }
+
+  @Test
+  void requestsThatCostNoEmailAreNotKept() {
+    shop.report("/orders", PAYMENT, number, -1);
+    String id = shop.report("/payments", PAYMENT, number, 1).text("id");
+
+    assertThat(shop.pay(id).status()).isEqualTo(409);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
+  void onlyAnOperatorDismissesAReport() {
+    shop.report("/orders", PAYMENT, number, "-1, 'payLater': true");
+    String path = "/rejected-reports/" + open().get(0).get("id") + "/dismiss";
+
+    assertThat(shop.post(path, "").status()).isEqualTo(401);
+    assertThat(shop.post(path, "", Shop.operator()).text("kind")).isEqualTo("order");
+    assertThat(shop.post(path, "", Shop.operator()).status()).isEqualTo(404);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
+  void reportsAreBoundedInAgeAndNumberAndCounted() {
+    shop.report("/payments", PAYMENT, number, -1);
+    shop.sql().update("update rejected_report set last_at = now() - interval '31 days'");
+    reports.pruneAndSample();
+    assertThat(open()).isEmpty();
+
+    shop.sql()
+        .update(
+            "insert into rejected_report (kind, order_number, problem) select 'payment', n::text, '{}' from generate_series(1, 10010) n");
+    try {
+      reports.pruneAndSample();
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(shop.manage("/actuator/prometheus").body())
+                      .contains("orders_rejected_reports 10000.0"));
+    } finally {
+      shop.sql().update("delete from rejected_report");
+    }
+  }
+
+  private JsonNode open() {
+    return shop.get("/rejected-reports?orderNumber=" + number).json().get("reports");
+  }
+}
