@@ -112,6 +112,7 @@ document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby=
     <p id="act-text"></p>
     <ul id="act-refusals" class="refusals"></ul>
     <label class="wide" id="act-to-label">Different address (optional) <input id="act-to" type="text" inputmode="email" spellcheck="false" autocomplete="off"></label>
+    <label class="wide check" id="act-correct-label"><input id="act-correct" type="checkbox"> Also send this order’s other emails to that address</label>
     <label class="wide" id="act-reason-label"><span></span> <input id="act-reason" type="text" maxlength="500" autocomplete="off"></label>
     <label id="act-rate-label">Emails per second <input id="act-rate" type="number" min="1" max="500"></label>
     <p id="act-problem" class="problem" role="alert" hidden></p>
@@ -131,6 +132,8 @@ function confirmAction({ title, text, refusals = {}, to = false, reason = null, 
   byId('act-refusals').replaceChildren(...Object.entries(refusals).map(
       ([why, count]) => element('li', '', `${count.toLocaleString()} skipped: ${inWords(why)}`)));
   byId('act-to-label').hidden = !to;
+  byId('act-correct-label').hidden = true;
+  byId('act-correct').checked = true;
   byId('act-reason-label').hidden = reason === null;
   byId('act-reason').required = reason === 'required';
   byId('act-reason-label').firstChild.textContent = 'Reason for the audit log' + (reason === 'required' ? '' : ' (optional)');
@@ -142,10 +145,12 @@ function confirmAction({ title, text, refusals = {}, to = false, reason = null, 
   byId('act-do').className = danger ? 'danger' : 'main';
   byId('act-do').disabled = none;
   const valueOf = id => byId(id).value.trim() || undefined;
-  confirmed = () => run({ reason: valueOf('act-reason'), perSecond: Number(valueOf('act-rate')), to: valueOf('act-to') });
+  confirmed = () => run({ reason: valueOf('act-reason'), perSecond: Number(valueOf('act-rate')), to: valueOf('act-to'),
+    correctAddress: valueOf('act-to') && byId('act-correct').checked });
   byId('act').showModal();
 }
 
+byId('act-to').addEventListener('input', event => byId('act-correct-label').hidden = !event.target.value.trim());
 byId('act-cancel').addEventListener('click', () => byId('act').close());
 byId('act-form').addEventListener('submit', async event => {
   event.preventDefault();

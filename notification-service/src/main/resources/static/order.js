@@ -15,8 +15,8 @@ const EMAIL_STATES = {
   ERASED: ['plain', () => 'was not sent, because the customer’s data was erased'],
 };
 const STEP_TONES = {
-  ACCEPTED: 'good', CONFIRMED: 'good', DELIVERED: 'good', SENT_AGAIN: 'act', OPERATED: 'act',
-  FAILED: 'bad', GIVEN_UP: 'bad', BOUNCED: 'bad', COMPLAINED: 'bad', DELAYED: 'bad', NOT_SENT: 'bad',
+  ACCEPTED: 'good', CONFIRMED: 'good', DELIVERED: 'good', SENT_AGAIN: 'act', OPERATED: 'act', ADDRESS_CORRECTED: 'act',
+  REPORT_REJECTED: 'bad', FAILED: 'bad', GIVEN_UP: 'bad', BOUNCED: 'bad', COMPLAINED: 'bad', DELAYED: 'bad', NOT_SENT: 'bad',
 };
 
 /** ISO 4217 minor units other than two. Intl differs from it, for example for IDR. */
@@ -66,6 +66,12 @@ function emailRow(order, email) {
   return element('li', 'head', status, actions);
 }
 
+function rejectedReport({ id, kind, orderNumber, orderId, lastAt, detail }) {
+  const order = orderNumber ?? orderId;
+  return element('li', '', `Rejected report ${id}: the ${kind} of `, order ? link(order, '#' + encodeURIComponent(order)) : 'an unknown order',
+      ', ', time(lastAt), `: ${detail}`);
+}
+
 function showHistory(order) {
   const suffix = id => {
     const email = id && order.emails.length > 1 && order.emails.find(each => each.id === id);
@@ -100,12 +106,14 @@ function hideOrder() {
   byId('order').hidden = byId('preview').hidden = true;
 }
 
+const corrections = order => order.steps.filter(step => step.step === 'ADDRESS_CORRECTED').length;
+
 /** Keeps an address that was revealed: requesting it again would add an audit record. */
 async function refreshOrder() {
   const before = shownOrder;
   if (!before) return;
   const order = await request('GET', `/orders/${before.orderId}`);
-  if (shownOrder === before) showOrder({ ...order, customer: before.customer ?? order.customer });
+  if (shownOrder === before) showOrder({ ...order, customer: corrections(order) === corrections(before) ? before.customer ?? order.customer : order.customer });
 }
 
 function preview(order, email, name) {
@@ -139,7 +147,7 @@ function resend(order, email, name) {
   const key = randomKey(); // a second click or a retry sends no second email
   confirmAction({
     title: `Resend the ${name}?`, text: 'The customer gets a new email, even if the first one arrived.', label: 'Resend', to: true, reason: 'required',
-    run: ({ reason, to }) => request('POST', `/orders/${order.orderId}/emails`, { key, reason, to, email: email.id }),
+    run: ({ reason, to, correctAddress }) => request('POST', `/orders/${order.orderId}/emails`, { key, reason, to, correctAddress, email: email.id }),
   });
 }
 

@@ -75,11 +75,12 @@ function showDeadLetterCounts(causes) {
   if (open.length === 0) byId('causes').append(element('li', 'soft', 'None.'));
 }
 
-function reconciliationState({ state, problem, balance, coveredFrom }) {
+function reconciliationState({ state, problem, balance, coveredFrom, rejectedReports }) {
   if (state === 'DISABLED') return ['wait', problem];
   if (state === 'FAILING') return ['bad', `Reconciliation cannot run: ${problem}`];
   if (state === 'STARTING') return ['wait', 'Reconciliation is starting.'];
   if (balance.missing > 0) return ['bad', `${plural(balance.missing, 'event')} missing.`];
+  if (rejectedReports?.open > 0) return ['bad', `No event is missing, but Kabar rejected ${plural(rejectedReports.open, 'report')} from the shop, which caused no email.`];
   const recovered = balance.recovered ? `; ${plural(balance.recovered, 'lost event')} recovered automatically` : '';
   return ['good', `Every event is accounted for${recovered}. Coverage starts ${formatTime(coveredFrom)}.`];
 }
@@ -100,6 +101,7 @@ async function refreshBalance() {
     for (const cell of byId('balance').querySelectorAll('dd')) cell.textContent = report.balance?.[cell.dataset.count].toLocaleString();
     byId('missing').replaceChildren(...(report.missingEvents ?? []).map(event =>
         element('li', '', 'Missing: the event of ', time(event.occurredAt), ' in order ', link(event.orderId, '#' + event.orderId))));
+    byId('rejected').replaceChildren(...(report.rejectedReports?.reports ?? []).map(rejectedReport));
   } catch (problem) {
     showState('reconciliation', 'bad', `Failed to load the balance: ${problem.message}`);
     byId('balance').hidden = true;

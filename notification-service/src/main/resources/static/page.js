@@ -5,7 +5,7 @@ let latestSearch = 0;
 
 /** An order number is free text, so it may look like an ID or an address. */
 async function findOrders(query) {
-  const by = async field => (await request('GET', '/orders?' + new URLSearchParams({ [field]: query }))).orders;
+  const by = field => request('GET', '/orders?' + new URLSearchParams({ [field]: query }));
   if (UUID.test(query)) {
     try {
       return { order: await request('GET', `/orders/${query}`) };
@@ -13,10 +13,10 @@ async function findOrders(query) {
       if (problem.status !== 404) throw problem;
     }
   }
-  const ofCustomer = /^\S+@\S+\.\S+$/.test(query) ? await by('customer') : [];
+  const ofCustomer = /^\S+@\S+\.\S+$/.test(query) ? (await by('customer')).orders : [];
   if (ofCustomer.length > 0) return { orders: ofCustomer };
-  const [numbered] = await by('orderNumber');
-  return numbered ? { order: await request('GET', `/orders/${numbered.id}`) } : {};
+  const { orders: [numbered], rejectedReports } = await by('orderNumber');
+  return numbered ? { order: await request('GET', `/orders/${numbered.id}`) } : { rejectedReports };
 }
 
 async function search(query) {
@@ -24,7 +24,7 @@ async function search(query) {
   notify('');
   hideOrder();
   byId('orders').replaceChildren();
-  const { order, orders } = await findOrders(query);
+  const { order, orders, rejectedReports } = await findOrders(query);
   if (current !== latestSearch) return;
   if (order) {
     showOrder(order);
@@ -34,6 +34,9 @@ async function search(query) {
         [each.orderNumber ?? each.id, amountOf(each), inWords(each.status), formatTime(each.createdAt)].filter(Boolean).join(' · '),
         () => navigate(each.id)))));
     byId('orders').querySelector('button').focus();
+  } else if (rejectedReports?.length) {
+    notify(`Kabar rejected the shop’s report of order “${query}”, so no email was sent.`, true);
+    byId('orders').append(...rejectedReports.map(rejectedReport));
   } else {
     notify(`No order matches “${query}”.`, true);
   }

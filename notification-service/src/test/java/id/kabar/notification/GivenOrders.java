@@ -4,13 +4,18 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.serverError;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.content.EmailKinds;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +34,42 @@ final class GivenOrders {
   GivenOrders() {
     server.start();
     server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
+    server.stubFor(post(urlPathMatching("/orders/.*/corrections")).willReturn(okJson("{}")));
+  }
+
+  /** The shop has corrected this order's address; no other order is listed as corrected. */
+  void corrected(UUID order, String address) {
+    answers(order + "/customer", "{\"customerEmail\":\"%s\"}".formatted(address));
+    server.stubFor(
+        get(urlPathEqualTo("/corrected-orders"))
+            .willReturn(
+                okJson("{\"orderIds\":[\"%s\"],\"next\":\"%s\"}".formatted(order, Instant.now()))));
+  }
+
+  /** The payment of this number was rejected, so it has no order. */
+  void rejected(String number) {
+    String reports =
+        """
+        {"open":1,"reports":[{"id":7,"kind":"payment","orderNumber":"%s","attempts":1,"status":400,
+         "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"totalAmount is required"}]}
+        """
+            .formatted(number);
+    server.stubFor(get("/rejected-reports").willReturn(okJson(reports)));
+    for (var each : Map.of("/rejected-reports", reports, "/orders", "{\"orders\":[]}").entrySet()) {
+      server.stubFor(
+          get(urlPathEqualTo(each.getKey()))
+              .withQueryParam("orderNumber", equalTo(number))
+              .willReturn(okJson(each.getValue())));
+    }
+  }
+
+  /** The bodies of the requests to correct this order. */
+  List<String> correctionsOf(UUID order) {
+    return server
+        .findAll(postRequestedFor(urlPathEqualTo("/orders/" + order + "/corrections")))
+        .stream()
+        .map(LoggedRequest::getBodyAsString)
+        .toList();
   }
 
   String url() {

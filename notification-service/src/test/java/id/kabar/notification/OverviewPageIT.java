@@ -54,6 +54,18 @@ class OverviewPageIT extends ServiceWithWebhooks {
     eventually().until(() -> browser.text("#order-history").split("accepted by", -1).length == 3);
     assertThat(letterOf(event)).isEqualTo("RESOLVED BOUNCED");
     browser.shows("#emails", "The resent receipt was sent");
+    assertThat(ORDERS.correctionsOf(order)).singleElement().asString().contains("siti@neu.example");
+  }
+
+  @Test
+  void rejectedPaymentIsShownBesideTheBalanceAndFoundByItsNumber() {
+    ORDERS.rejected("<b>INV/404");
+    browser.open("http://localhost:" + port + "/", "operator", "secret");
+
+    browser.shows("#rejected", "the payment of <b>INV/404");
+    browser.click("#rejected a");
+
+    browser.shows("#orders", "totalAmount is required");
   }
 
   @Test

@@ -11,7 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param shop The shop as the built-in templates show it.
  * @param replyTo Address for the Reply-To header, with an optional display name. Defaults to the
  *     support address.
- * @param kinds Settings per kind of email: receipt, refund, shipment or cancellation.
+ * @param kinds Settings per kind of email: confirmation, receipt, refund, shipment, tracking or
+ *     cancellation.
  */
 @ConfigurationProperties("email")
 record ContentSettings(

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.customers.CorrectedOrders;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.provider.Email;
@@ -9,18 +10,24 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns a queued event into its email, fetching personal fields that the event does not carry. */
+/**
+ * Turns a queued event into its email, fetching personal fields that the event does not carry, and
+ * an address that was corrected since.
+ */
 @Component
 public class EmailComposer {
 
   private final EmailKinds kinds;
   private final EmailRenderer renderer;
   private final OrderService orders;
+  private final CorrectedOrders corrected;
 
-  EmailComposer(EmailKinds kinds, EmailRenderer renderer, OrderService orders) {
+  EmailComposer(
+      EmailKinds kinds, EmailRenderer renderer, OrderService orders, CorrectedOrders corrected) {
     this.kinds = kinds;
     this.renderer = renderer;
     this.orders = orders;
+    this.corrected = corrected;
   }
 
   /**
@@ -43,6 +50,12 @@ public class EmailComposer {
               .map(event::id)
               .orElse(envelope.eventId());
       json.setAll(orders.personalFields(envelope.orderId(), original));
+    } else if (!event.address("customerEmail").equals(OrderService.ERASED)
+        && !event.has(EmailKinds.OTHER_RECIPIENT)
+        && corrected.contains(envelope.orderId())) {
+      json.set(
+          "customerEmail",
+          orders.personalFields(envelope.orderId(), envelope.eventId()).path("customerEmail"));
     }
     return event.address("customerEmail").equals(OrderService.ERASED)
         ? Optional.empty()

@@ -159,7 +159,7 @@ class EmailController {
     templates.reload(); // show a file that was saved a moment ago
     try {
       var data = new EventData(event);
-      TemplateVariables.requireValidItems(data);
+      ItemVariables.requireValid(data);
       return renderer.render(kind, data);
     } catch (UnreadableRecord | RenderFailed e) {
       throw Problems.badRequest("Cannot render the " + kind.name() + " email: " + e.getMessage());

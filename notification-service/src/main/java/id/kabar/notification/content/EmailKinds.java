@@ -6,14 +6,19 @@ import static java.util.Objects.requireNonNull;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.operators.StoredAddress;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,6 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The registered kinds of email. Validates events, so that the queue holds only valid ones. */
 @Component
 public class EmailKinds {
+
+  private static final Logger log = LoggerFactory.getLogger(EmailKinds.class);
 
   public static final String RECEIPT_TYPE = "id.kabar.OrderPaid.v1";
 
@@ -32,20 +39,45 @@ public class EmailKinds {
   /** Field of a resent email: the id of the original event. */
   static final String RESEND_OF = "resendOf";
 
+  /** Field of a resent email whose recipient is not the order's customer. */
+  static final String OTHER_RECIPIENT = "otherRecipient";
+
   private final Map<String, EmailKind> byType = new TreeMap<>();
   private final Map<String, EmailKind> byName = new TreeMap<>();
   private final Map<String, String> copyRecipients = new HashMap<>();
+  private final Set<String> replaced = new HashSet<>();
   private final ContentSettings settings;
 
   EmailKinds(List<EmailKind> kinds, ContentSettings settings) {
     this.settings = settings;
-    kinds.forEach(this::register);
+    for (EmailKind kind : kinds) {
+      if (isReplaced(kind, kinds)) {
+        replaced.add(kind.name());
+        log.warn(
+            "A custom kind of email is named {}, so {} events become dead letters; rename it to use the built-in one",
+            kind.name(),
+            kind.eventType());
+      } else {
+        register(kind);
+      }
+    }
     for (String name : settings.kinds().keySet()) {
       if (!byName.containsKey(name)) {
         throw new InvalidConfigurationPropertyValueException(
             "email.kinds." + name, name, "Unknown kind of email; use one of " + names() + ".");
       }
     }
+  }
+
+  /** Plugins for version 0.2.0 were free to use the names of these kinds. */
+  private static boolean isReplaced(EmailKind kind, List<EmailKind> all) {
+    return (kind instanceof ConfirmationEmail || kind instanceof TrackingEmail)
+        && all.stream().anyMatch(other -> !other.equals(kind) && other.name().equals(kind.name()));
+  }
+
+  /** The names of the built-in kinds that custom kinds have taken. */
+  Set<String> replaced() {
+    return Set.copyOf(replaced);
   }
 
   private void register(EmailKind kind) {
@@ -71,7 +103,7 @@ public class EmailKinds {
     EmailKind kind = ofType(type);
     var event = new EventData(EventJson.parse(value));
     boolean erased = event.address("customerEmail").equals(OrderService.ERASED);
-    event.money("totalAmount");
+    event.total();
     try {
       if (!erased) { // erasure removes the fields of custom kinds
         kind.variables(event);
@@ -130,6 +162,10 @@ public class EmailKinds {
       event.put(RESEND_OF, original.eventId().toString());
     }
     if (to != null) {
+      if (!StoredAddress.fold(to)
+          .equals(StoredAddress.fold(event.path("customerEmail").asString("")))) {
+        event.put(OTHER_RECIPIENT, true);
+      }
       event.put(event.has(COPY_OF) ? COPY_TO : "customerEmail", to);
     }
     return derive(original, newEventId, event);

@@ -49,23 +49,25 @@ class EmailRenderer {
   }
 
   Email render(EmailKind kind, EventData event) {
-    EmailTemplate template = templates.select(kind, event.customerLocale());
-    Map<String, Object> context = context(kind, event, template);
-    String folder = template.language().toLanguageTag() + "/" + kind.name() + "/";
-    String subject = subject(execute(template.subject(), context, folder + "subject.txt"));
     boolean copy = event.has(EmailKinds.COPY_OF);
-    return new Email(
-        settings.from(),
-        event.address(copy ? EmailKinds.COPY_TO : "customerEmail"),
-        copy ? "[" + template.labels().get("copy") + "] " + subject : subject,
-        execute(template.text(), context, folder + "body.txt"),
-        execute(template.html(), context, folder + "body.html"),
-        branding.replyTo(),
-        HEADERS);
+    Locale requested = copy ? null : event.customerLocale(); // the shop reads its own language
+    EmailTemplate template = templates.select(kind, requested);
+    Map<String, Object> context = context(kind, event, template, requested);
+    String folder = template.language().toLanguageTag() + "/" + kind.name() + "/";
+    var email =
+        new Email(
+            settings.from(),
+            event.address("customerEmail"),
+            subject(execute(template.subject(), context, folder + "subject.txt")),
+            execute(template.text(), context, folder + "body.txt"),
+            execute(template.html(), context, folder + "body.html"),
+            branding.replyTo(),
+            HEADERS);
+    return copy ? ShopCopy.of(email, event.address(EmailKinds.COPY_TO), template.labels()) : email;
   }
 
-  private Map<String, Object> context(EmailKind kind, EventData event, EmailTemplate template) {
-    Locale requested = event.customerLocale();
+  private Map<String, Object> context(
+      EmailKind kind, EventData event, EmailTemplate template, @Nullable Locale requested) {
     Locale dates = formatLocale(requested, template.language());
     Locale fallback = event.currency().equals(Money.RUPIAH) ? INDONESIAN : settings.language();
     Locale amounts = requested == null ? fallback : dates;
@@ -87,6 +89,7 @@ class EmailRenderer {
   private Object format(Object value, Locale amounts, Locale dates) {
     return switch (value) {
       case Money money -> money.format(amounts);
+      case Quantity quantity -> quantity.format(amounts);
       case Instant time -> timeFormats.get(dates).format(time);
       case List<?> list -> list.stream().map(each -> format(each, amounts, dates)).toList();
       case Map<?, ?> map -> {

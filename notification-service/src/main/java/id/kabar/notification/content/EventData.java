@@ -56,10 +56,19 @@ public final class EventData {
 
   /** Returns a required positive amount in the event's currency. */
   public Money money(String field) {
+    return money(field, 1);
+  }
+
+  /** Returns the order's total, which is 0 if a coupon or a gift card covers it. */
+  Money total() {
+    return money("totalAmount", 0);
+  }
+
+  private Money money(String field, long minimum) {
     JsonNode value = required(field);
     require(value.isIntegralNumber(), field, "is not an integer");
     require(
-        value.canConvertToLong() && value.longValue() >= 1 && value.longValue() <= MAX_AMOUNT,
+        value.canConvertToLong() && value.longValue() >= minimum && value.longValue() <= MAX_AMOUNT,
         field,
         "is out of range");
     return new Money(value.longValue(), currency());
@@ -71,6 +80,11 @@ public final class EventData {
     require(text(field).endsWith("Z"), field, "is not in UTC");
     require(!time.isBefore(EARLIEST) && !time.isAfter(LATEST), field, "is out of range");
     return time;
+  }
+
+  /** Returns the time that the shop reported in this field, or else the time of the event. */
+  Instant reportedTime(String field) {
+    return time(has(field) ? field : "occurredAt");
   }
 
   /** Returns a field as it was written, or a missing node. */

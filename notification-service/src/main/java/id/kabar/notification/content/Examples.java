@@ -22,7 +22,9 @@ final class Examples {
          {"name": "Ceramic mug", "quantity": 1, "unitAmount": 4000000}],
        "shippingAmount": 1500000, "discountAmount": 1000000,
        "taxAmount": 1486500, "taxIncluded": true,
-       "data": {"paymentMethod": "QRIS", "invoiceUrl": "https://shop.example/invoices/0042",
+       "data": {"paymentMethod": "QRIS",
+                "paymentInstructions": ["Transfer the total to account 1234567890 within three days."],
+                "invoiceUrl": "https://shop.example/invoices/0042",
                 "deliveryAddress": ["Jl. Contoh No. 12", "Bandung 40115"]}}
       """;
 

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -21,21 +22,34 @@ class RefundEmail implements EmailKind {
   public Map<String, Object> variables(EventData event) {
     Money refund = event.money("amount");
     Money total = event.has("refundedAmount") ? event.money("refundedAmount") : refund;
+    List<Map<String, Object>> items = ItemVariables.ofDetails(event);
     return Map.of(
-        "refundedAt", event.time("occurredAt"),
-        "refundAmount", refund,
-        "totalRefunded", total,
-        "hasEarlierRefunds", !total.equals(refund),
-        "fullyRefunded", total.equals(event.money("totalAmount")),
-        "reference", event.text("reference"),
-        "reason", event.text("reason"));
+        "refundedAt",
+        event.reportedTime("refundedAt"),
+        "refundAmount",
+        refund,
+        "totalRefunded",
+        total,
+        "hasEarlierRefunds",
+        !total.equals(refund),
+        "fullyRefunded",
+        total.equals(event.total()),
+        "reference",
+        event.text("reference"),
+        "reason",
+        event.text("reason"),
+        "refundItems",
+        items,
+        "hasRefundItems",
+        !items.isEmpty());
   }
 
   @Override
   public String example() {
     return """
     {"occurredAt": "2026-12-04T03:20:00Z", "reference": "RF-0007", "amount": 4000000,
-     "reason": "The mug arrived damaged"}
+     "reason": "The mug arrived damaged",
+     "details": {"items": [{"name": "Ceramic mug", "quantity": 1, "unitAmount": 4000000}]}}
     """;
   }
 }

@@ -30,7 +30,11 @@ class Templates implements Diagnostic {
 
   private static final Logger log = LoggerFactory.getLogger(Templates.class);
 
-  private final TemplateFolder builtIn = TemplateFolder.builtIn();
+  /** The example order has none, and validation needs the fields of one. */
+  private static final List<Map<String, String>> ADJUSTMENTS =
+      List.of(Map.of("name", "", "amount", ""));
+
+  private final TemplateFolder builtIn;
   private final Map<String, Map<String, Object>> examples = new TreeMap<>();
   private final Map<String, Map<String, Object>> minimalExamples = new TreeMap<>();
   private final @Nullable Path folder;
@@ -40,9 +44,12 @@ class Templates implements Diagnostic {
   private volatile @Nullable String failure;
 
   Templates(EmailKinds kinds, Branding branding, EmailSettings settings) {
+    this.builtIn = TemplateFolder.builtIn().withoutKinds(kinds.replaced());
     for (EmailKind kind : kinds.all()) {
       var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
       example.put("data", TemplateCatalog.ANY);
+      example.put("adjustments", ADJUSTMENTS);
+      example.put("includedAdjustments", ADJUSTMENTS);
       examples.put(kind.name(), example);
       minimalExamples.put(
           kind.name(), TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding));

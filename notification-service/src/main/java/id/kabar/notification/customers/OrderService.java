@@ -6,11 +6,14 @@ import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads orders, their events and their customers from order-service. */
+/** Reads orders, their events and their customers from order-service, and corrects addresses. */
 @Component
 public class OrderService {
 
@@ -39,12 +42,55 @@ public class OrderService {
     return get(ObjectNode.class, SEND_TIMEOUT, "/orders/{order}/customer?eventId=" + event, order);
   }
 
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Events(List<OrderEvent> events) {}
-
   /** Returns the complete events of an order, oldest first. */
   public List<OrderEvent> events(UUID order) {
-    return get(Events.class, TIMEOUT, "/orders/{order}/events", order).events();
+    return activity(order).events();
+  }
+
+  public OrderActivity activity(UUID order) {
+    return get(OrderActivity.class, TIMEOUT, "/orders/{order}/events", order);
+  }
+
+  /** Returns the open rejected reports of an order number, or all of them. */
+  public RejectedReports rejectedReports(@Nullable String orderNumber) {
+    try {
+      return orderNumber == null
+          ? client.get(RejectedReports.class, TIMEOUT, "/rejected-reports")
+          : client.get(
+              RejectedReports.class,
+              TIMEOUT,
+              "/rejected-reports?orderNumber={number}",
+              orderNumber);
+    } catch (OrderServiceException e) {
+      if (e.status() == 404) { // version 0.2.0 keeps none
+        return new RejectedReports(0, List.of());
+      }
+      throw lookupFailed(e);
+    }
+  }
+
+  /** Changes the order's address on behalf of an operator. Repeating the call changes nothing. */
+  public void correctAddress(UUID order, String address, String operator, String reason) {
+    var correction = Map.of("customerEmail", address, "requestedBy", operator, "reason", reason);
+    try {
+      client.post(correction, TIMEOUT, "/orders/{order}/corrections", order);
+    } catch (OrderServiceException e) {
+      throw switch (e.status()) {
+        case 400 -> Problems.badRequest("to: must be one plain address, such as ani@example.com");
+        case 403 ->
+            new OrderLookupFailed(
+                "order-service returned HTTP 403; to correct addresses, grant notification-service's token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
+                false);
+        case 404 ->
+            new OrderLookupFailed("order-service has no such order, or is older than 0.3.0", true);
+        case 409 ->
+            Problems.of(
+                HttpStatus.CONFLICT,
+                "customer-erased",
+                "The customer was erased, so the address cannot be corrected.");
+        default -> lookupFailed(e);
+      };
+    }
   }
 
   /** Returns the order with the shop's own number, if there is one. */

@@ -2,6 +2,7 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.Order;
+import id.kabar.notification.customers.OrderActivity;
 import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
@@ -39,14 +40,18 @@ class Histories {
    */
   Optional<OrderHistory> find(UUID id, boolean full) {
     Order order = null;
-    List<OrderEvent> events = List.of();
+    OrderActivity activity = OrderActivity.NONE;
     String note = null;
     boolean noSuchOrder = false;
     try {
       order = orders.order(id);
-      events = orders.events(id);
-      if (order.status().equals("CANCELLED") && events.isEmpty()) {
+      activity = orders.activity(id);
+      if (order.status().equals("CANCELLED") && activity.events().isEmpty()) {
         note = "The order was cancelled; no email is sent.";
+      } else if (order.status().equals("PAID")
+          && activity.events().stream()
+              .noneMatch(event -> event.type().equals(EmailKinds.RECEIPT_TYPE))) {
+        note = "The shop recorded the payment without a receipt.";
       }
     } catch (OrderLookupFailed e) {
       noSuchOrder = order == null && e.isPermanent();
@@ -56,14 +61,24 @@ class Histories {
                   ? "order-service is older than 0.2.0"
                   : e.getMessage());
     }
+    List<OrderEvent> events = activity.events();
     OrderRecords records = queries.of(id, events);
     if (noSuchOrder && records.isEmpty()) {
       return Optional.empty();
     }
     List<EmailStatus> emails = statuses.of(events, records);
-    List<Step> steps = Timeline.of(order, events, records, kinds);
+    List<Step> steps = Timeline.of(order, activity, records, kinds);
     List<Wait> waits = waits(order, emails, records);
-    String verdict = verdict(emails, waits, note);
+    String verdict =
+        activity.rejectedReports().stream()
+                .findFirst()
+                .map(
+                    report ->
+                        "The shop's "
+                            + report.kind()
+                            + " report was rejected, so it caused no email. ")
+                .orElse("")
+            + verdict(emails, waits, note);
     if (order == null) {
       return Optional.of(
           new OrderHistory(id, verdict, null, null, null, null, null, emails, steps, waits, note));

@@ -3,6 +3,7 @@ package id.kabar.notification.history;
 import id.kabar.notification.customers.Order;
 import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
+import id.kabar.notification.customers.RejectedReport;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
@@ -16,6 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -52,12 +54,17 @@ class HistoryController {
     }
   }
 
-  /** The newest first. */
-  record FoundOrders(List<FoundOrder> orders) {}
+  /**
+   * The newest first.
+   *
+   * @param rejectedReports of an order number that has no order, because its payment was rejected
+   */
+  record FoundOrders(List<FoundOrder> orders, List<RejectedReport> rejectedReports) {}
 
   private final Histories histories;
   private final HistoryQueries queries;
   private final Resends resends;
+  private final AddressCorrections corrections;
   private final Previews previews;
   private final OrderService orders;
   private final AuditLog audit;
@@ -66,12 +73,14 @@ class HistoryController {
       Histories histories,
       HistoryQueries queries,
       Resends resends,
+      AddressCorrections corrections,
       Previews previews,
       OrderService orders,
       AuditLog audit) {
     this.histories = histories;
     this.queries = queries;
     this.resends = resends;
+    this.corrections = corrections;
     this.previews = previews;
     this.orders = orders;
     this.audit = audit;
@@ -117,14 +126,42 @@ class HistoryController {
         customer.isBlank()
             ? orders.ordersByNumber(orderNumber.strip())
             : orders.ordersOf(customer.strip());
-    return new FoundOrders(found.stream().map(FoundOrder::of).toList());
+    return new FoundOrders(
+        found.stream().map(FoundOrder::of).toList(),
+        found.isEmpty() && customer.isBlank()
+            ? orders.rejectedReports(orderNumber.strip()).reports()
+            : List.of());
   }
 
   @Operation(operationId = "resendEmail", summary = "Resend an email")
   @PostMapping("/orders/{order}/emails")
   OrderHistory resend(
       @PathVariable UUID order, @RequestBody ResendRequest request, Principal operator) {
-    resends.send(order, request, operator.getName());
+    if (Boolean.TRUE.equals(request.correctAddress())) {
+      corrections.correct(
+          order,
+          new AddressCorrections.Request(request.to(), request.reason()),
+          operator.getName());
+    }
+    try {
+      resends.send(order, request, operator.getName());
+    } catch (ErrorResponseException e) {
+      if (Boolean.TRUE.equals(request.correctAddress())) {
+        e.setDetail(
+            "The address was corrected, but nothing was resent. " + e.getBody().getDetail());
+      }
+      throw e;
+    }
+    return histories.find(order, false).orElseThrow();
+  }
+
+  @Operation(summary = "Correct an order's address for its unsent and later emails")
+  @PostMapping("/orders/{order}/corrections")
+  OrderHistory correctAddress(
+      @PathVariable UUID order,
+      @RequestBody AddressCorrections.Request request,
+      Principal operator) {
+    corrections.correct(order, request, operator.getName());
     return histories.find(order, false).orElseThrow();
   }
 

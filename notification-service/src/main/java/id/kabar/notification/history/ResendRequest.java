@@ -7,8 +7,13 @@ import org.jspecify.annotations.Nullable;
  * An operator's request to resend one email of an order.
  *
  * @param email the id of that email; the receipt if absent
- * @param to a corrected address; the order's own if absent
+ * @param to another recipient; the order's address if absent
+ * @param correctAddress whether {@code to} also becomes the order's address
  * @param key the id of the new email; repeating a request with the same key sends nothing
  */
 record ResendRequest(
-    @Nullable UUID email, @Nullable String to, @Nullable String reason, @Nullable UUID key) {}
+    @Nullable UUID email,
+    @Nullable String to,
+    @Nullable Boolean correctAddress,
+    @Nullable String reason,
+    @Nullable UUID key) {}

@@ -1,26 +1,27 @@
 package id.kabar.notification.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.consumer.NewEmails;
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.customers.OrderActivity;
 import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.customers.OrderLookupFailed;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.Resender;
-import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.Resend;
 import id.kabar.notification.store.ResendQueue;
 import id.kabar.operators.StoredAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -74,7 +75,8 @@ class Resends implements Resender {
   void send(UUID order, ResendRequest request, String operator) {
     String reason = Problems.reason(request.reason());
     UUID key = request.key() == null ? UUID.randomUUID() : request.key();
-    List<OrderEvent> events = eventsOf(order);
+    OrderActivity activity = activityOf(order);
+    List<OrderEvent> events = activity.events();
     OrderEvent event =
         request.email() == null ? payment(events) : eventOf(request.email(), order, events);
     String customer = customerOf(event);
@@ -85,7 +87,7 @@ class Resends implements Resender {
           "The customer was erased, so no email can be sent.");
     }
     String recipient =
-        request.to() == null || request.to().isBlank() ? customer : address(request.to());
+        request.to() == null || request.to().isBlank() ? customer : TypedAddress.read(request.to());
     transaction.executeWithoutResult(
         _ -> {
           queue.lock(order);
@@ -99,7 +101,8 @@ class Resends implements Resender {
           limits.requireUnusedKey(key);
           requireFinished(event, earlier, records);
           limits.requireCapacity(order, earlier);
-          enqueue(order, event, records, key, recipient, operator, reason);
+          enqueue(
+              order, event, records, key, recipient, operator, reason, activity.lastCorrectedAt());
         });
   }
 
@@ -108,7 +111,8 @@ class Resends implements Resender {
   public boolean replay(DeadLetter letter, String operator, @Nullable String reason) {
     UUID order = Objects.requireNonNull(letter.orderId());
     UUID failed = Objects.requireNonNull(letter.eventId());
-    List<OrderEvent> events = eventsOf(order);
+    OrderActivity activity = activityOf(order);
+    List<OrderEvent> events = activity.events();
     return transaction.execute(
         _ -> {
           queue.lock(order);
@@ -124,7 +128,15 @@ class Resends implements Resender {
           }
           if (records.deadLetterOf(failed).filter(DeadLetter::isUnresolved).isPresent()) {
             String why = reason == null ? "replay of dead letter " + letter.id() : reason;
-            enqueue(order, event, records, replayKey(failed), customerOf(event), operator, why);
+            enqueue(
+                order,
+                event,
+                records,
+                replayKey(failed),
+                customerOf(event),
+                operator,
+                why,
+                activity.lastCorrectedAt());
           }
           return true;
         });
@@ -153,11 +165,16 @@ class Resends implements Resender {
       UUID key,
       String recipient,
       String operator,
-      String reason) {
-    boolean corrected =
-        !StoredAddress.fold(recipient).equals(StoredAddress.fold(customerOf(event)));
+      String reason,
+      Instant correctedAt) {
     List<StoredEmail> earlier =
         records.emails().stream().filter(each -> each.isAbout(event)).toList();
+    boolean corrected =
+        !StoredAddress.fold(recipient).equals(StoredAddress.fold(customerOf(event)))
+            || earlier.stream()
+                .allMatch(
+                    each ->
+                        requireNonNullElse(each.sentAt(), each.receivedAt()).isBefore(correctedAt));
     UUID original =
         earlier.stream()
             .filter(each -> each.resentAt() == null)
@@ -182,9 +199,9 @@ class Resends implements Resender {
         "Operator {} resent the {} email of order {}", operator, kinds.nameOf(event.type()), order);
   }
 
-  private List<OrderEvent> eventsOf(UUID order) {
+  private OrderActivity activityOf(UUID order) {
     try {
-      return orders.events(order);
+      return orders.activity(order);
     } catch (OrderLookupFailed e) {
       if (!e.isPermanent()) {
         throw e;
@@ -206,7 +223,7 @@ class Resends implements Resender {
                 Problems.of(
                     HttpStatus.CONFLICT,
                     "not-paid",
-                    "The order is not paid, so it has no receipt to resend."));
+                    "The order has no receipt to resend: it is not paid, or was recorded without one. Name another email of it."));
   }
 
   private OrderEvent eventOf(UUID email, UUID order, List<OrderEvent> events) {
@@ -271,18 +288,5 @@ class Resends implements Resender {
                   ? StoredHeaders.type(headers).equals(event.type())
                   : String.valueOf(event.eventId()).equals(StoredHeaders.text(headers, "ce_id"));
             });
-  }
-
-  /** Returns the address as it is written in an SMTP envelope. */
-  private static String address(String typed) {
-    String text = typed.strip();
-    if (!Addresses.isValid(text)) {
-      throw Problems.badRequest("to: must be one address, such as ani@example.com");
-    }
-    try {
-      return Mailbox.ofAddress(text).address();
-    } catch (IllegalArgumentException e) {
-      throw Problems.badRequest("to: has an invalid domain or an invalid character before the @");
-    }
   }
 }

@@ -1,8 +1,12 @@
 package id.kabar.notification.history;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.customers.Order;
+import id.kabar.notification.customers.OrderActivity;
 import id.kabar.notification.customers.OrderEvent;
+import id.kabar.notification.customers.RejectedReport;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
@@ -28,12 +32,14 @@ final class Timeline {
 
   /** Builds the steps; {@code order} is null while order-service is unavailable. */
   static List<Step> of(
-      @Nullable Order order, List<OrderEvent> events, OrderRecords records, EmailKinds kinds) {
+      @Nullable Order order, OrderActivity activity, OrderRecords records, EmailKinds kinds) {
     var timeline = new Timeline(kinds);
     if (order != null) {
       timeline.add(order.createdAt(), "ORDERED", "ordered", null, null);
     }
-    timeline.events(events, records);
+    timeline.events(activity.events(), records);
+    activity.corrections().forEach(timeline::correction);
+    activity.rejectedReports().forEach(timeline::rejection);
     records.losses().forEach(timeline::loss);
     records.emails().forEach(timeline::email);
     records.attempts().forEach(timeline::attempt);
@@ -70,6 +76,34 @@ final class Timeline {
     } else {
       add(at, "EVENT", kinds.nameOf(type) + " recorded", id, type);
     }
+  }
+
+  private void correction(OrderActivity.Correction correction) {
+    String actor = requireNonNullElse(correction.requestedBy(), "the shop");
+    add(
+        correction.correctedAt(),
+        "ADDRESS_CORRECTED",
+        actor + " corrected the address" + suffix(": ", correction.reason()),
+        null,
+        correction.caller() == null ? null : "token of " + correction.caller());
+  }
+
+  private void rejection(RejectedReport report) {
+    add(
+        report.lastAt(),
+        "REPORT_REJECTED",
+        report.kind()
+            + " report"
+            + suffix(" ", report.reference())
+            + " rejected: "
+            + report.detail(),
+        null,
+        "rejected report "
+            + report.id()
+            + ", HTTP "
+            + report.status()
+            + ", attempts: "
+            + report.attempts());
   }
 
   private void loss(OrderRecords.Loss loss) {

@@ -40,7 +40,8 @@ class OperatorSecurity {
           get("/orders"),
           get("/orders/*"),
           get("/orders/*/emails/*/preview"),
-          PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails"));
+          PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails"),
+          PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/corrections"));
 
   @Bean
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.converter.HttpMessageConversionException;
@@ -25,9 +26,10 @@ import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.UnknownContentTypeException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads from order-service with the configured credentials, and reports why that fails. */
+/** Calls order-service with the configured credentials, and reports why that fails. */
 @Component
 public class OrderServiceClient {
 
@@ -72,13 +74,11 @@ public class OrderServiceClient {
    * @throws OrderServiceException unless the response is 2xx with a body of that type
    */
   public <T> T get(Class<T> type, Duration timeout, String uriTemplate, Object... variables) {
-    String url = settings.url();
-    if (url == null) {
-      throw new OrderServiceException(
-          0, "the URL of order-service is not configured; set notification.orders.url");
+    if (!isConfigured()) {
+      throw notConfigured();
     }
     try {
-      T body = request(type, timeout, url.replaceFirst("/+$", "") + uriTemplate, variables);
+      T body = request(type, null, timeout, uriTemplate, variables);
       recordSuccess();
       return body;
     } catch (OrderServiceException e) {
@@ -90,12 +90,36 @@ public class OrderServiceClient {
     }
   }
 
-  private <T> T request(Class<T> type, Duration timeout, String uri, Object... variables) {
+  /**
+   * Sends a POST request with a JSON body. The caller reports its failure, which says nothing about
+   * reading.
+   *
+   * @throws OrderServiceException unless the response is 2xx
+   */
+  public void post(Object body, Duration timeout, String uriTemplate, Object... variables) {
+    request(JsonNode.class, body, timeout, uriTemplate, variables);
+  }
+
+  private <T> T request(
+      Class<T> type,
+      @Nullable Object body,
+      Duration timeout,
+      String uriTemplate,
+      Object... variables) {
+    String url = settings.url();
+    if (url == null) {
+      throw notConfigured();
+    }
+    RestClient.RequestBodySpec request =
+        clientsByTimeout
+            .computeIfAbsent(timeout, OrderServiceClient::jsonClient)
+            .method(body == null ? HttpMethod.GET : HttpMethod.POST)
+            .uri(url.replaceFirst("/+$", "") + uriTemplate, variables);
+    if (body != null) {
+      request.contentType(MediaType.APPLICATION_JSON).body(body);
+    }
     try {
-      return clientsByTimeout
-          .computeIfAbsent(timeout, OrderServiceClient::jsonClient)
-          .get()
-          .uri(uri, variables)
+      return request
           .headers(headers -> authenticate(headers, timeout))
           .retrieve()
           .onStatus(
@@ -114,6 +138,11 @@ public class OrderServiceClient {
       throw new OrderServiceException(
           0, "the response of order-service " + describe(e) + "; check notification.orders.url");
     }
+  }
+
+  private static OrderServiceException notConfigured() {
+    return new OrderServiceException(
+        0, "the URL of order-service is not configured; set notification.orders.url");
   }
 
   /** Omits the exception's message: a JSON parser quotes the body, which contains customer data. */

@@ -1,5 +1,7 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.customers.OrderLookupFailed;
+import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.operator.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
@@ -16,9 +18,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ReconciliationController {
 
   private final ReconciliationReports reports;
+  private final OrderService orders;
 
-  ReconciliationController(ReconciliationReports reports) {
+  ReconciliationController(ReconciliationReports reports, OrderService orders) {
     this.reports = reports;
+    this.orders = orders;
   }
 
   @Operation(summary = "Get the reconciliation balance")
@@ -31,7 +35,12 @@ class ReconciliationController {
     if (start != null && end != null && end.isBefore(start)) {
       throw Problems.badRequest("to: must not be earlier than from");
     }
-    return reports.of(start, end);
+    ReconciliationReport report = reports.of(start, end);
+    try {
+      return report.with(orders.rejectedReports(null));
+    } catch (OrderLookupFailed unavailable) {
+      return report; // the balance does not depend on order-service, and null means unknown
+    }
   }
 
   private static @Nullable Instant parse(String parameter, @Nullable String text) {

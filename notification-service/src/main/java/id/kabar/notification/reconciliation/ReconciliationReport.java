@@ -1,5 +1,6 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.customers.RejectedReports;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastRunAt the end of the last successful run; the balance is as of that time
  * @param coveredFrom earlier events are not reconciled
  * @param missingEvents the oldest 100 events that await recovery, of any period
+ * @param rejectedReports what never became an event, of any period; null if order-service is
+ *     unavailable
  */
 record ReconciliationReport(
     State state,
@@ -20,7 +23,21 @@ record ReconciliationReport(
     Instant coveredFrom,
     Ledger ledger,
     Balance balance,
-    List<ExpectedEvent> missingEvents) {
+    List<ExpectedEvent> missingEvents,
+    @Nullable RejectedReports rejectedReports) {
+
+  ReconciliationReport with(RejectedReports rejected) {
+    return new ReconciliationReport(
+        state,
+        problem,
+        lastRunAt,
+        lastRecoveryAt,
+        coveredFrom,
+        ledger,
+        balance,
+        missingEvents,
+        rejected);
+  }
 
   enum State {
     OK,

@@ -58,7 +58,8 @@ class ReconciliationReports {
         status.coveredFrom(),
         new Ledger(status.verified(), status.rewoundAt()),
         expected.balance(from, to),
-        expected.withStatus(EventStatus.MISSING, null, MAX_LISTED));
+        expected.withStatus(EventStatus.MISSING, null, MAX_LISTED),
+        null);
   }
 
   private @Nullable String problem(Status status) {

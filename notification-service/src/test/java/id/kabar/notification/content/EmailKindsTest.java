@@ -115,7 +115,6 @@ class EmailKindsTest {
         arguments("totalAmount is not an integer", EVENT.replace("15000000", "\"15000000\"")),
         arguments("totalAmount is not an integer", EVENT.replace("15000000", "1.5")),
         arguments("totalAmount is out of range", EVENT.replace("15000000", "9".repeat(30))),
-        arguments("totalAmount is out of range", EVENT.replace("15000000", "0")),
         arguments("totalAmount is out of range", EVENT.replace("15000000", "-1")),
         arguments("totalAmount is out of range", EVENT.replace("15000000", "9007199254740992")),
         arguments("currency is not an ISO 4217 code", EVENT.replace("IDR", "ABC")),
@@ -155,7 +154,8 @@ class EmailKindsTest {
           "totalAmount"   | "other"          | false
           "currency"      | "other"          | false
           "paidAt"        | "other"          | false
-          15000000   | 0                     | false
+          15000000   | 0                     | true
+          15000000        | -1               | false
           15000000   | 1.5                   | false
           15000000   | 9007199254740992      | false
           IDR        | idr                   | false

@@ -112,8 +112,12 @@ class EmailRendererTest {
     "receipt, id, Pembayaran untuk pesanan INV/2026/0042 telah diterima",
     "refund, en, 'Refund of IDR 40,000 for order INV/2026/0042'",
     "refund, id, Pengembalian dana Rp 40.000 untuk pesanan INV/2026/0042",
-    "shipment, en, Your order INV/2026/0042 has shipped",
-    "shipment, id, Pesanan INV/2026/0042 telah dikirim",
+    "shipment, en, Your order INV/2026/0042 has shipped (package SH-0031)",
+    "shipment, id, Pesanan INV/2026/0042 telah dikirim (paket SH-0031)",
+    "tracking, en, Tracking details for order INV/2026/0042 (package SH-0031)",
+    "tracking, id, Info pelacakan pesanan INV/2026/0042 (paket SH-0031)",
+    "confirmation, en, We have received your order INV/2026/0042",
+    "confirmation, id, Pesanan INV/2026/0042 telah kami terima",
     "cancellation, en, Your order INV/2026/0042 was cancelled",
     "cancellation, id, Pesanan INV/2026/0042 telah dibatalkan"
   })
@@ -149,16 +153,19 @@ class EmailRendererTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"receipt", "refund", "shipment", "cancellation"})
+  @ValueSource(
+      strings = {"confirmation", "receipt", "refund", "shipment", "tracking", "cancellation"})
   void customerTextStaysText(String kind) {
     Email email =
         SHOP.email(
             kind,
             """
             {'orderNumber': '<i>\\r\\nBcc: =?utf-8?q?x?=', 'customerName': '<i>{{orderId}}',
-             'items': [{'name': '<i>', 'sku': '<i>', 'quantity': 1, 'unitAmount': 0}],
+             'items': [{'name': '<i>', 'sku': '<i>', 'unit': '<i>', 'description': '<i>', 'quantity': 1, 'unitAmount': 0}],
+             'adjustments': [{'label': '<i>', 'amount': 1}, {'label': '<i>', 'amount': 1, 'included': true}],
+             'details': {'items': [{'name': '<i>', 'quantity': 1}], 'data': {'paymentInstructions': {'<i>': '<i>'}}},
              'reason': '<i>', 'carrier': '<i>', 'trackingUrl': 'javascript:x',
-             'data': {'deliveryAddress': {'a': '<i>'}, 'invoiceUrl': 'https://a.example/\\'><i>'}}
+             'data': {'deliveryAddress': {'city': '<i>'}, 'invoiceUrl': 'https://a.example/\\'><i>'}}
             """);
     assertThat(email.html()).contains("&lt;i&gt;{{orderId}}").doesNotContain("<i>", "javascript");
     assertThat(email.subject()).contains("<i> Bcc:").doesNotContain("=?");
@@ -211,7 +218,7 @@ class EmailRendererTest {
     "shop.support-email, help, email.shop.support-email",
     "reply-to, a@a.example;b@a.example, email.reply-to",
     "kinds.refund.copy-to, accounting, email.kinds.refund.copy-to",
-    "kinds.refunds.copy-to, a@a.example, 'cancellation, receipt, refund, shipment'"
+    "kinds.refunds.copy-to, a@a.example, 'cancellation, confirmation, receipt, refund, shipment, tracking'"
   })
   void rejectsInvalidSettings(String name, String value, String message) {
     assertThatThrownBy(() -> new GivenContent(name, value)).hasMessageContaining(message);

@@ -1,13 +1,16 @@
 package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.mockito.Mockito.mock;
 
+import id.kabar.notification.customers.CorrectedOrders;
 import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.GivenSettings;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,6 +24,10 @@ public final class GivenContent {
 
   /** Takes names of {@code email} settings and their values in turn. */
   public GivenContent(String... namesAndValues) {
+    this(List.of(), namesAndValues);
+  }
+
+  GivenContent(List<EmailKind> custom, String... namesAndValues) {
     var source = new MapConfigurationPropertySource();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       source.put("email." + namesAndValues[i], namesAndValues[i + 1]);
@@ -28,20 +35,21 @@ public final class GivenContent {
     ContentSettings content = new Binder(source).bindOrCreate("email", ContentSettings.class);
     EmailSettings email = GivenSettings.email(namesAndValues);
     var branding = new Branding(content, email);
-    kinds =
-        new EmailKinds(
-            List.of(
-                new ReceiptEmail(),
-                new RefundEmail(),
-                new ShipmentEmail(),
-                new CancellationEmail()),
-            content);
+    Stream<EmailKind> builtIn =
+        Stream.of(
+            new ConfirmationEmail(),
+            new ReceiptEmail(),
+            new RefundEmail(),
+            new ShipmentEmail(),
+            new TrackingEmail(),
+            new CancellationEmail());
+    kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), content);
     templates = new Templates(kinds, branding, email);
     renderer = new EmailRenderer(templates, branding, email);
   }
 
   public EmailComposer composer(OrderService orders) {
-    return new EmailComposer(kinds, renderer, orders);
+    return new EmailComposer(kinds, renderer, orders, mock(CorrectedOrders.class));
   }
 
   /** Returns the example of a kind with some fields replaced; ' stands for " in the JSON. */

@@ -81,7 +81,8 @@ class OrderServiceTest {
         composer.compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null)).orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@example.com");
-    assertThat(resent.text()).contains("Too small").isEqualTo(copy.text());
+    assertThat(resent.text()).contains("Too small");
+    assertThat(copy.text()).isEqualTo("Copy of an email to ani@example.com\n\n" + resent.text());
   }
 
   @Test

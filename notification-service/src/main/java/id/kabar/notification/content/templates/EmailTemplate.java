@@ -23,6 +23,7 @@ public record EmailTemplate(
     Map<String, Object> context = new HashMap<>(variables);
     context.put("language", language.toLanguageTag());
     context.put("label", labels);
+    TextDirection.addVariables(language, context);
     return context;
   }
 }

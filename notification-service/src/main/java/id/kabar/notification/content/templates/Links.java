@@ -28,9 +28,10 @@ public final class Links {
   private static final Pattern IN_TEXT_URL =
       Pattern.compile("(?i)https?://[^\\s<>\"]*[/?#=&_-]\\z");
 
+  /** A link keeps its equals signs, for programs that extract it without decoding the entity. */
   private static final Map<String, Mustache.Lambda> ESCAPERS =
       Map.of(
-          "-url", escaper(value -> Escapers.HTML.escape(httpUrl(value))),
+          "-url", escaper(value -> Escapers.HTML.escape(httpUrl(value)).replace("&#x3D;", "=")),
           "-urlPart", escaper(value -> UriUtils.encode(value, UTF_8)),
           "-mailbox", escaper(value -> UriUtils.encode(value, UTF_8).replace("%40", "@")));
 

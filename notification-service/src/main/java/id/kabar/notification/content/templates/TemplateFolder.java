@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.springframework.core.io.Resource;
@@ -60,6 +61,14 @@ public final class TemplateFolder {
       throw new UncheckedIOException("Failed to read the built-in templates", e);
     }
     return folder;
+  }
+
+  /** Returns a copy without the templates of these kinds. */
+  public TemplateFolder withoutKinds(Set<String> kinds) {
+    Map<String, TemplateFile> kept = new TreeMap<>(files);
+    kept.keySet()
+        .removeIf(path -> kinds.stream().anyMatch(kind -> path.contains("/" + kind + "/")));
+    return new TemplateFolder(kept);
   }
 
   /**

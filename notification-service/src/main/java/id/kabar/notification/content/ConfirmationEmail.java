@@ -1,0 +1,31 @@
+package id.kabar.notification.content;
+
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Confirms an order that the customer pays later, with the shop's payment instructions. */
+@Component
+class ConfirmationEmail implements EmailKind {
+
+  @Override
+  public String name() {
+    return "confirmation";
+  }
+
+  @Override
+  public String eventType() {
+    return "id.kabar.OrderConfirmed.v1";
+  }
+
+  @Override
+  public Map<String, Object> variables(EventData event) {
+    return Map.of("orderedAt", event.time("occurredAt"));
+  }
+
+  @Override
+  public String example() {
+    return """
+    {"occurredAt": "2026-11-30T10:15:30Z"}
+    """;
+  }
+}

@@ -1,0 +1,76 @@
+package id.kabar.notification.content;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The text fields of an object from a shop or a gateway, by any of their usual names. Names are
+ * compared in lower case and without separators, so {@code postal_code} is {@code postalcode}.
+ */
+final class KnownFields {
+
+  private static final Pattern SEPARATORS = Pattern.compile("[_ -]");
+
+  private final Map<String, JsonNode> fields = new HashMap<>();
+
+  /** Also takes the fields of the objects that are nested under these names. */
+  KnownFields(JsonNode object, String... nested) {
+    add(object);
+    for (String name : nested) {
+      add(object.path(name));
+    }
+  }
+
+  private void add(JsonNode object) {
+    object.forEachEntry(
+        (name, value) -> {
+          if (!lines(value).isEmpty()) {
+            fields.putIfAbsent(
+                SEPARATORS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT), value);
+          }
+        });
+  }
+
+  /** Returns the lines of the first of these space-separated names that has any. */
+  List<String> linesOf(String names) {
+    return Stream.of(names.split(" ", -1))
+        .map(fields::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(KnownFields::lines)
+        .orElse(List.of());
+  }
+
+  /** Likewise, as one line; empty if absent. */
+  String text(String names) {
+    return String.join(" ", linesOf(names));
+  }
+
+  /** The non-empty lines of text, a number or a list of them. Objects have none. */
+  static List<String> lines(JsonNode value) {
+    if (value.isArray()) {
+      return value.valueStream().flatMap(each -> lines(each).stream()).toList();
+    }
+    return value.isString() || value.isNumber()
+        ? value
+            .asString()
+            .lines()
+            .map(EventData::singleLine)
+            .filter(line -> !line.isEmpty())
+            .toList()
+        : List.of();
+  }
+
+  /** Joins the parts that are not empty. */
+  static String joined(String separator, String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(joining(separator));
+  }
+}

@@ -1,0 +1,212 @@
+package id.kabar.notification.content;
+
+import static java.util.Objects.requireNonNullElse;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.provider.Email;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What the built-in emails make of the amounts and data of real shops. */
+class RealOrderEmailTest {
+
+  private static final GivenContent CONTENT = new GivenContent();
+
+  private static final String CART =
+      """
+      {'currency': 'EUR', 'totalAmount': 6585, 'roundingAmount': -1,
+       'lines': [{'name': 'Tea', 'description': 'Green,\\n100 g', 'quantity': 3, 'unitAmount': 2279, 'lineAmount': 6836},
+                 {'name': 'Cheese', 'quantity': 0.75, 'unit': 'kg', 'unitAmount': 1200},
+                 {'name': 'Voucher', 'quantity': 1, 'unitAmount': -500}],
+       'adjustments': [{'label': 'Gift card', 'amount': -1000}, {'label': 'Fee', 'amount': 350},
+                       {'label': 'VAT 7 %', 'amount': 59, 'included': true}]}
+      """;
+
+  @Test
+  void printsWeightsVouchersAdjustmentsAndRounding() {
+    Email email = CONTENT.email("receipt", CART);
+
+    assertThat(email.text())
+        .contains(
+            """
+            Tea
+              Green, 100 g
+              3 x €22.79 = €68.36
+            Cheese
+              0.75 kg x €12.00 = €9.00
+            Voucher
+              1 x -€5.00 = -€5.00
+
+            Subtotal: €72.36
+            Gift card: -€10.00
+            Fee: €3.50
+            Rounding: -€0.01
+            Total: €65.85
+            Includes VAT 7 %: €0.59
+            """);
+    assertThat(email.html())
+        .containsSubsequence(
+            "Green, 100 g",
+            "€68.36",
+            "0.75 kg",
+            "€72.36",
+            "Gift card",
+            "Rounding",
+            "-€0.01",
+            "VAT 7 %");
+    assertThat(
+            CONTENT.email("receipt", CART.replaceFirst("\\{", "{'customerLocale': 'id', ")).text())
+        .contains("0,75 kg", "Pembulatan");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"confirmation", "receipt", "shipment"})
+  void orderWithTheTotalZeroHasItsEmails(String kind) {
+    assertThat(CONTENT.email(kind, "{'totalAmount': 0, 'orderNumber': 'FREE-1'}").subject())
+        .contains("FREE-1");
+  }
+
+  @Test
+  void showsTheTimesThatTheShopReported() {
+    assertThat(CONTENT.email("shipment", "{'shippedAt': '2026-11-20T01:00:00Z'}").text())
+        .contains("Shipped: 20 November");
+    assertThat(CONTENT.email("refund", "{'refundedAt': '2026-11-21T01:00:00Z'}").text())
+        .contains("Date: 21 November");
+  }
+
+  @Test
+  void confirmationShowsThePaymentInstructions() {
+    assertThat(
+            CONTENT
+                .email(
+                    "confirmation",
+                    "{'data': {'paymentInstructions': {'IBAN': 'DE02', 'Due': '3 days'}}}")
+                .text())
+        .contains("How to pay:\n  IBAN: DE02\n  Due: 3 days\n");
+  }
+
+  @Test
+  void parcelShowsItsOwnItemsAndAddress() {
+    String parcel =
+        "{'details': {'items': [{'name': 'Mug', 'quantity': 1}], 'data': {'deliveryAddress': 'Locker 7'}}}";
+
+    assertThat(CONTENT.email("shipment", parcel).text())
+        .contains("Mug\n  Quantity: 1\n", "Locker 7")
+        .doesNotContain("Gayo", "Jl. Contoh");
+    assertThat(CONTENT.email("refund", "{}").text()).contains("Ceramic mug\n  1 x Rp 40.000");
+  }
+
+  /** The field names of Stripe, WooCommerce, Shopify, PayPal, Vendure, Adyen and Midtrans. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'address': {'city': 'Berlin', 'country': 'DE', 'line1': 'Weg 1', 'line2': null, 'postal_code': '10115'}, 'name': 'Ani', 'phone': '1'} | Ani/Weg 1/10115 Berlin/DE
+          {'first_name': 'Ani', 'last_name': 'W', 'company': '', 'address_1': '1 Way', 'address_2': 'B', 'city': 'Austin', 'state': 'TX', 'postcode': '73301', 'country': 'US'} | Ani W/1 Way/B/Austin, TX 73301/US
+          {'zip': 'K2P', 'latitude': 45.4, 'province': 'Ontario', 'address1': '1 Way', 'city': 'Ottawa', 'country': 'Canada', 'country_code': 'CA'} | 1 Way/Ottawa, Ontario K2P/Canada
+          {'name': {'full_name': 'Ani'}, 'address': {'address_line_1': 'Rue 1', 'admin_area_2': 'Paris', 'postal_code': '75001', 'country_code': 'FR'}} | Ani/Rue 1/75001 Paris/FR
+          {'city': 'Wien', 'country': 'Austria', 'fullName': 'Ani', 'postalCode': 1010, 'streetLine1': 'Weg 1', 'customFields': {'a': 'b'}} | Ani/Weg 1/1010 Wien/Austria
+          {'city': 'Utrecht', 'country': 'NL', 'houseNumberOrName': '5', 'postalCode': '3511', 'street': 'Laan'} | Laan 5/3511 Utrecht/NL
+          {'address': 'Jl. Contoh 12', 'city': 'Bandung', 'postal_code': '40115', 'country_code': 'IDN'} | Jl. Contoh 12/Bandung 40115/IDN
+          {'lat': 1.5, 'lng': 2.5} |
+          'Weg 1\\nBerlin' | Weg 1/Berlin
+          """)
+  void printsKnownAddressFieldsInPostalOrder(String address, String lines) {
+    assertThat(
+            String.join(
+                "/", PostalAddress.lines(JsonMapper.shared().readTree(address.replace('\'', '"')))))
+        .isEqualTo(requireNonNullElse(lines, ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'id': 'secret', 'type': 'card', 'card': {'brand': 'visa', 'fingerprint': 'secret', 'last4': '4242'}} | Visa •••• 4242
+          {'brand': 'Amex', 'name': 'secret', 'last4': '0005'} | Amex •••• 0005
+          {'title': 'Bank transfer', 'token': 'secret'} | Bank transfer
+          {'type': 'paypal', 'paypal': {'payer_id': 'secret'}} | Paypal
+          """)
+  void printsOnlyKnownFieldsOfAPaymentMethod(String method, String printed) {
+    Email email = CONTENT.email("receipt", "{'data': {'paymentMethod': " + method + "}}");
+
+    assertThat(email.text()).contains("Payment method: " + printed + "\n");
+    assertThat(email.text() + email.html()).doesNotContain("secret");
+  }
+
+  @Test
+  void linksKeepTheirEqualsSigns() {
+    assertThat(CONTENT.email("shipment", "{'trackingUrl': 'https://t.example/?a=1&b=2'}").html())
+        .contains("href=\"https://t.example/?a=1&amp;b=2\"");
+  }
+
+  @Test
+  void rightToLeftValuesAndLanguagesHaveADirection(@TempDir Path folder) throws IOException {
+    String order =
+        "{'customerName': 'محمد', 'data': {'deliveryAddress': 'רחוב 1'}, 'customerLocale': 'ar'}";
+    Path receipt = Files.createDirectories(folder.resolve("ar/receipt"));
+    Files.writeString(receipt.resolve("subject.txt"), "إيصال");
+    Files.writeString(receipt.resolve("body.txt"), "إيصال");
+    Files.writeString(
+        receipt.resolve("body.html"), "{{<layout}}{{$content}}{{>items}}{{/content}}{{/layout}}");
+
+    assertThat(CONTENT.email("receipt", "{}").html()).doesNotContain("dir=");
+    assertThat(CONTENT.email("receipt", order).html())
+        .contains("<span dir=\"rtl\">محمد</span>", "<span dir=\"rtl\">רחוב 1</span>");
+    assertThat(new GivenContent("templates", folder.toString()).email("receipt", order).html())
+        .contains(
+            "<html lang=\"ar\" dir=\"rtl\">",
+            "text-align:right",
+            "<span dir=\"ltr\">Ceramic mug</span>");
+  }
+
+  @Test
+  void shopCopyIsInTheShopsLanguageAndNamesTheCustomer() {
+    var content = new GivenContent("kinds.receipt.copy-to", "books@toko.example", "language", "id");
+
+    Email copy =
+        content.email(
+            content
+                .kinds
+                .shopCopy(content.event("receipt", "{'customerLocale': 'en-US'}"))
+                .orElseThrow());
+
+    assertThat(copy.subject()).startsWith("[Salinan] Pembayaran");
+    assertThat(copy.text())
+        .startsWith("Salinan email kepada customer@example.com\n")
+        .contains("Rp 150.000");
+    assertThat(copy.html())
+        .containsSubsequence("<body", "customer@example.com", "Bukti pembayaran");
+  }
+
+  @Test
+  void customKindKeepsANameThatABuiltInKindHasTaken(@TempDir Path folder) throws IOException {
+    EmailKind custom = mock(EmailKind.class);
+    when(custom.name()).thenReturn("confirmation");
+    when(custom.eventType()).thenReturn("com.example.Confirmed.v1");
+    when(custom.example()).thenReturn("{}");
+    Path templates = Files.createDirectories(folder.resolve("en/confirmation"));
+    for (String part : List.of("subject.txt", "body.txt", "body.html")) {
+      Files.writeString(templates.resolve(part), "Custom");
+    }
+
+    var content = new GivenContent(List.of(custom), "templates", folder.toString());
+
+    assertThat(content.email("confirmation", "{'customerLocale': 'id'}").subject())
+        .isEqualTo("Custom");
+  }
+}
