@@ -70,7 +70,10 @@ record TestIssuer(Path folder) {
 
   /** Writes a read-only token for notification-service. */
   Path tokenFile() {
-    String token = sign(claims("notification-service", "orders:read orders:all", SERVICE_LIFETIME));
+    String token =
+        sign(
+            claims(
+                "notification-service", "orders:read orders:correct orders:all", SERVICE_LIFETIME));
     try {
       return Files.writeString(folder.resolve("notification-service.token"), token);
     } catch (IOException e) {

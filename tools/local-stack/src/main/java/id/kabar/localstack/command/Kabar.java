@@ -60,6 +60,7 @@ import picocli.CommandLine.TypeConversionException;
       Email.class,
       Order.class,
       Reconcile.class,
+      RejectedReports.class,
       Erase.class,
       Outbox.class,
       Stub.class,

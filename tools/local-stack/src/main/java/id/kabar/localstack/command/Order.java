@@ -2,6 +2,8 @@ package id.kabar.localstack.command;
 
 import static id.kabar.localstack.command.Table.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServiceClient;
@@ -24,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "order",
     description = {
-      "Show the status and history of an order's emails, or resend one.",
+      "Show the history of an order's emails, resend one, or correct the address.",
       "With an email address, lists that customer's orders."
     })
 final class Order implements Runnable {
@@ -65,10 +67,19 @@ final class Order implements Runnable {
     @Option(
         names = "--to",
         paramLabel = "ADDRESS",
-        description = "With --resend: the recipient (default: the order's address).")
+        description =
+            "The recipient of --resend (default: the order's address), or the address for --correct-address.")
     @Nullable String to;
 
-    @Option(names = "--reason", description = "With --resend: reason for the audit log.")
+    @Option(
+        names = "--correct-address",
+        description =
+            "Make --to the order's address, for its unsent and later emails; requires --reason.")
+    @Nullable Boolean correctAddress;
+
+    @Option(
+        names = "--reason",
+        description = "With --resend or --correct-address: reason for the audit log.")
     @Nullable String reason;
   }
 
@@ -76,16 +87,30 @@ final class Order implements Runnable {
   public void run() {
     query = query.strip();
     boolean byAddress = !byNumber && query.contains("@");
+    boolean correct = Boolean.TRUE.equals(request.correctAddress);
+    if (correct && (request.to == null || request.reason == null || byAddress)) {
+      throw new IllegalArgumentException(
+          "--correct-address requires an order number or id, --to and --reason.");
+    }
     if (resend) {
       if (request.reason == null || byAddress) {
         throw new IllegalArgumentException(
             "--resend requires an order number or id, and --reason.");
       }
       call.ask(
-          "/orders", service -> service.post(path(service) + "/emails", request), Order::print);
+          "/orders",
+          service -> service.post(path(service) + "/emails", request),
+          this::printResent);
+    } else if (correct && request.email == null) {
+      var correction =
+          Map.of("to", requireNonNull(request.to), "reason", requireNonNull(request.reason));
+      call.ask(
+          "/orders",
+          service -> service.post(path(service) + "/corrections", correction),
+          Order::print);
     } else if (request.to != null || request.reason != null || request.email != null) {
       throw new IllegalArgumentException(
-          "Nothing was sent: --to, --email-id and --reason require --resend.");
+          "Nothing was sent: --to, --email-id and --reason require --resend. To change the order's address, use --correct-address.");
     } else if (byAddress) {
       call.get(
           "/orders?customer=" + URLEncoder.encode(query, UTF_8),
@@ -102,13 +127,34 @@ final class Order implements Runnable {
     if (!byNumber && ID.matcher(query).matches()) {
       return "/orders/" + query;
     }
-    JsonNode orders =
-        service.get("/orders?orderNumber=" + URLEncoder.encode(query, UTF_8)).path("orders");
+    JsonNode found = service.get("/orders?orderNumber=" + URLEncoder.encode(query, UTF_8));
+    JsonNode orders = found.path("orders");
+    if (!found.path("rejectedReports").isEmpty()) {
+      throw new ServerFailed(
+          found
+              .path("rejectedReports")
+              .valueStream()
+              .map(RejectedReports::describe)
+              .collect(
+                  joining(
+                      "\n",
+                      "No order has the number '%s', because Kabar rejected its report:%n"
+                          .formatted(query),
+                      "")));
+    }
     if (orders.isEmpty()) {
       throw new ServerFailed(
           "No order has the number '%s'. Order numbers are case-sensitive.".formatted(query));
     }
     return "/orders/" + text(orders.get(0), "id");
+  }
+
+  private void printResent(JsonNode order) {
+    print(order);
+    if (request.to != null && request.correctAddress == null) {
+      Terminal.caution(
+          "The order keeps its address for other emails. If that is wrong, use --correct-address.");
+    }
   }
 
   private static void print(JsonNode order) {
@@ -165,7 +211,7 @@ final class Order implements Runnable {
   }
 
   /** In this machine's time zone. */
-  private static String time(JsonNode node, String field) {
+  static String time(JsonNode node, String field) {
     return TIME.format(Instant.parse(text(node, field)));
   }
 }

@@ -84,6 +84,10 @@ final class Reconcile implements Callable<Integer> {
     Terminal.say(
         "%9s  missing (%s were missing and have been recovered)",
         balance.path("missing"), balance.path("recovered"));
+    JsonNode rejected = report.path("rejectedReports");
+    Terminal.say(
+        "%9s  rejected reports, which never became events (`kabar rejected`)",
+        rejected.path("open").asString("unknown"));
     Terminal.say(
         "Reconciled since %s; last run: %s",
         report.path("coveredFrom").asString(), report.path("lastRunAt").stringValue("none"));
@@ -103,6 +107,7 @@ final class Reconcile implements Callable<Integer> {
                     balance.path("deadLetters").asLong() > 0
                         ? " Review the OUTCOME_UNKNOWN dead letters."
                         : ""));
+    RejectedReports.print(rejected, 10);
     if (!report.at("/ledger/verified").asBoolean()) {
       Terminal.caution("Sending is suspended until the ledger is verified, which requires Kafka.");
     }

@@ -34,6 +34,8 @@ import tools.jackson.databind.annotation.JsonSerialize;
   @JsonSubTypes.Type(value = Fact.DeadLetter.class, name = "dead-letter"),
   @JsonSubTypes.Type(value = Fact.Delivery.class, name = "delivery"),
   @JsonSubTypes.Type(value = Fact.OrderChange.class, name = "change"),
+  @JsonSubTypes.Type(value = Fact.StoredEvent.class, name = "stored-event"),
+  @JsonSubTypes.Type(value = Fact.SilentPayment.class, name = "silent-payment"),
   @JsonSubTypes.Type(value = Fact.ExtraEmail.class, name = "extra-email"),
   @JsonSubTypes.Type(value = Fact.DiscardedEvent.class, name = "discarded"),
   @JsonSubTypes.Type(value = Fact.Erasure.class, name = "erasure"),
@@ -54,6 +56,8 @@ public sealed interface Fact {
           case DeadLetter it -> Stream.ofNullable(it.eventId);
           case Delivery it -> Stream.of(it.key);
           case OrderChange it -> Stream.of(it.eventId, it.orderId);
+          case StoredEvent it -> Stream.of(it.eventId, it.orderId);
+          case SilentPayment it -> Stream.of(it.orderId);
           case ExtraEmail it -> Stream.of(it.eventId, it.orderId);
           case DiscardedEvent it -> Stream.of(it.eventId, it.orderId);
           case Erasure it -> Stream.of(it.orderId);
@@ -75,6 +79,8 @@ public sealed interface Fact {
   /** What a customer may ask for. */
   enum Action {
     PLACE,
+    /** Places an order that is confirmed, and may be shipped, before it is paid. */
+    PLACE_TO_PAY_LATER,
     PAY,
     CANCEL,
     /** Places and pays an order with one request. */
@@ -226,6 +232,12 @@ public sealed interface Fact {
   /** A row of {@code refund} or {@code shipment}. */
   record OrderChange(String eventId, String orderId, Action action, String reference)
       implements Fact {}
+
+  /** A row of {@code milestone} or {@code tracking_update}. */
+  record StoredEvent(String eventId, String orderId, String type) implements Fact {}
+
+  /** This order was paid with {@code notify: false}, so its payment has no event. */
+  record SilentPayment(String orderId) implements Fact {}
 
   /** An email without an event of its own: one that an operator resent, or the shop's copy. */
   record ExtraEmail(String eventId, String orderId) implements Fact {}

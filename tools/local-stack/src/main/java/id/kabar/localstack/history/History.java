@@ -26,6 +26,7 @@ public final class History {
 
   static final String PAID = "OrderPaid";
   static final String CANCELLED = "OrderCancelled";
+  static final String CONFIRMED = "OrderConfirmed";
 
   /** The type of the events that a chaos run appends in quick succession to test their order. */
   public static final String PROBE = "ChaosProbe";
@@ -42,6 +43,10 @@ public final class History {
           "OrderShipped",
           EVENTS_TOPIC,
           CANCELLED,
+          EVENTS_TOPIC,
+          CONFIRMED,
+          EVENTS_TOPIC,
+          "OrderTrackingAdded",
           EVENTS_TOPIC,
           PROBE,
           PROBE_TOPIC);

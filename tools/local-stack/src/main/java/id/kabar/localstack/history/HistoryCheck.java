@@ -9,7 +9,9 @@ import id.kabar.localstack.history.Fact.LogStart;
 import id.kabar.localstack.history.Fact.Order;
 import id.kabar.localstack.history.Fact.OrderChange;
 import id.kabar.localstack.history.Fact.OutboxEvent;
+import id.kabar.localstack.history.Fact.SilentPayment;
 import id.kabar.localstack.history.Fact.Stage;
+import id.kabar.localstack.history.Fact.StoredEvent;
 import id.kabar.localstack.history.Fact.TopicRecord;
 import id.kabar.localstack.history.Verdict.Kind;
 import id.kabar.localstack.history.Verdict.Violation;
@@ -62,7 +64,9 @@ public final class HistoryCheck {
       history.all(DiscardedEvent.class, order.id()).stream()
           .filter(it -> it.type().equals(History.PAID))
           .forEach(it -> ids.add(it.eventId()));
-      if (ids.isEmpty()) {
+      if (history.has(SilentPayment.class, order.id())) {
+        ids.forEach(id -> violated(Kind.GHOST, id, "the payment was recorded without an email"));
+      } else if (ids.isEmpty()) {
         violated(Kind.LOST, order.id(), "the order is paid but has no event");
       } else if (ids.size() > 1) {
         violated(
@@ -70,10 +74,16 @@ public final class HistoryCheck {
       }
     }
     for (OrderChange change : history.all(OrderChange.class)) {
-      if (!history.has(OutboxEvent.class, change.eventId())
-          && !history.has(DiscardedEvent.class, change.eventId())) {
-        violated(Kind.LOST, change.eventId(), "a refund or shipment has no event");
-      }
+      requireEvent(change.eventId(), "a refund or shipment");
+    }
+    for (StoredEvent stored : history.all(StoredEvent.class)) {
+      requireEvent(stored.eventId(), stored.type());
+    }
+  }
+
+  private void requireEvent(String id, String change) {
+    if (!history.has(OutboxEvent.class, id) && !history.has(DiscardedEvent.class, id)) {
+      violated(Kind.LOST, id, change + " has no event");
     }
   }
 
@@ -84,7 +94,9 @@ public final class HistoryCheck {
           switch (event.type()) {
             case History.PAID -> orders.stream().anyMatch(Order::isPaid);
             case History.CANCELLED -> orders.stream().anyMatch(Order::isCancelled);
-            default -> history.has(OrderChange.class, event.id());
+            default ->
+                history.has(OrderChange.class, event.id())
+                    || history.has(StoredEvent.class, event.id());
           };
       if (event.causesEmail() && !committed) {
         violated(Kind.GHOST, event.id(), event.type() + " does not match the state of its order");

@@ -13,6 +13,7 @@ import id.kabar.localstack.history.Fact.OutboxEvent;
 import id.kabar.localstack.history.Fact.Outcome;
 import id.kabar.localstack.history.Fact.Run;
 import id.kabar.localstack.history.Fact.Sample;
+import id.kabar.localstack.history.Fact.StoredEvent;
 import id.kabar.localstack.history.Fact.TopicRecord;
 import id.kabar.localstack.history.Verdict.Kind;
 import java.time.Duration;
@@ -57,7 +58,7 @@ record RunCheck(History history, HistoryCheck check) {
       return new Request(
           call.action(),
           switch (call.action()) {
-            case PLACE, PLACE_AND_PAY -> call.amount();
+            case PLACE, PLACE_TO_PAY_LATER, PLACE_AND_PAY -> call.amount();
             case REFUND, SHIP -> call.key();
             case PAY, CANCEL, APPEND -> call.about();
           });
@@ -106,6 +107,7 @@ record RunCheck(History history, HistoryCheck check) {
     List<Order> orders = history.all(Order.class, call.about());
     return switch (call.action()) {
       case PLACE -> !orders.isEmpty();
+      case PLACE_TO_PAY_LATER -> isConfirmed(call.about());
       case REFUND, SHIP ->
           history.all(OrderChange.class, call.about()).stream()
               .anyMatch(it -> it.reference().equals(call.key()));
@@ -127,7 +129,8 @@ record RunCheck(History history, HistoryCheck check) {
       if (order.isPaid() && granted.contains(new Request(Action.PLACE_AND_PAY, order.amount()))) {
         continue;
       }
-      require(granted, new Request(Action.PLACE, order.amount()), order.id());
+      Action placement = isConfirmed(order.id()) ? Action.PLACE_TO_PAY_LATER : Action.PLACE;
+      require(granted, new Request(placement, order.amount()), order.id());
       if (order.isPaid()) {
         require(granted, new Request(Action.PAY, order.id()), order.id());
       }
@@ -149,6 +152,25 @@ record RunCheck(History history, HistoryCheck check) {
     }
   }
 
+  private boolean isConfirmed(String order) {
+    return history.all(StoredEvent.class, order).stream()
+        .anyMatch(it -> it.type().equals(History.CONFIRMED));
+  }
+
+  /** The orders whose confirmation, shipping notice and receipt the provider has accepted. */
+  private long shippedBeforePayment() {
+    return history.all(Order.class).stream()
+        .map(
+            order ->
+                history.all(OutboxEvent.class, order.id()).stream()
+                    .filter(event -> EmailState.accepted(event.id(), history) > 0)
+                    .map(OutboxEvent::type)
+                    .limit(3)
+                    .toList())
+        .filter(List.of(History.CONFIRMED, "OrderShipped", History.PAID)::equals)
+        .count();
+  }
+
   private void require(Set<Request> granted, Request request, String id) {
     if (!granted.contains(request)) {
       check.violated(
@@ -168,6 +190,7 @@ record RunCheck(History history, HistoryCheck check) {
         Locale.ROOT,
         """
         seed %d: %,d faults; %,d requests (%,d rejected, %,d with an unknown outcome)
+        orders that were confirmed, shipped and then paid, with an email for each: %,d
         maximum time that a record blocked its partition: %.1f s (%,d samples)
         time to drain after the last fault: %s
         """,
@@ -176,6 +199,7 @@ record RunCheck(History history, HistoryCheck check) {
         calls.size(),
         calls.stream().filter(it -> it.outcome() == Outcome.FAIL).count(),
         calls.stream().filter(it -> it.outcome() == Outcome.UNKNOWN).count(),
+        shippedBeforePayment(),
         longestHold().toMillis() / 1e3,
         history.all(Sample.class).size(),
         settled == null ? "timed out" : settled.toSeconds() + " s");

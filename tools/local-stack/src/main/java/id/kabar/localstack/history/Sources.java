@@ -97,6 +97,16 @@ public record Sources(
       select event_id, order_id, 'SHIP', reference from shipment
       """;
 
+  private static final String STORED_EVENTS =
+      """
+      select event_id as "eventId", order_id as "orderId", reference as type from milestone
+      union all
+      select event_id, order_id, 'OrderTrackingAdded' from tracking_update
+      """;
+  private static final String SILENT_PAYMENTS =
+      """
+      select id as "orderId" from orders where payment_silent
+      """;
   private static final String DISCARDED =
       """
       select id as "eventId", order_id::text as "orderId", event_type as type from event_feed where discarded
@@ -178,6 +188,8 @@ public record Sources(
     facts.removeIf(Sources::isDeliveryReport);
     facts.addAll(0, rows(orders, "order", ORDERS));
     facts.addAll(0, rowsIfMigrated(orders, "change", CHANGES));
+    facts.addAll(0, rowsIfMigrated(orders, "stored-event", STORED_EVENTS));
+    facts.addAll(rowsIfMigrated(orders, "silent-payment", SILENT_PAYMENTS));
     facts.addAll(0, rows(orders, "event", EVENTS));
     facts.addAll(rows(orders, "erasure", ERASURES));
     facts.addAll(rowsIfMigrated(orders, "discarded", DISCARDED));
@@ -193,7 +205,7 @@ public record Sources(
     };
   }
 
-  /** Returns no rows for a database of 0.1.0, which lacks the newer tables. */
+  /** Returns no rows for a database of an earlier version, which lacks the newer tables. */
   private List<Fact> rowsIfMigrated(String database, String kind, String sql) {
     try {
       return rows(database, kind, sql);

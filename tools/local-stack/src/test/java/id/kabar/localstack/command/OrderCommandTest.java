@@ -54,6 +54,22 @@ class OrderCommandTest {
   }
 
   @Test
+  void correctsTheAddressWithOrWithoutAResend() throws IOException {
+    try (var stack = new AnsweringStack(data, ORDER)) {
+      stack.kabar("order", REFUND, "--correct-address", "--to=a@b.example", "--reason=typo");
+      stack.kabar(
+          "order", REFUND, "--correct-address", "--to=a@b.example", "--reason=typo", "--resend");
+
+      assertThat(stack.kabar("order", REFUND, "--correct-address", "--reason=typo").errors())
+          .contains("--to");
+      assertThat(stack.requests())
+          .satisfiesExactly(
+              request -> assertThat(request).contains("/corrections", "a@b.example", "typo"),
+              request -> assertThat(request).contains("/emails", "\"correctAddress\":true"));
+    }
+  }
+
+  @Test
   void unknownNumberFails() throws IOException {
     try (var stack = new AnsweringStack(data, "{\"orders\": []}")) {
       CommandRun run = stack.kabar("order", "inv/42");

@@ -50,6 +50,20 @@ class HistoryCheckTest {
               past.forget(ProcessedEvent.class, "event-a");
               past.facts.add(new DeadLetter("event-a", "OPEN", "OUTCOME_UNKNOWN", NOON));
             }),
+        change(
+            "a payment that was recorded without an email",
+            past -> {
+              past.ordered("c", "PAID");
+              past.facts.add(new Fact.SilentPayment("c"));
+            }),
+        change(
+            "an email for a silent payment",
+            past -> past.facts.add(new Fact.SilentPayment("a")),
+            Kind.GHOST),
+        change(
+            "a confirmation without an event",
+            past -> past.facts.add(new Fact.StoredEvent("event-c", "a", "OrderConfirmed")),
+            Kind.LOST),
         change("a payment without an event", past -> past.ordered("c", "PAID"), Kind.LOST),
         change(
             "a settled event that is not in its topic",

@@ -75,14 +75,15 @@ final class Customers {
     boolean givesUp = random.nextInt(10) == 0;
     Call place =
         new Call(name, Action.PLACE, "%s-%s".formatted(options.seed(), amount), null, amount);
-    if (releasedApiOnly) {
-      placeThenPay(place, givesUp, random.nextInt(20));
-      return;
+    int flow = random.nextInt(6);
+    String order;
+    if (flow < 2) {
+      order = retry(givesUp, place.next(Action.PLACE_AND_PAY, "payment", null));
+    } else if (flow == 2 && !releasedApiOnly) {
+      order = cashOnDelivery(place, givesUp);
+    } else {
+      order = placeThenPay(place, givesUp, random.nextInt(20));
     }
-    String order =
-        random.nextInt(3) == 0
-            ? retry(givesUp, place.next(Action.PLACE_AND_PAY, "payment", null))
-            : placeThenPay(place, givesUp, random.nextInt(20));
     // Sent immediately, so that these events race with the payment in the other topic.
     int changes = random.nextInt(3) == 0 ? 1 + random.nextInt(3) : 0;
     for (int i = 0; order != null && i < changes; i++) {
@@ -94,6 +95,16 @@ final class Customers {
         retry(givesUp, change);
       }
     }
+  }
+
+  /** Without pauses, so that the receipt races with the two earlier events in the other topic. */
+  private @Nullable String cashOnDelivery(Call place, boolean givesUp) {
+    String order = retry(givesUp, place.next(Action.PLACE_TO_PAY_LATER, "cash", null));
+    if (order != null) {
+      retry(givesUp, place.next(Action.SHIP, "parcel", order));
+      retry(givesUp, place.next(Action.PAY, "pay", order));
+    }
+    return order;
   }
 
   private @Nullable String placeThenPay(Call place, boolean givesUp, int variant) {
@@ -147,7 +158,7 @@ final class Customers {
 
     String path() {
       return switch (action) {
-        case PLACE -> "/orders";
+        case PLACE, PLACE_TO_PAY_LATER -> "/orders";
         case PLACE_AND_PAY -> "/payments";
         case REFUND -> "/orders/" + order + "/refunds";
         case SHIP -> "/orders/" + order + "/shipments";
@@ -157,7 +168,8 @@ final class Customers {
 
     Map<String, String> headers() {
       return switch (action) {
-        case PLACE_AND_PAY, REFUND, SHIP -> Map.of(); // idempotent by order number or reference
+        case PLACE_TO_PAY_LATER, PLACE_AND_PAY, REFUND, SHIP ->
+            Map.of(); // idempotent by order number or reference
         default -> Map.of("Idempotency-Key", key);
       };
     }
@@ -166,6 +178,16 @@ final class Customers {
       String address = "%s-%s%s".formatted(customer, amount, DOMAIN);
       return switch (action) {
         case PLACE -> Map.of("customerEmail", address, "totalAmount", amount);
+        case PLACE_TO_PAY_LATER ->
+            Map.of(
+                "orderNumber",
+                key,
+                "customerEmail",
+                address,
+                "totalAmount",
+                amount,
+                "payLater",
+                true);
         case PLACE_AND_PAY ->
             Map.of(
                 "orderNumber",

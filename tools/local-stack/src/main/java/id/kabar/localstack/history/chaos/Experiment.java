@@ -75,7 +75,7 @@ public final class Experiment {
     }
   }
 
-  /** Limits the run to the routes of version 0.1.0, as required during a rolling upgrade. */
+  /** Limits the run to the requests of the last release, as required during a rolling upgrade. */
   public Experiment withReleasedApiOnly() {
     releasedApiOnly = true;
     return this;
@@ -145,8 +145,7 @@ public final class Experiment {
   private @Nullable Duration settle(long healed) {
     live.accept("Waiting until all events are processed ...");
     // Until reconciliation has caught up, a lost event looks like a finished one.
-    if (!releasedApiOnly
-        && !new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
+    if (!new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
       live.accept("Reconciliation has not caught up.");
     }
     Duration settled = null;
