@@ -97,7 +97,7 @@ services:
 
   email-stub:
     <<: *kabar
-    image: kabar/email-stub:0.2.0
+    image: kabar/email-stub:0.3.0
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
       EMAIL_STUB_JOURNAL: /data/journal # keeps emails and idempotency keys across restarts
@@ -108,7 +108,7 @@ services:
 
   order-service:
     <<: *kabar
-    image: kabar/order-service:0.2.0
+    image: kabar/order-service:0.3.0
     build: {context: ., target: order-service, args: [COMMIT]}
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders?prepareThreshold=5 # safe without PgBouncer
@@ -116,6 +116,7 @@ services:
       SPRING_DATASOURCE_PASSWORD: *order-service-password
       OPERATOR_PASSWORD: &operator-password ${OPERATOR_PASSWORD:-operator}
       ORDERS_EVENTS_CANCELLATIONS: # passed through from .env or the shell if set
+      ORDERS_DEFAULT_CURRENCY:
     depends_on:
       orders-db: {condition: service_healthy}
     networks: [orders, questions, metrics]
@@ -126,7 +127,7 @@ services:
 
   outbox-relay:
     <<: *kabar
-    image: kabar/outbox-relay:0.2.0
+    image: kabar/outbox-relay:0.3.0
     build: {context: ., target: outbox-relay, args: [COMMIT]}
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders
@@ -145,7 +146,7 @@ services:
 
   notification-service:
     <<: *kabar
-    image: kabar/notification-service:0.2.0
+    image: kabar/notification-service:0.3.0
     build: {context: ., target: notification-service, args: [COMMIT]}
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://notifications-db:5432/notifications
@@ -209,6 +210,7 @@ services:
     profiles: [observe]
     volumes:
       - ./observe/prometheus.yaml:/etc/prometheus/prometheus.yml:ro
+      - ./docs/order-alerts.yaml:/etc/prometheus/order-alerts.yaml:ro
       - ./docs/outbox-alerts.yaml:/etc/prometheus/outbox-alerts.yaml:ro
       - ./docs/notification-alerts.yaml:/etc/prometheus/notification-alerts.yaml:ro
       - prometheus:/prometheus

@@ -2,7 +2,7 @@
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
-rule_files: [/etc/prometheus/outbox-alerts.yaml, /etc/prometheus/notification-alerts.yaml]
+rule_files: [/etc/prometheus/order-alerts.yaml, /etc/prometheus/outbox-alerts.yaml, /etc/prometheus/notification-alerts.yaml]
 scrape_configs: # each replica by its own address
   - job_name: order-service
     metrics_path: /actuator/prometheus

@@ -17,14 +17,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AlertFilesTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/outbox-alerts.yaml", "docs/notification-alerts.yaml"})
+  @ValueSource(
+      strings = {
+        "docs/order-alerts.yaml",
+        "docs/outbox-alerts.yaml",
+        "docs/notification-alerts.yaml"
+      })
   void prometheusTakesTheRules(String file) {
     ExternalProgram.require("promtool");
     assertThat(Checkout.run("promtool", "check", "rules", file)).contains("SUCCESS");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"outbox-alerts-test.yaml", "notification-alerts-test.yaml"})
+  @ValueSource(
+      strings = {
+        "order-alerts-test.yaml",
+        "outbox-alerts-test.yaml",
+        "notification-alerts-test.yaml"
+      })
   void alertsFireWhenAnOperatorIsNeeded(String file) {
     ExternalProgram.require("promtool");
     String test = "tests/container-tests/src/test/resources/" + file;

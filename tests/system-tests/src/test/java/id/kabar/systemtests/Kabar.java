@@ -165,6 +165,13 @@ final class Kabar implements AutoCloseable {
     patiently("the email of event " + event).until(() -> provider.accepted(event) > 0);
   }
 
+  /** Returns the emails to this address, oldest first, once there are at least that many. */
+  List<JsonNode> awaitMessages(String address, int count) {
+    return patiently(count + " emails to one address")
+        .pollDelay(Duration.ZERO)
+        .until(() -> provider.messagesFor(address), messages -> messages.size() >= count);
+  }
+
   void awaitState(String event, String state) {
     patiently("event %s is %s".formatted(event, state))
         .until(() -> databases.stateOf(event), Optional.of(state)::equals);

@@ -46,7 +46,8 @@ class NemesisIT {
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .contains("History check: clean", "seed %s: all guarantees held".formatted(seed));
+        .contains("History check: clean", "seed %s: all guarantees held".formatted(seed))
+        .containsPattern("confirmed, shipped and then paid, with an email for each: [1-9]");
   }
 
   /**

@@ -40,11 +40,12 @@ record Provider(ServiceClient stub) {
         .asInt();
   }
 
-  /** The subjects of the emails to this address, oldest first. */
-  List<String> subjectsFor(String address) {
+  /** The emails to this address that the stub still has, oldest first. */
+  List<JsonNode> messagesFor(String address) {
     return inbox("?address=" + URLEncoder.encode(address, UTF_8))
         .required("messages")
-        .findValuesAsString("subject")
+        .valueStream()
+        .toList()
         .reversed();
   }
 

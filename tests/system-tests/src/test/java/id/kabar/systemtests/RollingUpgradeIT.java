@@ -178,11 +178,16 @@ class RollingUpgradeIT {
         });
   }
 
-  /** Does what UPGRADING.md says; returns how many emails waited. */
+  /**
+   * Runs the statements for a rollback to 0.1.0, which suit every version; returns how many emails
+   * waited.
+   */
   private static int bringWaitingEmailsBack(LocalStack stack) {
     try (Connection connection = stack.postgres().connect("notifications");
         Statement statement = connection.createStatement()) {
-      Matcher sql = SQL.matcher(Files.readString(Script.CHECKOUT.resolve("UPGRADING.md")));
+      Matcher sql =
+          SQL.matcher(
+              Files.readString(Script.CHECKOUT.resolve("docs/operations/upgrade-from-0.1.0.md")));
       int changed = 0;
       while (sql.find()) {
         changed += statement.executeUpdate(sql.group(1));

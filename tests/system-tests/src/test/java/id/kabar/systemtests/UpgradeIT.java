@@ -144,8 +144,9 @@ class UpgradeIT {
 
   /** The stub has kept only the keys of the emails from before the upgrade. */
   private static void assertSubjects(Kabar kabar, String customer, List<String> words) {
-    assertThat(kabar.provider().subjectsFor(customer + "@example.com"))
+    assertThat(kabar.provider().messagesFor(customer + "@example.com"))
         .as(customer)
+        .map(message -> message.required("subject").asString())
         .zipSatisfy(words, (subject, word) -> assertThat(subject).contains(word));
   }
 
