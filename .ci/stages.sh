@@ -57,12 +57,15 @@ verify() {
 }
 
 # Each commit takes the next proof, so a repeated run of a commit repeats its proof. KABAR_CI_PROOF names another.
-prove_next() {
+next_proof() {
+  local proofs
+  mapfile -t proofs < <(KABAR_BUILD=no ./kabar prove --list | awk '$3 == "min" { print $1 }')
+  [ ${#proofs[@]} = 0 ] || echo "${KABAR_CI_PROOF:-${proofs[$(git rev-list --count HEAD) % ${#proofs[@]}]}}"
+}
+
+prove() {
   local -x KABAR_BUILD=no MAVEN_ARGS="$MAVEN_ARGS -Dkabar.test-servers=embedded"
-  local proofs proof code
-  mapfile -t proofs < <(./kabar prove --list | awk '$3 == "min" { print $1 }')
-  [ ${#proofs[@]} -gt 0 ] || return 1
-  proof=${KABAR_CI_PROOF:-${proofs[$(git rev-list --count HEAD) % ${#proofs[@]}]}}
+  local proof=${1:-unknown} code
   reports -delete
   ./kabar prove "$proof"
   code=$?

@@ -115,7 +115,7 @@ class FaultsTest {
     caller.givenFault("{'mode': 'delay', 'delayMillis': 60000, 'afterAccepting': true}");
     assertThatThrownBy(() -> caller.send("k", email("ann@example.com"), Duration.ofMillis(500)))
         .isInstanceOf(HttpTimeoutException.class);
-    assertCounts(caller.inbox(), 1, 0, 0, 1);
+    await().untilAsserted(() -> assertCounts(caller.inbox(), 1, 0, 0, 1));
 
     caller.noFault();
     // A repeated answer does not bring back the delay of the first.

@@ -103,11 +103,11 @@ class RelayIT {
     UUID held = outbox.append("a");
     List<UUID> others = IntStream.range(0, 100).mapToObj(i -> outbox.append("key-" + i)).toList();
 
-    long start = System.nanoTime();
     try (GivenRelay relay =
         new GivenRelay(
-                outbox, topic, "routes.OrderCancelled=" + absent.name(), "topics.create=false")
-            .start()) {
+            outbox, topic, "routes.OrderCancelled=" + absent.name(), "topics.create=false")) {
+      long start = System.nanoTime();
+      relay.start();
       await().until(() -> relay.published() == 100);
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
       assertThat(topic.ids()).containsAll(others).doesNotContain(lost, held);

@@ -44,7 +44,7 @@ public final class ExternalProgram {
     if (Boolean.parseBoolean(System.getenv("KABAR_REQUIRE_PROGRAMS"))) {
       return new IllegalStateException(message);
     }
-    System.out.println("Skipping a test: " + message);
+    LogOnFailure.CONSOLE.println("Skipping a test: " + message);
     return new TestAbortedException(message);
   }
 

@@ -17,7 +17,7 @@ import org.junit.platform.launcher.TestPlan;
 public final class LogOnFailure implements TestExecutionListener {
 
   /** Bypasses Maven's redirection, which replaces {@link System#err}. */
-  private final PrintStream console =
+  static final PrintStream CONSOLE =
       new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8);
 
   private final RecentOutput output = new RecentOutput(System.out, 200);
@@ -32,7 +32,7 @@ public final class LogOnFailure implements TestExecutionListener {
     if (result.getStatus() == TestExecutionResult.Status.FAILED) {
       String recent = output.drain();
       if (!recent.isEmpty()) {
-        console.println("The last output before " + test.getDisplayName() + " failed:\n" + recent);
+        CONSOLE.println("The last output before " + test.getDisplayName() + " failed:\n" + recent);
       }
     }
   }

@@ -70,6 +70,7 @@ final class Prove implements Callable<Integer> {
           ? List.of("./kabar", "soak", "--minutes", "15")
           : List.of(
               ("./mvnw -B -ntp -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
+                      + " -Dmaven.test.redirectTestOutputToFile=false"
                       + " -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.prove.seed=%s -Dit.test=%s")
                   .formatted(tests.split(": ", -1)[0], seed, tests.split(": ", -1)[1])
                   .split(" ", -1));
