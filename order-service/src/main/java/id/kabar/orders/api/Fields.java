@@ -52,11 +52,14 @@ public final class Fields {
   /** Throws {@link InvalidRequest} if any field has an error. */
   public void requireValid() {
     if (!errors.isEmpty()) {
-      throw new InvalidRequest(
-          errors.entrySet().stream()
-              .limit(MAX_LISTED)
-              .map(error -> new InvalidField(error.getKey(), error.getValue()))
-              .toList());
+      throw new InvalidRequest(errors());
     }
+  }
+
+  List<InvalidField> errors() {
+    return errors.entrySet().stream()
+        .limit(MAX_LISTED)
+        .map(error -> new InvalidField(error.getKey(), error.getValue()))
+        .toList();
   }
 }

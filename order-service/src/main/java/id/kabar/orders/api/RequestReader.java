@@ -25,6 +25,7 @@ import org.springframework.beans.BeanUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Binds a JSON object to a record one field at a time, then applies Jakarta Validation. Text is
@@ -94,8 +95,21 @@ final class RequestReader {
     return new Result<>(request, fields.warnings());
   }
 
-  List<String> fieldsOf(Class<?> type) {
-    return shapes.computeIfAbsent(type, Shape::of).fields().stream().map(Field::name).toList();
+  /**
+   * For a record whose fields are all optional: drops invalid ones with a warning, and ignores
+   * others.
+   */
+  <T> Result<T> readValidFields(JsonNode body, Class<T> type) {
+    Shape shape = shapes.computeIfAbsent(type, Shape::of);
+    ObjectNode known = json.createObjectNode();
+    shape.fields().forEach(field -> known.set(field.name(), body.get(field.name())));
+    Fields fields = new Fields();
+    T request = type.cast(bind(known, type, "", List.of(), fields));
+    return new Result<>(
+        request,
+        fields.errors().stream()
+            .map(error -> new InvalidField(error.field(), "was dropped: it " + error.message()))
+            .toList());
   }
 
   private Object bind(

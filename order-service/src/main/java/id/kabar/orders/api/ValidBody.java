@@ -17,7 +17,7 @@ public @interface ValidBody {
   /** The request attribute with the warnings, a list of {@link InvalidField}; absent if none. */
   String WARNINGS = "id.kabar.orders.warnings";
 
-  /** Ignores everything except the record's own fields, for an endpoint that accepts any body. */
+  /** Reads only the record's own valid fields, for an endpoint that accepts any body. */
   boolean optional() default false;
 
   /** Fields that are optional in the record but required by this endpoint. */

@@ -21,7 +21,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Resolves {@link ValidBody} parameters. */
 @Component
@@ -58,8 +57,10 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
     HttpServletRequest http = requireNonNull(request.getNativeRequest(HttpServletRequest.class));
     ValidBody rules = requireNonNull(parameter.getParameterAnnotation(ValidBody.class));
     Class<?> type = parameter.getParameterType();
-    JsonNode body = rules.optional() ? ownFields(http, type) : wholeBody(http);
-    RequestReader.Result<?> result = reader.read(body, type, rules.require());
+    RequestReader.Result<?> result =
+        rules.optional()
+            ? reader.readValidFields(bodyIfJson(http), type)
+            : reader.read(wholeBody(http), type, rules.require());
     if (!result.warnings().isEmpty()) {
       http.setAttribute(ValidBody.WARNINGS, result.warnings());
     }
@@ -72,13 +73,11 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
         : (JsonNode) converter.read(JsonNode.class, new ServletServerHttpRequest(http));
   }
 
-  private JsonNode ownFields(HttpServletRequest http, Class<?> type) {
+  private JsonNode bodyIfJson(HttpServletRequest http) {
     try {
-      return json.readTree(BodyLimit.bodyOf(http)) instanceof ObjectNode object
-          ? object.retain(reader.fieldsOf(type))
-          : json.createObjectNode();
+      return json.readTree(BodyLimit.bodyOf(http));
     } catch (JacksonException notJson) {
-      return json.createObjectNode();
+      return MissingNode.getInstance();
     }
   }
 }

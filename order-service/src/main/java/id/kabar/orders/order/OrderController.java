@@ -127,11 +127,12 @@ class OrderController {
   @ApiResponse(responseCode = "404", description = "Order not found")
   @ApiResponse(responseCode = "409", description = "The order is already paid, or cancelled")
   @PostMapping("/orders/{id}/pay")
-  OrderView pay(@PathVariable UUID id, @RequestBody @ValidBody(optional = true) PayOrder payment) {
-    if (!payment.equals(PayOrder.NOW)) {
-      caller.requireWholeShop();
-    }
-    return OrderView.of(payments.pay(id, payment));
+  OrderView pay(
+      @PathVariable UUID id,
+      @RequestBody @ValidBody(optional = true) PayOrder payment,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return OrderView.of(payments.pay(id, caller.isShop() ? payment : PayOrder.NOW), warnings);
   }
 
   @Operation(

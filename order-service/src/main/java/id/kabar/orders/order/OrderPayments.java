@@ -69,7 +69,7 @@ class OrderPayments {
   }
 
   Order pay(UUID id, PayOrder payment) {
-    Order order = visible.lock(id);
+    Order order = visible.lockToPayOrCancel(id);
     return save(order, order.pay(payment, namespace(), clock));
   }
 
@@ -94,7 +94,7 @@ class OrderPayments {
   }
 
   Order cancel(UUID id) {
-    Order order = visible.lock(id);
+    Order order = visible.lockToPayOrCancel(id);
     return save(order, order.cancel(!settings.cancellations(), namespace(), clock));
   }
 

@@ -27,11 +27,20 @@ class VisibleOrders {
     return orders.findById(id).filter(this::isVisible).orElseThrow(() -> new OrderNotFound(id));
   }
 
-  Order lock(UUID id) {
+  private Order lock(UUID id) {
     return orders
         .findLockedById(id)
         .filter(this::isVisible)
         .orElseThrow(() -> new OrderNotFound(id));
+  }
+
+  /** Only the shop pays or cancels an order that is paid later, because it may have shipped it. */
+  Order lockToPayOrCancel(UUID id) {
+    Order order = lock(id);
+    if (order.isPaidLater()) {
+      caller.requireWholeShop();
+    }
+    return order;
   }
 
   /** Locks an order by its id, its number or both. */

@@ -116,6 +116,10 @@ class PayLaterIT {
     assertThat(shop.eventsOf(silent)).isZero();
     assertThat(typesOf(shop.post(path.formatted(shop.placeOrder()), "a=b")))
         .containsExactly("OrderPaid");
+    assertThat(
+            shop.report(path.formatted(shop.placeOrder()), "{'paidAt': 1766568600}")
+                .text("warnings/0/field"))
+        .isEqualTo("paidAt");
   }
 
   @Test

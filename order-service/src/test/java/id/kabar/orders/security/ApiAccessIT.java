@@ -122,12 +122,19 @@ class ApiAccessIT {
     String[] ani = of("ani@example.com");
     String[] reader = token("orders:read orders:all", Map.of());
     String order = "/orders/" + order("ani@example.com", ani).text("id");
+    String paidLater =
+        shop.post(
+                "/orders",
+                Shop.ORDER.replace("}", ", \"payLater\": true}"),
+                token("orders:write orders:all", Map.of()))
+            .text("id");
     String correction = "{\"customerEmail\": \"budi@example.com\"}";
 
     assertThat(
             List.of(
                 shop.post("/orders", Shop.ORDER.replace("}", ", \"payLater\": true}"), ani),
-                shop.post(order + "/pay", "{\"notify\": false}", ani),
+                shop.pay(paidLater, ani),
+                shop.cancel(paidLater, ani),
                 shop.post(order + "/corrections", correction, ani),
                 shop.post(order + "/corrections", correction, reader),
                 shop.get("/corrected-orders", ani),
@@ -135,6 +142,8 @@ class ApiAccessIT {
         .extracting(Shop.Answer::status)
         .containsOnly(403);
     assertThat(shop.pay("01930000-0000-7000-8000-000000000001", ani).status()).isEqualTo(404);
+    assertThat(shop.eventsOf(shop.post(order + "/pay", "{\"notify\": false}", ani).text("id")))
+        .isOne();
     assertThat(shop.post("/payments", "{}").status()).isEqualTo(401);
     assertThat(shop.get("/rejected-reports", reader).text("open")).isEqualTo("0");
     assertThat(
