@@ -1,5 +1,7 @@
 package id.kabar.orders.receipt;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.orders.api.Fields;
 import jakarta.persistence.Convert;
@@ -68,7 +70,8 @@ public record Receipt(
     if (!fields.areValid("items")) {
       return this;
     }
-    var sum = new Sum(repaired, total, new Rounding(currency));
+    var sum =
+        new Sum(repaired, total, new Rounding(currency, requireNonNullElse(items, List.of())));
     sum.check(fields);
     return new Receipt(
             repaired.items,

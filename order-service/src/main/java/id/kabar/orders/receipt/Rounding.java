@@ -1,7 +1,5 @@
 package id.kabar.orders.receipt;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Currency;
@@ -26,21 +24,30 @@ final class Rounding {
   private static final int MIN_MAJOR_UNITS = 10;
 
   private final long majorUnit;
+  private final List<Item> items;
 
-  Rounding(String currency) {
+  /** Takes the items as reported, because a reported line amount has no error per unit. */
+  Rounding(String currency, List<Item> items) {
+    this.items = items;
     int digits = Currency.getInstance(currency).getDefaultFractionDigits();
     this.majorUnit = ROUNDED_TO_MAJOR_UNITS.contains(currency) ? Math.powExact(10L, digits) : 1;
   }
 
   /** Returns whether rounding the items and the other amounts can cause the difference. */
-  boolean explains(BigInteger difference, List<Item> items, LongStream otherAmounts) {
+  boolean explains(BigInteger difference, LongStream otherAmounts) {
     BigDecimal max = BigDecimal.valueOf(otherAmounts.map(this::step).sum()).divide(BigDecimal.TWO);
     for (Item item : items) {
-      long price = Math.abs(requireNonNullElse(item.unitAmount(), 0L));
-      BigDecimal step = BigDecimal.valueOf(step(price));
-      // Limited to half the price: otherwise many cheap units would explain any total.
-      BigDecimal perUnit = step.min(BigDecimal.valueOf(price).divide(BigDecimal.TWO));
-      max = max.add(perUnit.multiply(item.quantity())).add(step);
+      max = max.add(BigDecimal.valueOf(step(item.amount().longValue())));
+      if (item.lineAmount() == null && item.unitAmount() != null) {
+        // Limited by the price: otherwise many cheap units would explain any total.
+        BigDecimal quarter =
+            BigDecimal.valueOf(Math.abs(item.unitAmount())).divide(BigDecimal.valueOf(4));
+        max =
+            max.add(
+                quarter
+                    .min(BigDecimal.valueOf(step(item.unitAmount())))
+                    .multiply(item.quantity().abs()));
+      }
     }
     return new BigDecimal(difference.abs()).compareTo(max) <= 0;
   }

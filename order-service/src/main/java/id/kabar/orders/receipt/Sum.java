@@ -35,8 +35,7 @@ record Sum(Receipt parts, long total, Rounding rounding) {
 
   private boolean addsUp() {
     BigInteger difference = difference(taxIncluded());
-    List<Item> items = parts.items();
-    if (difference.signum() == 0 || items == null) {
+    if (difference.signum() == 0 || parts.items() == null) {
       return difference.signum() == 0;
     }
     LongStream charges =
@@ -45,7 +44,7 @@ record Sum(Receipt parts, long total, Rounding rounding) {
             taxIncluded() ? 0 : orZero(parts.taxAmount()),
             orZero(parts.discountAmount()));
     LongStream rounded = LongStream.concat(charges, adjustments()).filter(amount -> amount != 0);
-    return rounding.explains(difference, items, LongStream.concat(LongStream.of(total), rounded));
+    return rounding.explains(difference, LongStream.concat(LongStream.of(total), rounded));
   }
 
   private BigInteger difference(boolean taxIncluded) {

@@ -86,6 +86,7 @@ class ReceiptValidationTest {
           EUR | 0       |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1190}], 'discountAmount': 1190
           CHF | 1995    | -2   | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1997}]
           IDR | 1000000 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 333300}]
+          IDR | 3000100 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'lineAmount': 1000000}, {'name': 'b', 'quantity': 3, 'lineAmount': 2000000}]
           SEK | 8000    | 40   | 'items': [{'name': 'a', 'quantity': 4, 'unitAmount': 1990}]
           """)
   void acceptsAmountsAsShopsComputeThem(String currency, long total, Long rounding, String parts) {
@@ -107,6 +108,14 @@ class ReceiptValidationTest {
             .formatted(currency, quantity, price);
 
     assertThat(errors(total, parts)).containsOnlyKeys("totalAmount");
+  }
+
+  @Test
+  void reportedLineAmountLeavesNoRoomForAMissingCharge() {
+    String line =
+        "'currency': 'EUR', 'items': [{'name': 'a', 'quantity': 500, 'unitAmount': 25, 'lineAmount': 12500}]";
+
+    assertThat(errors(12_990, line)).containsOnlyKeys("totalAmount");
   }
 
   @Test
