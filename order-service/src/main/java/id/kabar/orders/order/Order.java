@@ -233,7 +233,11 @@ class Order implements Persistable<UUID> {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
-    receipt = receipt().updatedBy(request.receipt());
+    // The confirmation and the parcels of an order that is paid later still need its data.
+    receipt =
+        receipt()
+            .updatedBy(
+                isPaidLater() ? request.receipt().withDataFrom(receipt()) : request.receipt());
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }

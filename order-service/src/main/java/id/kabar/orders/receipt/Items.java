@@ -14,7 +14,7 @@ final class Items {
   private static final int MAX_SHOWN = 500;
 
   /** Leaves room for the largest adjustments and data within {@link Receipt#MAX_BYTES}. */
-  private static final int SHORTENED_BYTES = 160 * 1024;
+  private static final int SHORTENED_BYTES = 140 * 1024;
 
   private Items() {}
 

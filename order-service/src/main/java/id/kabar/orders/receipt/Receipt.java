@@ -85,6 +85,23 @@ public record Receipt(
         .shortened(fields);
   }
 
+  /** Keeps each field of the earlier data that this receipt's data lacks. */
+  public Receipt withDataFrom(Receipt earlier) {
+    if (data == null || earlier.data == null) {
+      return this;
+    }
+    JsonNode merged = earlier.data.asObject().deepCopy().setAll(data.asObject());
+    return new Receipt(
+        items,
+        shippingAmount,
+        taxAmount,
+        taxIncluded,
+        discountAmount,
+        adjustments,
+        roundingAmount,
+        merged);
+  }
+
   /**
    * Takes what a later request for the same total supplies. Items and charges are replaced
    * together, so that they still add up.

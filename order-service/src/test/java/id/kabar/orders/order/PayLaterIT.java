@@ -85,6 +85,16 @@ class PayLaterIT {
   }
 
   @Test
+  void paymentAddsToTheData() {
+    report(
+        "/orders",
+        ", 'payLater': true, 'data': {'deliveryAddress': 'Locker 7', 'paymentMethod': 'Invoice'}");
+
+    assertThat(report("/payments", ", 'data': {'paymentMethod': 'Transfer'}").json().get("data"))
+        .hasToString("{\"deliveryAddress\":\"Locker 7\",\"paymentMethod\":\"Transfer\"}");
+  }
+
+  @Test
   void cancelledOrderIsNotShipped() {
     shop.cancel(report("/orders", ", 'payLater': true").text("id"));
 
