@@ -1,5 +1,6 @@
 package id.kabar.orders.event;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.orders.receipt.Details;
 import java.time.Instant;
@@ -18,6 +19,11 @@ public record Parcel(
     @Nullable String trackingUrl,
     @Nullable Instant shippedAt,
     @Nullable Details details) {
+
+  @JsonIgnore
+  public boolean isTrackable() {
+    return trackingNumber != null || trackingUrl != null;
+  }
 
   public Parcel withoutPersonalFields() {
     return new Parcel(reference, null, null, null, shippedAt, null);

@@ -20,28 +20,33 @@ class Shipment extends ParcelReport {
   }
 
   /**
-   * Returns this parcel with the tracking fields that a later request adds, if it had neither a
-   * tracking number nor a URL. A carrier that it had cannot change.
+   * Returns this parcel with the tracking fields of a later request, if that adds the first number
+   * or URL.
    */
   Optional<Parcel> withTrackingOf(Parcel later) {
     Parcel own = parcel();
-    boolean trackable = own.trackingNumber() != null || own.trackingUrl() != null;
-    boolean addsCarrier = own.carrier() == null && later.carrier() != null;
-    if (trackable
-        || !(addsCarrier || later.trackingNumber() != null || later.trackingUrl() != null)) {
+    if (own.isTrackable() || !later.isTrackable()) {
       return Optional.empty();
     }
-    if (!addsCarrier) {
+    if (own.carrier() != null) {
       requireSameReference(compare("carrier", later.carrier(), own.carrier()).stream().toList());
     }
     return Optional.of(
         new Parcel(
             reference,
-            addsCarrier ? later.carrier() : own.carrier(),
+            own.carrier() == null ? later.carrier() : own.carrier(),
             later.trackingNumber(),
             later.trackingUrl(),
             requireNonNullElse(own.shippedAt(), createdAt),
             own.details() == null ? later.details() : own.details()));
+  }
+
+  /** A carrier alone is no conflict, and is not worth the parcel's one update. */
+  @Override
+  void requireSameAs(Parcel repeated) {
+    if (parcel().isTrackable() || parcel().carrier() != null) {
+      super.requireSameAs(repeated);
+    }
   }
 
   @Override

@@ -41,7 +41,8 @@ class PayLaterIT {
     String id = order.text("id");
 
     assertThat(ship("").status()).isEqualTo(201);
-    assertThat(ship(", 'carrier': 'JNE'").status()).isEqualTo(201);
+    assertThat(ship(", 'carrier': 'JNE'").status()).isEqualTo(200);
+    assertThat(ship(", 'carrier': 'JNE', 'trackingNumber': 'T'").status()).isEqualTo(201);
     assertThat(refund().type()).isEqualTo("order-not-paid");
     assertThat(report("/payments", ", 'paidAt': '2026-01-02T03:04:05Z'").text("paidAt"))
         .isEqualTo("2026-01-02T03:04:05Z");
