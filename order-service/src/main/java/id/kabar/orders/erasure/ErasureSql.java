@@ -86,7 +86,7 @@ final class ErasureSql {
         where order_id = any(:orders::uuid[])
       ), corrections as (
         update address_correction
-        set reason = null, requested_by = null
+        set reason = null, requested_by = case when requested_by like '%@%' then 'erased' else requested_by end
         where order_id = any(:orders::uuid[])
       )
       update orders

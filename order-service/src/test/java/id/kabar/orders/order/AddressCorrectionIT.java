@@ -87,6 +87,8 @@ class AddressCorrectionIT {
         .as("the other address may have orders of its own")
         .doesNotContain(byFormer ? right : wrong);
     assertThat(List.of(wrong, right)).flatMap(shop.database()::columnsWith).isEmpty();
+    assertThat(shop.get("/orders/" + id + "/events").text("corrections/0/requestedBy"))
+        .isEqualTo("sari");
     assertThat(correct(right).type()).isEqualTo("customer-erased");
   }
 
