@@ -48,8 +48,8 @@ class Templates implements Diagnostic {
     for (EmailKind kind : kinds.all()) {
       var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
       example.put("data", TemplateCatalog.ANY);
-      example.put("adjustments", ADJUSTMENTS);
-      example.put("includedAdjustments", ADJUSTMENTS);
+      example.replace("adjustments", List.of(), ADJUSTMENTS);
+      example.replace("includedAdjustments", List.of(), ADJUSTMENTS);
       examples.put(kind.name(), example);
       minimalExamples.put(
           kind.name(), TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding));
