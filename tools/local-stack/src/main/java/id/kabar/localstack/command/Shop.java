@@ -45,7 +45,10 @@ final class Shop {
     JsonNode order =
         orders
             .with("Idempotency-Key", "place-%s-%s".formatted(number, visit))
-            .post("/orders", Map.of("customerEmail", address, "totalAmount", 150_000 + number));
+            .post(
+                "/orders",
+                Map.of(
+                    "customerEmail", address, "totalAmount", 150_000 + number, "currency", "IDR"));
     return new Order(order.required("id").asString(), address);
   }
 

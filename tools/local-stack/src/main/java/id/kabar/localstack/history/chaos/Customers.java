@@ -177,7 +177,7 @@ final class Customers {
     @Nullable Map<String, Object> body() {
       String address = "%s-%s%s".formatted(customer, amount, DOMAIN);
       return switch (action) {
-        case PLACE -> Map.of("customerEmail", address, "totalAmount", amount);
+        case PLACE -> Map.of("customerEmail", address, "totalAmount", amount, "currency", "IDR");
         case PLACE_TO_PAY_LATER ->
             Map.of(
                 "orderNumber",
@@ -186,6 +186,8 @@ final class Customers {
                 address,
                 "totalAmount",
                 amount,
+                "currency",
+                "IDR",
                 "payLater",
                 true);
         case PLACE_AND_PAY ->
@@ -196,6 +198,8 @@ final class Customers {
                 address,
                 "totalAmount",
                 amount,
+                "currency",
+                "IDR",
                 "items",
                 List.of(Map.of("name", "Coffee", "quantity", 1, "unitAmount", amount)));
         case REFUND -> Map.of("reference", key, "amount", amount / 4);
