@@ -19,11 +19,15 @@ final class RejectedReportSql {
       set attempts = r.attempts + 1, last_at = now(), problem = excluded.problem
       """;
 
-  /** A report that was rejected without a valid reference is resolved by any reference. */
+  /**
+   * A report that was rejected without a valid reference is resolved by any reference. One that
+   * named another customer is not resolved by a repeated report, which may be the other store's.
+   */
   static final String RESOLVE =
       """
       delete from rejected_report
       where kind = :kind
+        and (:created or not problem::jsonb @> '{"status": 409, "errors": [{"field": "customerEmail"}]}')
         and (reference is null or reference = cast(:reference as text))
         and coalesce(order_number, order_id::text) = coalesce(
       """

@@ -45,8 +45,8 @@ public class RejectedReports {
         .update();
   }
 
-  void resolve(Report accepted) {
-    statement(RejectedReportSql.RESOLVE, accepted).update();
+  void resolve(Report accepted, boolean created) {
+    statement(RejectedReportSql.RESOLVE, accepted).param("created", created).update();
   }
 
   Optional<RejectedReport> dismiss(long id) {

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.dao.DataAccessException;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
@@ -60,7 +61,7 @@ class RejectionFilter extends OncePerRequestFilter {
 
   private void observe(Report report, ContentCachingResponseWrapper response) {
     if (response.getStatus() < 300) {
-      reports.resolve(report);
+      reports.resolve(report, response.getStatus() == HttpStatus.CREATED.value());
     } else if (!response.containsHeader(
         "Idempotency-Replayed")) { // a later report may have succeeded
       Rejection.of(response.getStatus(), response.getContentAsByteArray())

@@ -45,7 +45,7 @@ record Report(
     String id = route.group(2);
     String kind =
         id == null
-            ? requireNonNullElse(route.group(1), "order")
+            ? requireNonNullElse(route.group(1), "confirmation")
             : requireNonNullElse(route.group(3), "payment");
     return Optional.of(
         id == null

@@ -67,6 +67,22 @@ class RejectedReportsIT {
   }
 
   @Test
+  void retryOfOneStoreDoesNotResolveThePaymentOfAnother() {
+    shop.report("/payments", PAYMENT, number, 1);
+    shop.report("/payments", PAYMENT, number, 2);
+    shop.report("/payments", PAYMENT, number, 1);
+    assertThat(open()).isEmpty();
+
+    shop.report("/payments", PAYMENT.replace("hidden", "other"), number, 1);
+    shop.report("/payments", PAYMENT, number, 1);
+
+    assertThat(open().findValuesAsString("type"))
+        .singleElement()
+        .asString()
+        .endsWith("payment-mismatch");
+  }
+
+  @Test
   void malformedAndOversizedReportsAreKept() {
     shop.report("/refunds", "{'orderNumber': '%s', 'amount': 1,,", number);
     shop.post("/shipments", " ".repeat(512 * 1024 + 1));
@@ -93,7 +109,7 @@ class RejectedReportsIT {
     String path = "/rejected-reports/" + open().get(0).get("id") + "/dismiss";
 
     assertThat(shop.post(path, "").status()).isEqualTo(401);
-    assertThat(shop.post(path, "", Shop.operator()).text("kind")).isEqualTo("order");
+    assertThat(shop.post(path, "", Shop.operator()).text("kind")).isEqualTo("confirmation");
     assertThat(shop.post(path, "", Shop.operator()).status()).isEqualTo(404);
     assertThat(open()).isEmpty();
   }

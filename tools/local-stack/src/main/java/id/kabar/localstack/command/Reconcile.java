@@ -111,7 +111,10 @@ final class Reconcile implements Callable<Integer> {
     if (!report.at("/ledger/verified").asBoolean()) {
       Terminal.caution("Sending is suspended until the ledger is verified, which requires Kafka.");
     }
-    if (balanced) {
+    if (balanced && rejected.path("open").asInt(0) > 0) {
+      Terminal.caution(
+          "No event is missing, but the customers of the rejected reports got no email.");
+    } else if (balanced) {
       Terminal.good("No event is missing.");
     } else {
       Terminal.error(
