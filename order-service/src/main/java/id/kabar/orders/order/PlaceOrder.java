@@ -105,13 +105,7 @@ record PlaceOrder(
   public void crossCheck(Fields fields) {
     fields.read("customerEmail", customerEmail, EmailAddress::asRecipient);
     for (int i = 0; items != null && i < items.size(); i++) {
-      Item item = items.get(i);
-      if (item.unitAmount() == null
-          && item.lineAmount() == null
-          && (item.quantity() == null || item.quantity().signum() != 0)) {
-        fields.reject(
-            "items[" + i + "].unitAmount", "is required unless the item has a lineAmount");
-      }
+      items.get(i).requirePrice("items[" + i + "]", fields);
     }
     if (fields.areValid(
         "totalAmount",

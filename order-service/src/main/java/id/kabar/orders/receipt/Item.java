@@ -4,15 +4,16 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.orders.api.Cosmetic;
+import id.kabar.orders.api.Fields;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import jakarta.validation.constraints.NotNull;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /** One line of an order, a parcel or a refund. */
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record Item(
     @Schema(example = "Kopi Gayo 250 g") @Cosmetic(max = 250, orElse = "—") String name,
     @Schema(description = "May have decimals, as in 0.75 kg", example = "2")
-        @NotNull
         @DecimalMin("-1000000")
         @DecimalMax("1000000")
         BigDecimal quantity,
@@ -41,6 +41,30 @@ public record Item(
     @Schema(description = "Options, such as size and color")
         @Cosmetic(max = 500, form = Cosmetic.Form.LINES)
         @Nullable String description) {
+
+  /** Checks an order's item, whose amounts are part of the total. */
+  public void requirePrice(String path, Fields fields) {
+    if (quantity == null) {
+      fields.reject(path + ".quantity", "is required");
+    }
+    if (unitAmount == null && lineAmount == null && (quantity == null || quantity.signum() != 0)) {
+      fields.reject(path + ".unitAmount", "is required unless the item has a lineAmount");
+    } else if (quantity != null && mixesUnits()) {
+      fields.reject(
+          path + ".unitAmount",
+          "times quantity and lineAmount differ by a factor of 100 or 1000; send both in the currency's minor unit, or only lineAmount");
+    }
+  }
+
+  /** Any other difference may be a discount or a surcharge on the line. */
+  private boolean mixesUnits() {
+    if (unitAmount == null || lineAmount == null || lineAmount == 0) {
+      return false;
+    }
+    double ratio = quantity.doubleValue() * unitAmount / lineAmount;
+    return DoubleStream.of(0.001, 0.01, 100, 1000)
+        .anyMatch(factor -> Math.abs(ratio / factor - 1) < 0.02);
+  }
 
   /** Zero for an item without a price. */
   BigInteger amount() {

@@ -24,6 +24,10 @@ final class Items {
     for (int i = 0; reported != null && i < reported.size(); i++) {
       String path = "items[" + i + "]";
       Item item = reported.get(i);
+      if (item.quantity() == null) {
+        fields.warn(path + ".quantity", "is missing, so emails show 1");
+        item = item.with(BigDecimal.ONE, item.unitAmount(), item.lineAmount());
+      }
       if (item.amount().abs().compareTo(BigInteger.valueOf(Receipt.MAX_AMOUNT)) > 0) {
         fields.reject(path + ".unitAmount", "times quantity must be at most " + Receipt.MAX_AMOUNT);
       } else if (item.quantity().signum() > 0) {

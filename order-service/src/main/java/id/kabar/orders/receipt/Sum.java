@@ -28,9 +28,17 @@ record Sum(Receipt parts, long total, Rounding rounding) {
     if (!Boolean.FALSE.equals(parts.taxIncluded())
         && BigInteger.valueOf(tax).compareTo(totalBeforeDeductions()) > 0) {
       fields.reject("taxAmount", "must not exceed totalAmount before the discount");
+    } else if (allAdjustments().anyMatch(this::isIncludedButTooLarge)) {
+      fields.reject(
+          "adjustments", "have an included amount that exceeds totalAmount before the discount");
     } else if (!addsUp()) {
       fields.reject("totalAmount", describe());
     }
+  }
+
+  private boolean isIncludedButTooLarge(Adjustment adjustment) {
+    return adjustment.added() == 0
+        && BigInteger.valueOf(adjustment.amount()).compareTo(totalBeforeDeductions()) > 0;
   }
 
   private boolean addsUp() {
@@ -74,9 +82,11 @@ record Sum(Receipt parts, long total, Rounding rounding) {
   }
 
   private LongStream adjustments() {
-    return Stream.ofNullable(parts.adjustments())
-        .flatMap(List::stream)
-        .mapToLong(Adjustment::added);
+    return allAdjustments().mapToLong(Adjustment::added);
+  }
+
+  private Stream<Adjustment> allAdjustments() {
+    return Stream.ofNullable(parts.adjustments()).flatMap(List::stream);
   }
 
   private String describe() {

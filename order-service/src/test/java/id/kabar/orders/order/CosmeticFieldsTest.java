@@ -140,6 +140,16 @@ class CosmeticFieldsTest {
   }
 
   @Test
+  void itemOfAParcelNeedsOnlyAName() {
+    String body = "{'reference': 'a', 'items': [{'name': 'Mug'}]}";
+
+    assertThat(
+            Requests.read(body, ShipOrder.class).parcel().details().items().getFirst().quantity())
+        .isOne();
+    assertThat(Requests.warnings(body, ShipOrder.class)).containsOnlyKeys("items[0].quantity");
+  }
+
+  @Test
   void identifiersAreNeverRepaired() {
     assertThat(
             Requests.errors(

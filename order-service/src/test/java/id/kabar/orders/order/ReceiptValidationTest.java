@@ -119,6 +119,17 @@ class ReceiptValidationTest {
   }
 
   @Test
+  void rejectsAFactorOf100ThatDoesNotAffectTheSum() {
+    assertThat(
+            errors(
+                6836,
+                "'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 227900, 'lineAmount': 6836}]"))
+        .containsOnlyKeys("items[0].unitAmount");
+    assertThat(errors(1000, "'adjustments': [{'label': 'VAT', 'amount': 16000, 'included': true}]"))
+        .containsOnlyKeys("adjustments");
+  }
+
+  @Test
   void acceptsAnIntegerAsOrderNumber() {
     assertThat(Requests.read(order(1, "'orderNumber': 1042"), PlaceOrder.class).orderNumber())
         .isEqualTo("1042");
