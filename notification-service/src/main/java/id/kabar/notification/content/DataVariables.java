@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static id.kabar.notification.content.KnownFields.joined;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,23 +65,27 @@ final class DataVariables {
                       ? "title label displayname name method type"
                       : "title label displayname method type");
     }
-    return joined(
-        " ", StringUtils.capitalize(name), digits.matches("\\w{1,4}") ? "•••• " + digits : "");
+    return joined(" ", inWords(name), digits.matches("\\w{1,4}") ? "•••• " + digits : "");
   }
 
   /** The shop writes these for the customer, so every field of an object is shown with its name. */
   private static List<String> instructions(JsonNode value) {
-    return value.isObject()
-        ? value
-            .propertyStream()
-            .filter(field -> !KnownFields.lines(field.getValue()).isEmpty())
-            .map(
-                field ->
-                    EventData.singleLine(field.getKey())
-                        + ": "
-                        + String.join(", ", KnownFields.lines(field.getValue())))
-            .toList()
-        : KnownFields.lines(value);
+    if (value.isArray()) {
+      return value.valueStream().flatMap(each -> instructions(each).stream()).toList();
+    }
+    List<String> lines = new ArrayList<>(KnownFields.lines(value));
+    value.forEachEntry(
+        (name, field) -> {
+          List<String> own = instructions(field);
+          if (!own.isEmpty()) {
+            lines.add(inWords(EventData.singleLine(name)) + ": " + String.join(", ", own));
+          }
+        });
+    return lines;
+  }
+
+  private static String inWords(String code) {
+    return StringUtils.capitalize(code.replace('_', ' '));
   }
 
   private static Object plain(JsonNode value) {

@@ -27,17 +27,21 @@ final class PostalAddress {
       return address.valueStream().flatMap(each -> lines(each).stream()).toList();
     }
     return address.isObject()
-        ? lines(new KnownFields(address, "name", "address"))
+        ? lines(
+            new KnownFields(address, "name", "address"), new KnownFields(address.path("country")))
         : KnownFields.lines(address);
   }
 
-  private static List<String> lines(KnownFields fields) {
-    String country = fields.text("country countryname countrycode");
-    String place = fields.text("countrycode country countryname").toLowerCase(Locale.ROOT);
+  private static List<String> lines(KnownFields fields, KnownFields countryObject) {
+    String country =
+        firstOf(countryObject.text("name code"), fields.text("country countryname countrycode"));
+    String place =
+        firstOf(countryObject.text("code"), fields.text("countrycode"), country)
+            .toLowerCase(Locale.ROOT);
     String person =
         joined(" ", fields.text("firstname givenname"), fields.text("lastname familyname surname"));
     List<String> lines = new ArrayList<>();
-    lines.add(person.isEmpty() ? fields.text("fullname recipientname recipient name") : person);
+    lines.add(firstOf(person, fields.text("fullname recipientname recipient name")));
     lines.add(fields.text("company companyname organization"));
     lines.addAll(street(fields, NUMBER_BEFORE_STREET.contains(place)));
     lines.addAll(fields.linesOf("line2 address2 addressline2 streetline2 street2 apartment"));
@@ -70,6 +74,10 @@ final class PostalAddress {
     return number.isEmpty()
         ? lines
         : List.of(numberFirst ? joined(" ", number, street) : joined(" ", street, number));
+  }
+
+  private static String firstOf(String... texts) {
+    return Stream.of(texts).filter(text -> !text.isEmpty()).findFirst().orElse("");
   }
 
   /** The two- and three-letter codes and the English names, in lower case. */

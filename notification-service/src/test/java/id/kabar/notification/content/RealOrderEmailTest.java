@@ -90,9 +90,9 @@ class RealOrderEmailTest {
             CONTENT
                 .email(
                     "confirmation",
-                    "{'data': {'paymentInstructions': {'IBAN': 'DE02', 'Due': '3 days'}}}")
+                    "{'data': {'paymentInstructions': {'IBAN': 'DE02', 'due_in': '3 days', 'bank': {'BIC': 'COBA'}}}}")
                 .text())
-        .contains("How to pay:\n  IBAN: DE02\n  Due: 3 days\n");
+        .contains("How to pay:\n  IBAN: DE02\n  Due in: 3 days\n  Bank: BIC: COBA\n");
   }
 
   @Test
@@ -120,6 +120,7 @@ class RealOrderEmailTest {
           {'city': 'Wien', 'country': 'Austria', 'fullName': 'Ani', 'postalCode': 1010, 'streetLine1': 'Weg 1', 'customFields': {'a': 'b'}} | Ani/Weg 1/1010 Wien/Austria
           {'city': 'Utrecht', 'country': 'NL', 'houseNumberOrName': '5', 'postalCode': '3511', 'street': 'Laan'} | Laan 5/3511 Utrecht/NL
           {'address': 'Jl. Contoh 12', 'city': 'Bandung', 'postal_code': '40115', 'country_code': 'IDN'} | Jl. Contoh 12/Bandung 40115/IDN
+          {'street': 'Weg 1', 'city': 'Bonn', 'zip': '53111', 'country': {'code': 'DE', 'name': 'Deutschland'}} | Weg 1/53111 Bonn/Deutschland
           {'lat': 1.5, 'lng': 2.5} |
           'Weg 1\\nBerlin' | Weg 1/Berlin
           """)
