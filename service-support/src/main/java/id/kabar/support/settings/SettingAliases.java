@@ -35,9 +35,14 @@ final class SettingAliases {
       for (String alias : aliases.stringPropertyNames()) {
         ConfigurationProperty set =
             relaxed.getConfigurationProperty(ConfigurationPropertyName.of(alias));
+        String released = aliases.getProperty(alias);
+        if (set == null) {
+          set = relaxed.getConfigurationProperty(ConfigurationPropertyName.of(released));
+        }
         if (set != null) {
-          values.put(
-              aliases.getProperty(alias), OriginTrackedValue.of(set.getValue(), set.getOrigin()));
+          var value = OriginTrackedValue.of(set.getValue(), set.getOrigin());
+          values.put(alias, value);
+          values.put(released, value);
         }
       }
       if (!values.isEmpty()) {

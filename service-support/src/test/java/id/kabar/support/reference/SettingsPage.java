@@ -90,7 +90,11 @@ final class SettingsPage {
     String variable = name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
     String meaning =
         StringUtils.capitalize(setting.meaning()).replaceFirst("\\.?$", ".").replace("|", "\\|");
-    String alias = name.equals(setting.name()) ? "" : " Also named `" + setting.name() + "`.";
+    String alias =
+        standardNames.entrySet().stream()
+            .filter(names -> names.getValue().equals(name))
+            .map(names -> " Also named `" + names.getKey() + "`.")
+            .collect(Collectors.joining());
     return "| `"
         + name
         + "`<br>`"

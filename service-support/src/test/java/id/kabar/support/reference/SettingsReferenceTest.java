@@ -30,11 +30,14 @@ class SettingsReferenceTest {
         .filteredOn(setting -> setting.meaning().isEmpty())
         .as("settings without a @param tag")
         .isEmpty();
-    assertThat(page.settings())
-        .extracting(Setting::name)
-        .as("each alias is a new name of an existing setting")
-        .containsAll(page.standardNames().keySet())
-        .doesNotContainAnyElementsOf(page.standardNames().values());
+    assertThat(page.standardNames())
+        .allSatisfy(
+            (released, standard) ->
+                assertThat(page.settings())
+                    .extracting(Setting::name)
+                    .as("exactly one of %s and %s is bound", released, standard)
+                    .filteredOn(name -> name.equals(released) || name.equals(standard))
+                    .hasSize(1));
     assertThat(file)
         .as("Stale; run %s", REGENERATE)
         .usingCharset(UTF_8)

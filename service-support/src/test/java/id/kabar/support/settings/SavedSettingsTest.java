@@ -159,6 +159,13 @@ class SavedSettingsTest {
     assertThat(start(variables, "--shop.patience=9s").patience()).hasSeconds(9);
   }
 
+  @Test
+  void aReleasedNameOverridesTheDocumentedNameOfALowerSource() throws IOException {
+    String file = file("shop.pool-size=3".getBytes(UTF_8));
+
+    assertThat(start(Map.of("SHOP_PLACES", "5"), file).poolSize()).isEqualTo(5);
+  }
+
   private String file(byte[] content) throws IOException {
     return "--spring.config.import=file:" + Files.write(folder.resolve("shop.properties"), content);
   }
