@@ -138,8 +138,7 @@ record RelaySettings(
   /**
    * Polling while there is no work.
    *
-   * @param first Poll interval after the last event; doubles while the outbox is empty. At least
-   *     200ms applies while writers send wake-up notifications.
+   * @param first Poll interval after the last event; doubles while the outbox is empty.
    * @param longest Maximum poll interval.
    * @param longestDeaf Maximum poll interval while wake-up notifications are disabled or do not
    *     arrive.

@@ -3,14 +3,12 @@ package id.kabar.relay;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Each signal wakes one waiting worker; a signal that finds none waiting is kept for the next. */
 final class WakeUp {
 
   private final Semaphore signals = new Semaphore(0);
   private volatile boolean writerRang;
-  private final AtomicLong notifications = new AtomicLong();
 
   /** A worker found more than one round can publish. */
   void moreToDo() {
@@ -19,14 +17,8 @@ final class WakeUp {
 
   /** A writer has committed events. */
   void newEvents() {
-    notifications.incrementAndGet();
     writerRang = true;
     signal();
-  }
-
-  /** How many notifications have arrived from writers. */
-  long notifications() {
-    return notifications.get();
   }
 
   private void signal() {

@@ -15,7 +15,6 @@ import org.springframework.util.backoff.ExponentialBackOff;
 final class Worker implements Runnable {
 
   private static final Logger log = LoggerFactory.getLogger(Worker.class);
-  private static final Duration POLL_BESIDE_NOTIFICATIONS = Duration.ofMillis(200);
 
   /** Opens a session; again after each time one was lost. */
   interface Sessions {
@@ -36,8 +35,6 @@ final class Worker implements Runnable {
   private BackOffExecution poll;
   private BackOffExecution retry = retries.start();
   private boolean writerRang;
-  private long notificationsAtClaim;
-  private long notificationsAtWait;
 
   Worker(
       RelaySettings.Poll settings,
@@ -93,7 +90,6 @@ final class Worker implements Runnable {
         outbox = sessions.open();
         session = outbox;
       }
-      notificationsAtClaim = wakeUp.notifications();
       Pace pace = relay.relayOnce(outbox);
       database.answered();
       return pace;
@@ -124,22 +120,12 @@ final class Worker implements Runnable {
       writerRang = false;
       wakeUp.moreToDo();
     } else {
-      writerRang = wakeUp.await(nextPoll(pace));
+      writerRang = wakeUp.await(nextPoll());
     }
   }
 
-  /**
-   * While writers send notifications, early polls would only split their batches. But after a
-   * notification during this worker's batch, another worker may have skipped its locked buckets.
-   */
-  private Duration nextPoll(Pace pace) {
-    long notifications = wakeUp.notifications();
-    boolean writersNotify = notifications != notificationsAtWait;
-    boolean maybeSkipped = pace != Pace.IDLE && notifications != notificationsAtClaim;
-    notificationsAtWait = notifications;
-    long minimum = writersNotify && !maybeSkipped ? POLL_BESIDE_NOTIFICATIONS.toMillis() : 0;
-    long wait = Math.max(minimum, poll.nextBackOff());
-    return Duration.ofMillis(Math.min(wait, doorbell.longestWait().toMillis()));
+  private Duration nextPoll() {
+    return Duration.ofMillis(Math.min(poll.nextBackOff(), doorbell.longestWait().toMillis()));
   }
 
   private static String reason(SQLException e) {
