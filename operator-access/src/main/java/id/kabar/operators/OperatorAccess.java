@@ -12,7 +12,7 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.core.userdetails.UsernameNotFoundException;
 
-/** To be imported: the accounts of {@link OperatorSettings}, and what asks for them. */
+/** Import this to get the accounts of {@link OperatorSettings} and their authentication. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(OperatorSettings.class)
 @Import({OperatorAccountsDiagnostic.class, OpenApiConventions.class})
@@ -21,8 +21,8 @@ public class OperatorAccess {
   private static final Logger log = LoggerFactory.getLogger(OperatorAccess.class);
 
   @Bean
-  OperatorDoor operatorDoor(OperatorSettings settings) {
-    return new OperatorDoor(settings.pauseAfterFailure());
+  OperatorAuthentication operatorAuthentication(OperatorSettings settings) {
+    return new OperatorAuthentication(settings.pauseAfterFailure());
   }
 
   @Bean

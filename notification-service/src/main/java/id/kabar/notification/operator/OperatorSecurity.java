@@ -1,7 +1,7 @@
 package id.kabar.notification.operator;
 
 import id.kabar.operators.OperatorAccess;
-import id.kabar.operators.OperatorDoor;
+import id.kabar.operators.OperatorAuthentication;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -44,7 +44,7 @@ class OperatorSecurity {
           PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/corrections"));
 
   @Bean
-  SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
+  SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {
     http.headers(
         headers ->
             headers.addHeaderWriter(
@@ -52,8 +52,9 @@ class OperatorSecurity {
                     response.setHeader(
                         "Content-Security-Policy",
                         PREVIEW_FRAME.matches(request) ? PREVIEW_POLICY : POLICY)));
-    return door.withSupportRoutes(SUPPORT_ROUTES)
-        .guard(http, "unauthorized", EndpointRequest.to("health", "info", "prometheus"));
+    return authentication
+        .withSupportRoutes(SUPPORT_ROUTES)
+        .protect(http, "unauthorized", EndpointRequest.to("health", "info", "prometheus"));
   }
 
   private static RequestMatcher get(String path) {

@@ -1,7 +1,7 @@
 package id.kabar.orders.security;
 
 import id.kabar.operators.OperatorAccess;
-import id.kabar.operators.OperatorDoor;
+import id.kabar.operators.OperatorAuthentication;
 import id.kabar.orders.api.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -70,8 +70,8 @@ class ApiAccess {
 
   @Bean
   @Order(1)
-  SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
-    return door.guard(
+  SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {
+    return authentication.protect(
         http.securityMatcher("/erasures", "/diagnostics", "/rejected-reports/*/dismiss"),
         "operator-credentials");
   }

@@ -1,7 +1,7 @@
 package id.kabar.relay.operator;
 
 import id.kabar.operators.OperatorAccess;
-import id.kabar.operators.OperatorDoor;
+import id.kabar.operators.OperatorAuthentication;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -15,8 +15,8 @@ import org.springframework.security.web.SecurityFilterChain;
 class OperatorPort {
 
   @Bean
-  SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
-    return door.guard(
+  SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {
+    return authentication.protect(
         http, "operator-credentials", EndpointRequest.to("health", "info", "prometheus"));
   }
 }

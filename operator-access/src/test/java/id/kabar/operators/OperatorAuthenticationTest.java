@@ -20,7 +20,7 @@ import org.springframework.test.context.junit.jupiter.web.SpringJUnitWebConfig;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 
-/** Behind the door there is nothing here: whoever is let in finds 404. */
+/** The application has no routes, so an admitted request gets 404. */
 @SpringJUnitWebConfig
 @TestPropertySource(
     properties = {
@@ -31,7 +31,7 @@ import org.springframework.web.context.WebApplicationContext;
       "operator.users.agent.role=support",
       "operator.pause-after-failure=0s"
     })
-class OperatorDoorTest {
+class OperatorAuthenticationTest {
 
   @Configuration(proxyBeanMethods = false)
   @EnableWebSecurity
@@ -39,14 +39,14 @@ class OperatorDoorTest {
   static class Port {
 
     @Bean
-    SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorDoor door) {
-      return door.guard(http, "operator-credentials");
+    SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {
+      return authentication.protect(http, "operator-credentials");
     }
   }
 
   private final MockMvcTester http;
 
-  OperatorDoorTest(
+  OperatorAuthenticationTest(
       @Autowired WebApplicationContext context, @Autowired Filter springSecurityFilterChain) {
     http = MockMvcTester.from(context, it -> it.addFilters(springSecurityFilterChain).build());
   }
@@ -66,7 +66,7 @@ class OperatorDoorTest {
     "GET, nobody, 401",
     "HEAD, nobody, 401"
   })
-  void whoMayOnlyLookChangesNothing(String method, String operator, int status) {
+  void admitsEachRoleOnlyToItsMethods(String method, String operator, int status) {
     assertThat(
             http.method(HttpMethod.valueOf(method))
                 .uri("/")

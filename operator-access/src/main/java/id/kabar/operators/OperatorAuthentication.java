@@ -20,47 +20,48 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
  * Authenticates operators with HTTP Basic and enforces their roles. Rejects cross-site requests and
  * slows down password guessing.
  */
-public final class OperatorDoor {
+public final class OperatorAuthentication {
 
   private final Duration pauseAfterFailure;
   private final RequestMatcher supportRoutes;
 
-  OperatorDoor(Duration pauseAfterFailure) {
+  OperatorAuthentication(Duration pauseAfterFailure) {
     this(pauseAfterFailure, _ -> false);
   }
 
-  private OperatorDoor(Duration pauseAfterFailure, RequestMatcher supportRoutes) {
+  private OperatorAuthentication(Duration pauseAfterFailure, RequestMatcher supportRoutes) {
     this.pauseAfterFailure = pauseAfterFailure;
     this.supportRoutes = supportRoutes;
   }
 
   /** Returns a copy that admits support accounts to these routes. By default they reach none. */
-  public OperatorDoor withSupportRoutes(RequestMatcher routes) {
-    return new OperatorDoor(pauseAfterFailure, routes);
+  public OperatorAuthentication withSupportRoutes(RequestMatcher routes) {
+    return new OperatorAuthentication(pauseAfterFailure, routes);
   }
 
   /**
-   * Guards what {@code http} matches.
+   * Protects the routes that {@code http} matches.
    *
-   * @param refusal the type of the problem that answers who has no credentials
-   * @param open what everybody may ask for
+   * @param problemType the type of the 401 response to a request without valid credentials
+   * @param open routes that need no credentials
    */
-  public SecurityFilterChain guard(HttpSecurity http, String refusal, RequestMatcher... open) {
-    AuthenticationEntryPoint askForCredentials =
-        (request, response, refused) -> {
+  public SecurityFilterChain protect(
+      HttpSecurity http, String problemType, RequestMatcher... open) {
+    AuthenticationEntryPoint requireCredentials =
+        (request, response, failure) -> {
           response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"operator\"");
-          new Refusal(
+          new Rejection(
                   HttpStatus.UNAUTHORIZED,
-                  refusal,
+                  problemType,
                   "Operator credentials are required: use HTTP Basic with the user operator and operator.password (OPERATOR_PASSWORD), or with an account from operator.users.")
-              .answer(response);
+              .writeTo(response);
         };
     var supportOnly =
-        new Refusal(
+        new Rejection(
             HttpStatus.FORBIDDEN,
             "support-only",
             "This account may only search for orders and resend emails.");
-    var readOnly = new Refusal(HttpStatus.FORBIDDEN, "read-only", "This account is read-only.");
+    var readOnly = new Rejection(HttpStatus.FORBIDDEN, "read-only", "This account is read-only.");
     return http.authorizeHttpRequests(
             requests -> {
               if (open.length > 0) {
@@ -77,21 +78,21 @@ public final class OperatorDoor {
               requests.requestMatchers(HttpMethod.HEAD).hasAnyRole(OPERATOR.name(), READER.name());
               requests.anyRequest().hasRole(OPERATOR.name());
             })
-        .httpBasic(basic -> basic.authenticationEntryPoint(askForCredentials))
+        .httpBasic(basic -> basic.authenticationEntryPoint(requireCredentials))
         .exceptionHandling(
-            refusals ->
-                refusals
-                    .authenticationEntryPoint(askForCredentials)
+            exceptions ->
+                exceptions
+                    .authenticationEntryPoint(requireCredentials)
                     .accessDeniedHandler(
                         (request, response, denied) ->
                             (request.isUserInRole(SUPPORT.name()) ? supportOnly : readOnly)
-                                .answer(response)))
+                                .writeTo(response)))
         .sessionManagement(
             sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-        // no session that a token could belong to; but a browser sends Basic credentials by itself
+        // a CSRF token needs a session; CrossSiteRequestFilter takes its place
         .csrf(AbstractHttpConfigurer::disable)
-        .addFilterBefore(new OwnPagesOnly(), BasicAuthenticationFilter.class)
-        .addFilterBefore(new LogInPause(pauseAfterFailure), BasicAuthenticationFilter.class)
+        .addFilterBefore(new CrossSiteRequestFilter(), BasicAuthenticationFilter.class)
+        .addFilterBefore(new LoginThrottle(pauseAfterFailure), BasicAuthenticationFilter.class)
         .logout(AbstractHttpConfigurer::disable)
         .requestCache(AbstractHttpConfigurer::disable)
         .build();

@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-class LogInPauseTest {
+class LoginThrottleTest {
 
   private static final FilterChain RIGHT = (request, response) -> {};
   private static final FilterChain WRONG =
       (request, response) -> ((HttpServletResponse) response).setStatus(401);
 
   @Test
-  void afterAFailureTheNextLogInOfTheAddressWaits() throws Exception {
-    LogInPause filter = new LogInPause(Duration.ofMillis(300));
+  void delaysTheNextLoginOfAnAddressAfterAFailure() throws Exception {
+    LoginThrottle filter = new LoginThrottle(Duration.ofMillis(300));
     filter.doFilter(request("10.0.0.1"), new MockHttpServletResponse(), WRONG);
     long start = System.nanoTime();
 
@@ -27,8 +27,8 @@ class LogInPauseTest {
   }
 
   @Test
-  void whoWouldWaitForTooLongIsSentAway() throws Exception {
-    LogInPause filter = new LogInPause(Duration.ofMinutes(1));
+  void rejectsALoginThatWouldWaitTooLong() throws Exception {
+    LoginThrottle filter = new LoginThrottle(Duration.ofMinutes(1));
     filter.doFilter(request("10.0.0.1"), new MockHttpServletResponse(), WRONG);
 
     MockHttpServletResponse response = new MockHttpServletResponse();
@@ -43,8 +43,8 @@ class LogInPauseTest {
   }
 
   @Test
-  void whoOnceLoggedInIsNotKeptOutByTheFailuresOfOthers() throws Exception {
-    LogInPause filter = new LogInPause(Duration.ofMinutes(1));
+  void doesNotDelayCredentialsThatWereAcceptedBefore() throws Exception {
+    LoginThrottle filter = new LoginThrottle(Duration.ofMinutes(1));
     filter.doFilter(request("10.0.0.1", "right"), new MockHttpServletResponse(), RIGHT);
     filter.doFilter(request("10.0.0.1"), new MockHttpServletResponse(), WRONG);
 

@@ -13,16 +13,16 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Refuses what a page of somebody else makes the operator's browser do: a browser adds the
- * credentials it has to every request. Browsers say where a request comes from; what says nothing
- * is none, and has its credentials from whoever runs it.
+ * Rejects requests that another site causes in an operator's browser, which adds its stored
+ * credentials to every request. Browsers send the origin of a request; a client that sends none is
+ * not a browser and is admitted.
  */
-final class OwnPagesOnly extends OncePerRequestFilter {
+final class CrossSiteRequestFilter extends OncePerRequestFilter {
 
   private static final Set<String> HARMLESS = Set.of("same-origin", "none");
 
-  private static final Refusal REFUSAL =
-      new Refusal(
+  private static final Rejection REJECTION =
+      new Rejection(
           HttpStatus.FORBIDDEN,
           "cross-site",
           "Cross-site requests are not allowed. Open the operator page directly.");
@@ -31,24 +31,24 @@ final class OwnPagesOnly extends OncePerRequestFilter {
   protected void doFilterInternal(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws ServletException, IOException {
-    if (comesFromElsewhere(request)) {
-      REFUSAL.answer(response);
+    if (isCrossSite(request)) {
+      REJECTION.writeTo(response);
     } else {
       chain.doFilter(request, response);
     }
   }
 
-  private static boolean comesFromElsewhere(HttpServletRequest request) {
+  private static boolean isCrossSite(HttpServletRequest request) {
     String site = request.getHeader("Sec-Fetch-Site");
     if (site != null) {
       return !HARMLESS.contains(site) && !isLinkToThePage(request);
     }
-    // a browser that does not tell the site, as on plain HTTP, still tells the origin of a change
+    // over plain HTTP a browser omits Sec-Fetch-Site, but still sends Origin with a change
     String origin = request.getHeader(HttpHeaders.ORIGIN);
-    return origin != null && !isOurs(origin, request.getHeader(HttpHeaders.HOST));
+    return origin != null && !isSameOrigin(origin, request.getHeader(HttpHeaders.HOST));
   }
 
-  /** A link is followed by a person, and looking changes nothing. */
+  /** The operator follows a link, and a GET changes nothing. */
   private static boolean isLinkToThePage(HttpServletRequest request) {
     return request.getMethod().equals("GET")
         && request.getQueryString() == null
@@ -56,7 +56,7 @@ final class OwnPagesOnly extends OncePerRequestFilter {
         && "document".equals(request.getHeader("Sec-Fetch-Dest"));
   }
 
-  private static boolean isOurs(String origin, @Nullable String host) {
+  private static boolean isSameOrigin(String origin, @Nullable String host) {
     try {
       String authority = URI.create(origin).getRawAuthority();
       return authority != null && authority.equals(host);

@@ -9,13 +9,13 @@ import org.springframework.http.MediaType;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An answer to somebody who is not let in, as {@code application/problem+json}.
+ * The response to a rejected request, as {@code application/problem+json}.
  *
- * @param type behind {@code https://kabar.id/problems/}; never changes
+ * @param type the part after {@code https://kabar.id/problems/}; never changes
  */
-record Refusal(HttpStatus status, String type, String detail) {
+record Rejection(HttpStatus status, String type, String detail) {
 
-  void answer(HttpServletResponse response) throws IOException {
+  void writeTo(HttpServletResponse response) throws IOException {
     Map<String, Object> problem = new LinkedHashMap<>();
     problem.put("type", "https://kabar.id/problems/" + type);
     problem.put("title", status.getReasonPhrase());

@@ -17,37 +17,37 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Allows one log-in per pause from each address, so that passwords cannot be guessed quickly.
- * Credentials that were accepted once do not wait, whatever others try.
+ * Allows one login per pause from each address, so that passwords cannot be guessed quickly.
+ * Credentials that were accepted once do not wait, even while other logins fail.
  */
-final class LogInPause extends OncePerRequestFilter {
+final class LoginThrottle extends OncePerRequestFilter {
 
-  private static final int ADDRESSES = 1_000;
+  private static final int MAX_ADDRESSES = 1_000;
 
-  /** A log-in that would have to wait for longer is refused. */
-  private static final Duration LONGEST = Duration.ofSeconds(10);
+  /** A login that would have to wait longer is rejected. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  private static final Refusal TOO_MANY =
-      new Refusal(
+  private static final Rejection TOO_MANY =
+      new Rejection(
           HttpStatus.TOO_MANY_REQUESTS,
           "too-many-log-ins",
           "Too many logins from this address have failed. Retry in 10 seconds.");
 
   private final Duration pause;
 
-  /** No more than there are operators, and ways to write their credentials. */
-  private final Set<String> right = ConcurrentHashMap.newKeySet();
+  /** Bounded by the number of operators and the ways to write their credentials. */
+  private final Set<String> accepted = ConcurrentHashMap.newKeySet();
 
-  /** By address, the time from which the next log-in may be tried; the latest of them. */
-  private final Map<String, Long> turns =
+  /** The earliest time of the next login, for the most recent addresses. */
+  private final Map<String, Long> nextAttempts =
       new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > ADDRESSES;
+          return size() > MAX_ADDRESSES;
         }
       };
 
-  LogInPause(Duration pause) {
+  LoginThrottle(Duration pause) {
     this.pause = pause;
   }
 
@@ -58,15 +58,15 @@ final class LogInPause extends OncePerRequestFilter {
     String credentials = request.getHeader(HttpHeaders.AUTHORIZATION);
     if (credentials == null
         || !credentials.regionMatches(true, 0, "Basic ", 0, 6)
-        || right.contains(credentials)) {
+        || accepted.contains(credentials)) {
       chain.doFilter(request, response);
       return;
     }
     String address = request.getRemoteAddr();
-    Duration wait = takeTurn(address);
+    Duration wait = reserveAttempt(address);
     if (wait == null) {
-      response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(LONGEST.toSeconds()));
-      TOO_MANY.answer(response);
+      response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(MAX_WAIT.toSeconds()));
+      TOO_MANY.writeTo(response);
       return;
     }
     try {
@@ -77,23 +77,23 @@ final class LogInPause extends OncePerRequestFilter {
     }
     chain.doFilter(request, response);
     if (response.getStatus() != HttpStatus.UNAUTHORIZED.value()) {
-      right.add(credentials);
-      forgive(address);
+      accepted.add(credentials);
+      reset(address);
     }
   }
 
-  /** Returns how long until the log-in may be tried; null if too many wait already. */
-  private synchronized @Nullable Duration takeTurn(String address) {
+  /** Returns how long until the login may be tried; null if too many wait already. */
+  private synchronized @Nullable Duration reserveAttempt(String address) {
     long now = System.nanoTime();
-    Duration wait = Duration.ofNanos(Math.max(0, turns.getOrDefault(address, now) - now));
-    if (wait.compareTo(LONGEST) > 0) {
+    Duration wait = Duration.ofNanos(Math.max(0, nextAttempts.getOrDefault(address, now) - now));
+    if (wait.compareTo(MAX_WAIT) > 0) {
       return null;
     }
-    turns.put(address, now + wait.plus(pause).toNanos());
+    nextAttempts.put(address, now + wait.plus(pause).toNanos());
     return wait;
   }
 
-  private synchronized void forgive(String address) {
-    turns.remove(address);
+  private synchronized void reset(String address) {
+    nextAttempts.remove(address);
   }
 }
