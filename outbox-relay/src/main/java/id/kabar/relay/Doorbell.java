@@ -62,7 +62,7 @@ final class Doorbell implements Runnable {
 
   /** Listens on a thread of its own, unless it is switched off. */
   void start() {
-    if (settings.doorbell().enabled()) {
+    if (settings.wakeUp().enabled()) {
       Thread.ofPlatform().daemon().name("doorbell").start(this);
     }
   }
@@ -105,11 +105,11 @@ final class Doorbell implements Runnable {
           }
         }
         Duration sinceTest = Duration.ofNanos(System.nanoTime() - testedAt);
-        if (awaitsTest && sinceTest.compareTo(settings.doorbell().patience()) > 0) {
+        if (awaitsTest && sinceTest.compareTo(settings.wakeUp().testTimeout()) > 0) {
           testIsLost();
           return received;
         }
-        if (!awaitsTest && sinceTest.compareTo(settings.doorbell().test()) > 0) {
+        if (!awaitsTest && sinceTest.compareTo(settings.wakeUp().testInterval()) > 0) {
           test();
         }
       }
@@ -147,7 +147,7 @@ final class Doorbell implements Runnable {
           "Test wake-up notification timed out after {} ms; polling more often."
               + " A proxy that pools transactions cannot deliver notifications:"
               + " connect the relay directly, or set relay.wake-up.enabled to false",
-          settings.doorbell().patience().toMillis());
+          settings.wakeUp().testTimeout().toMillis());
     }
   }
 
@@ -158,12 +158,12 @@ final class Doorbell implements Runnable {
 
   /** {@code hears}, {@code deaf} or {@code off}. */
   String state() {
-    return settings.doorbell().enabled() ? (deaf ? "deaf" : "hears") : "off";
+    return settings.wakeUp().enabled() ? (deaf ? "deaf" : "hears") : "off";
   }
 
   /** How long a worker may wait for a notification before it polls. */
   Duration longestWait() {
     RelaySettings.Poll poll = settings.poll();
-    return settings.doorbell().enabled() && !deaf ? poll.longest() : poll.longestDeaf();
+    return settings.wakeUp().enabled() && !deaf ? poll.maxInterval() : poll.fallbackInterval();
   }
 }

@@ -40,7 +40,7 @@ final class Housekeeping {
   }
 
   void start() {
-    every(settings.health().sample(), "measure the outbox", monitor::measure);
+    every(settings.health().sampleInterval(), "measure the outbox", monitor::measure);
     every(Duration.ofMillis(500), "replay published events", this::replay);
     every(settings.topics().refresh(), "describe Kafka topics", broker::refresh);
     every(Duration.ofMinutes(1), "extend the archive", this::extendArchive);

@@ -31,7 +31,7 @@ record LadderHealthIndicator(RelaySettings settings, RelayMetrics metrics)
     return health
         .withDetail("relay.timeouts.max-block", RelaySettings.text(timeouts.maxBlock()))
         .withDetail("relay.timeouts.delivery", RelaySettings.text(timeouts.delivery()))
-        .withDetail("relay.timeouts.round", RelaySettings.text(timeouts.round()))
+        .withDetail("relay.timeouts.round", RelaySettings.text(timeouts.batch()))
         .withDetail("relay.timeouts.session", RelaySettings.text(timeouts.session()))
         .withDetail("longestSendMillis", longest.toMillis())
         .build();

@@ -82,7 +82,7 @@ class RelayConfiguration {
                     settings.poll(),
                     () -> Outbox.open(connection, settings.timeouts(), relay, watermarks),
                     new OutboxRelay(
-                        new Publisher(clients::producer, records, settings.timeouts().round()),
+                        new Publisher(clients::producer, records, settings.timeouts().batch()),
                         broker,
                         metrics,
                         settings,

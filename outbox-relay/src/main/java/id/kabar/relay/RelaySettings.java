@@ -33,7 +33,7 @@ record RelaySettings(
     @DefaultValue Batch batch,
     @DefaultValue Timeouts timeouts,
     @DefaultValue Poll poll,
-    @DefaultValue Doorbell doorbell,
+    @DefaultValue WakeUp wakeUp,
     @DefaultValue Topics topics,
     @DefaultValue Archive archive,
     @DefaultValue Health health) {
@@ -95,7 +95,7 @@ record RelaySettings(
    *     relay.timeouts.delivery.
    * @param delivery Timeout for Kafka's acknowledgment of a record, including retries. Must be
    *     shorter than relay.timeouts.batch.
-   * @param round Timeout for all acknowledgments of a batch. Must be shorter than
+   * @param batch Timeout for all acknowledgments of a batch. Must be shorter than
    *     relay.timeouts.session.
    * @param session Idle transaction timeout, after which PostgreSQL releases the buckets of a
    *     frozen relay.
@@ -105,7 +105,7 @@ record RelaySettings(
   record Timeouts(
       @DefaultValue("5s") Duration maxBlock,
       @DefaultValue("10s") Duration delivery,
-      @DefaultValue("12s") Duration round,
+      @DefaultValue("12s") Duration batch,
       @DefaultValue("20s") Duration session,
       @DefaultValue("30s") Duration statement,
       @DefaultValue("4s") Duration stop) {
@@ -113,8 +113,8 @@ record RelaySettings(
     Timeouts {
       require(maxBlock.isPositive(), "relay.timeouts.max-block", text(maxBlock), "more than 0s");
       requireShorter("max-block", maxBlock, "delivery", delivery);
-      requireShorter("delivery", delivery, "batch", round);
-      requireShorter("batch", round, "session", session);
+      requireShorter("delivery", delivery, "batch", batch);
+      requireShorter("batch", batch, "session", session);
     }
 
     private static void requireShorter(
@@ -138,31 +138,32 @@ record RelaySettings(
   /**
    * Polling while there is no work.
    *
-   * @param first Poll interval after the last event; doubles while the outbox is empty.
-   * @param longest Maximum poll interval.
-   * @param longestDeaf Maximum poll interval while wake-up notifications are disabled or do not
-   *     arrive.
+   * @param minInterval Poll interval after the last event; doubles while the outbox is empty.
+   * @param maxInterval Maximum poll interval.
+   * @param fallbackInterval Maximum poll interval while wake-up notifications are disabled or do
+   *     not arrive.
    */
   record Poll(
-      @DefaultValue("20ms") Duration first,
-      @DefaultValue("1s") Duration longest,
-      @DefaultValue("400ms") Duration longestDeaf) {}
+      @DefaultValue("20ms") Duration minInterval,
+      @DefaultValue("1s") Duration maxInterval,
+      @DefaultValue("400ms") Duration fallbackInterval) {}
 
   /**
    * Wake-up notifications that writers send after their commits.
    *
    * @param enabled Whether to listen for wake-up notifications. Disable behind a
    *     transaction-pooling proxy, which cannot deliver them.
-   * @param test Interval between the test notifications that the relay sends itself.
-   * @param patience Timeout for a test notification.
+   * @param testInterval Interval between the test notifications that the relay sends itself.
+   * @param testTimeout Timeout for a test notification.
    */
-  record Doorbell(
+  record WakeUp(
       @DefaultValue("true") boolean enabled,
-      @DefaultValue("30s") Duration test,
-      @DefaultValue("2s") Duration patience) {
-    Doorbell {
-      require(test.isPositive(), "relay.wake-up.test-interval", test, "more than 0s");
-      require(patience.isPositive(), "relay.wake-up.test-timeout", patience, "more than 0s");
+      @DefaultValue("30s") Duration testInterval,
+      @DefaultValue("2s") Duration testTimeout) {
+    WakeUp {
+      require(
+          testInterval.isPositive(), "relay.wake-up.test-interval", testInterval, "more than 0s");
+      require(testTimeout.isPositive(), "relay.wake-up.test-timeout", testTimeout, "more than 0s");
     }
   }
 
@@ -207,11 +208,16 @@ record RelaySettings(
    *
    * @param stalledAfter Health is DOWN when events have been due and none was published for this
    *     long.
-   * @param sample Interval between measurements of the outbox.
+   * @param sampleInterval Interval between measurements of the outbox.
    */
-  record Health(@DefaultValue("60s") Duration stalledAfter, @DefaultValue("5s") Duration sample) {
+  record Health(
+      @DefaultValue("60s") Duration stalledAfter, @DefaultValue("5s") Duration sampleInterval) {
     Health {
-      require(sample.toMillis() >= 1, "relay.health.sample-interval", text(sample), "1ms or more");
+      require(
+          sampleInterval.toMillis() >= 1,
+          "relay.health.sample-interval",
+          text(sampleInterval),
+          "1ms or more");
     }
   }
 

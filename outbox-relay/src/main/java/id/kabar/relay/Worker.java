@@ -52,8 +52,8 @@ final class Worker implements Runnable {
     this.wakeUp = wakeUp;
     this.doorbell = doorbell;
     this.metrics = metrics;
-    polls = new ExponentialBackOff(Math.max(1, settings.first().toMillis()), 2);
-    polls.setMaxInterval(Math.max(1, settings.longest().toMillis()));
+    polls = new ExponentialBackOff(Math.max(1, settings.minInterval().toMillis()), 2);
+    polls.setMaxInterval(Math.max(1, settings.maxInterval().toMillis()));
     poll = polls.start();
   }
 

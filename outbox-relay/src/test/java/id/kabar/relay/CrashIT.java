@@ -67,7 +67,7 @@ class CrashIT {
                 GivenTopic.thatConfirmsNothing(),
                 "relay.timeouts.max-block=1s",
                 "relay.timeouts.delivery=2s",
-                "relay.timeouts.round=2500ms",
+                "relay.timeouts.batch=2500ms",
                 "relay.timeouts.session=3s");
         GivenRelay successor = new GivenRelay(outbox, topic)) {
       await().until(() -> outbox.relaysInARound() > 0);

@@ -17,7 +17,7 @@ class DoorbellIT {
   @Test
   void doorbellAloneBringsEveryEventToTheBroker() {
     try (GivenRelay relay =
-        new GivenRelay(outbox, topic, "poll.first=1h", "poll.longest=1h").start()) {
+        new GivenRelay(outbox, topic, "poll.min-interval=1h", "poll.max-interval=1h").start()) {
       for (int i = 1; i <= 20; i++) {
         outbox.append("key-" + i);
         await() // once it listens
@@ -35,7 +35,7 @@ class DoorbellIT {
   @Test
   void doorbellThatDoesNotHearItsOwnTestIsDeafAndTheWorkersLookMoreOften() {
     JdbcClient elsewhere = JdbcClient.create(GivenOutbox.withoutTables().dataSource());
-    RelaySettings settings = Settings.of("doorbell.patience=100ms");
+    RelaySettings settings = Settings.of("wake-up.test-timeout=100ms");
     Doorbell doorbell = new Doorbell(outbox.relay(), elsewhere, new WakeUp(), settings);
     assertThat(doorbell.longestWait()).isEqualTo(Duration.ofSeconds(1));
     doorbell.start();
@@ -49,7 +49,7 @@ class DoorbellIT {
   /** A lower bound on the time, so a slow machine cannot fail it. */
   @Test
   void idleRelayBacksOffToItsMaximumPollInterval() {
-    try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.longest=250ms").start()) {
+    try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.max-interval=250ms").start()) {
       outbox.append("a");
       outbox.awaitPublished();
       Timer polls = relay.meters.timer("outbox.claim");

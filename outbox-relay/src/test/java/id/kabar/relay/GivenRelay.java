@@ -98,7 +98,7 @@ final class GivenRelay implements AutoCloseable {
           return context.getBean(KafkaClients.class).producer();
         },
         new EventRecords(settings, broker::failureOf),
-        settings.timeouts().round());
+        settings.timeouts().batch());
   }
 
   /** For rounds by hand. */

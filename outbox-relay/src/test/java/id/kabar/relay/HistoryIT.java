@@ -143,7 +143,7 @@ class HistoryIT {
   private Open open() throws SQLException {
     Connection connection = DatabaseSession.open(outbox.relay(), settings.timeouts(), "test");
     EventRecords records = new EventRecords(settings, topic -> null);
-    Publisher publisher = new Publisher(broker::connect, records, settings.timeouts().round());
+    Publisher publisher = new Publisher(broker::connect, records, settings.timeouts().batch());
     return new Open(connection, new Outbox(connection, watermarks), given.rounds(publisher));
   }
 

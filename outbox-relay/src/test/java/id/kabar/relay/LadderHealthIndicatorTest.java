@@ -13,7 +13,7 @@ class LadderHealthIndicatorTest {
   private final RelayMetrics metrics =
       new RelayMetrics(new SimpleMeterRegistry(), System::nanoTime);
   private final LadderHealthIndicator indicator =
-      new LadderHealthIndicator(Settings.of("timeouts.round=12500ms"), metrics);
+      new LadderHealthIndicator(Settings.of("timeouts.batch=12500ms"), metrics);
 
   @Test
   void timeoutsInEffectAreTold() {

@@ -51,8 +51,8 @@ class OperatorIT {
             "--spring.kafka.bootstrap-servers=" + TestKafka.shared().bootstrapServers(),
             "--operator.password=secret",
             "--relay.routes.OrderPaid=" + topic.name(),
-            "--relay.health.sample=200ms",
-            "--relay.replay.most=3");
+            "--relay.health.sample-interval=200ms",
+            "--relay.replay.max-events=3");
     http =
         RestClient.builder()
             .baseUrl("http://localhost:" + relay.getEnvironment().getProperty("local.server.port"))

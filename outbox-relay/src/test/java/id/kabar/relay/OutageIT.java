@@ -22,9 +22,9 @@ class OutageIT {
   private static final String[] QUICK = {
     "timeouts.max-block=500ms",
     "timeouts.delivery=1s",
-    "timeouts.round=1500ms",
+    "timeouts.batch=1500ms",
     "timeouts.session=5s",
-    "health.sample=200ms"
+    "health.sample-interval=200ms"
   };
 
   private final GivenOutbox outbox = GivenOutbox.fresh();

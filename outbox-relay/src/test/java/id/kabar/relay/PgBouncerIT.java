@@ -25,8 +25,8 @@ class PgBouncerIT {
             new GivenRelay(
                     outbox.through(bouncer.database().jdbcUrl()),
                     topic,
-                    "doorbell.test=1s",
-                    "doorbell.patience=500ms")
+                    "wake-up.test-interval=1s",
+                    "wake-up.test-timeout=500ms")
                 .start()) {
       await().until(() -> relay.doorbell.isDeaf());
       outbox.append("a");

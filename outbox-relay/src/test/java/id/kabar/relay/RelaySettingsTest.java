@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RelaySettingsTest {
 
@@ -15,30 +16,25 @@ class RelaySettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "topics.refresh, topics.refresh",
-    "health.sample, health.sample-interval",
-    "doorbell.test, wake-up.test-interval",
-    "doorbell.patience, wake-up.test-timeout"
-  })
-  void rejectsAnIntervalOfZeroUnderItsStandardName(String setting, String standardName) {
+  @ValueSource(
+      strings = {
+        "topics.refresh",
+        "health.sample-interval",
+        "wake-up.test-interval",
+        "wake-up.test-timeout"
+      })
+  void rejectsAnIntervalOfZero(String setting) {
     assertThatThrownBy(() -> Settings.of(setting + "=0s"))
         .rootCause()
-        .hasMessageStartingWith("relay." + standardName + " is ");
+        .hasMessageStartingWith("relay." + setting + " is ");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "max-block, 10s, max-block, delivery",
-    "delivery, 13s, delivery, batch",
-    "round, 20s, batch, session"
-  })
-  void rejectsTimeoutsInTheWrongOrder(
-      String timeout, String value, String standardName, String next) {
+  @CsvSource({"max-block, 10s, delivery", "delivery, 13s, batch", "batch, 20s, session"})
+  void rejectsTimeoutsInTheWrongOrder(String timeout, String value, String next) {
     assertThatThrownBy(() -> Settings.of("timeouts." + timeout + "=" + value))
         .rootCause()
         .hasMessageStartingWith(
-            "relay.timeouts.%s (%s) must be shorter than relay.timeouts.%s",
-            standardName, value, next);
+            "relay.timeouts.%s (%s) must be shorter than relay.timeouts.%s", timeout, value, next);
   }
 }

@@ -18,7 +18,7 @@ class TopicsIT {
 
   /** A record that was on its way to a topic that is gone is given up soon. */
   private static final String[] QUICK = {
-    "timeouts.max-block=500ms", "timeouts.delivery=1s", "timeouts.round=2s"
+    "timeouts.max-block=500ms", "timeouts.delivery=1s", "timeouts.batch=2s"
   };
 
   private final GivenOutbox outbox = GivenOutbox.fresh();

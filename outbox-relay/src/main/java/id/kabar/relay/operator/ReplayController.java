@@ -71,12 +71,12 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
               + " all: true for every archived event");
     }
     int perSecond = selection.perSecond() == null ? settings.perSecond() : selection.perSecond();
-    if (perSecond < 1 || perSecond > ReplaySettings.FASTEST) {
+    if (perSecond < 1 || perSecond > ReplaySettings.MAX_PER_SECOND) {
       throw problem(HttpStatus.BAD_REQUEST, "invalid-rate", "perSecond must be 1 to 100000");
     }
     if (Boolean.TRUE.equals(selection.dryRun())) {
       int events = replays.count(which);
-      if (events > settings.most()) {
+      if (events > settings.maxEvents()) {
         throw tooMany();
       }
       return new Result(events, true, null);
@@ -153,6 +153,8 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
     return problem(
         HttpStatus.BAD_REQUEST,
         "too-many-events",
-        "More than " + settings.most() + " events (relay.replay.max-events): narrow the filter");
+        "More than "
+            + settings.maxEvents()
+            + " events (relay.replay.max-events): narrow the filter");
   }
 }

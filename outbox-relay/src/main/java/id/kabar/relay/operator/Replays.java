@@ -52,11 +52,11 @@ class Replays {
         .single();
   }
 
-  /** How many would be sent. Counts no further than one above {@code relay.replay.most}. */
+  /** How many would be sent. Counts no further than one above {@code relay.replay.max-events}. */
   int count(Criteria which) {
     return jdbc.sql(OperatorSql.COUNT_REPLAYABLE)
         .params(which.parameters())
-        .param("most", settings.most() + 1)
+        .param("most", settings.maxEvents() + 1)
         .query(Integer.class)
         .single();
   }
@@ -71,7 +71,7 @@ class Replays {
             .param("reason", reason)
             .param("selected", which.toString())
             .param("perSecond", perSecond)
-            .param("most", settings.most())
+            .param("most", settings.maxEvents())
             .query((row, n) -> row.getObject(1, Long.class))
             .optional()
             .flatMap(this::find);
