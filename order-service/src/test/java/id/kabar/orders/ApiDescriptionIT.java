@@ -3,7 +3,7 @@ package id.kabar.orders;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.testservers.OpenApiTools;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ class ApiDescriptionIT {
     Map<String, Object> example = exampleOf("PlaceOrder");
     example.put("items", List.of(exampleOf("Item")));
 
-    Answer placed = shop.post("/orders", JsonMapper.shared().writeValueAsString(example));
+    Response placed = shop.post("/orders", JsonMapper.shared().writeValueAsString(example));
 
     assertThat(example)
         .containsKeys("customerEmail", "totalAmount", "currency", "customerLocale", "customerName");
@@ -67,7 +67,7 @@ class ApiDescriptionIT {
 
   @Test
   void anOrderIsDescribedAsItIsAnswered() {
-    Answer withWarning = shop.post("/orders", Shop.ORDER.replace("}", ", \"data\": 1}"));
+    Response withWarning = shop.post("/orders", Shop.ORDER.replace("}", ", \"data\": 1}"));
 
     assertThat(description().at("/components/schemas/OrderView/properties").propertyNames())
         .containsExactlyInAnyOrderElementsOf(withWarning.json().propertyNames());
@@ -79,7 +79,7 @@ class ApiDescriptionIT {
 
   @Test
   void aPageShowsItToPeople() {
-    Answer page = shop.get("/swagger-ui/index.html", "Accept", "text/html");
+    Response page = shop.get("/swagger-ui/index.html", "Accept", "text/html");
 
     assertThat(page.status()).isEqualTo(200);
     assertThat(page.body()).contains("Swagger UI");

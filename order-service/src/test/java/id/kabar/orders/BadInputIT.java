@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,7 +64,7 @@ class BadInputIT {
   @ParameterizedTest
   @MethodSource("documents")
   void everyFieldAtFaultIsNamed(String document, String fields) {
-    Answer answer = shop.post("/orders", document.replace('\'', '"'));
+    Response answer = shop.post("/orders", document.replace('\'', '"'));
 
     assertRefused(answer, 400, "invalid-request");
     assertThat(answer.fieldsAtFault()).containsExactly(fields.split(" ", -1));
@@ -88,7 +88,7 @@ class BadInputIT {
   @ParameterizedTest
   @MethodSource("brokenDocuments")
   void whatCannotBeReadSaysWhere(String document, List<String> fields) {
-    Answer answer = shop.post("/orders", document.replace('\'', '"'));
+    Response answer = shop.post("/orders", document.replace('\'', '"'));
 
     assertRefused(answer, 400, "malformed-json");
     assertThat(answer.fieldsAtFault()).containsExactlyElementsOf(fields);
@@ -111,7 +111,7 @@ class BadInputIT {
     }
     BodyPublisher body = BodyPublishers.ofByteArray(compressed.toByteArray());
 
-    for (Answer answer :
+    for (Response answer :
         List.of(post(body, JSON), post(body, JSON[0], JSON[1], "Content-Encoding", "gzip"))) {
       assertRefused(answer, 415, "unsupported-media-type");
       assertThat(answer.text("detail")).contains("compressed", "plain JSON");
@@ -125,7 +125,7 @@ class BadInputIT {
       assertRefused(post(announced(tooLarge), JSON), 413, "body-too-large");
       assertRefused(post(chunked(tooLarge), JSON), 413, "body-too-large");
     }
-    Answer keyed = post(chunked(1024 * 1024), JSON[0], JSON[1], "Idempotency-Key", "large");
+    Response keyed = post(chunked(1024 * 1024), JSON[0], JSON[1], "Idempotency-Key", "large");
     assertRefused(keyed, 413, "body-too-large");
 
     assertThat(post(announced(512 * 1024), JSON).status()).isEqualTo(201);
@@ -135,7 +135,7 @@ class BadInputIT {
   @ParameterizedTest
   @ValueSource(strings = {"text/plain", "application/xml", "application/x-www-form-urlencoded"})
   void aBodyOfAnotherMediaTypeIsRefused(String type) {
-    Answer answer = post(BodyPublishers.ofString(Shop.ORDER), "Content-Type", type);
+    Response answer = post(BodyPublishers.ofString(Shop.ORDER), "Content-Type", type);
 
     assertRefused(answer, 415, "unsupported-media-type");
   }
@@ -144,7 +144,7 @@ class BadInputIT {
   @ValueSource(strings = {"text/html", "json", "application/xml"})
   void anAnswerOfAnotherMediaTypeIsRefusedAndTheRightOneIsNamed(String accept) {
     String[] header = {"Accept", accept};
-    for (Answer answer :
+    for (Response answer :
         List.of(shop.get("/orders", header), shop.post("/orders", Shop.ORDER, header))) {
       assertRefused(answer, 406, "not-acceptable");
       assertThat(answer.text("detail")).contains("Accept: application/json");
@@ -160,7 +160,7 @@ class BadInputIT {
     "FOO, /orders"
   })
   void anotherMethodIsRefusedAndTheRightOnesAreNamed(String method, String path) {
-    Answer answer =
+    Response answer =
         shop.send(shop.request(shop.port(), path).method(method, BodyPublishers.noBody()));
 
     assertRefused(answer, 405, "method-not-allowed");
@@ -187,7 +187,7 @@ class BadInputIT {
   @ValueSource(
       strings = {"42", "1-1-1-1-1", "019ad0d2-0000-7000-8000-00000000000g", "%20", "a;b=c"})
   void anIdThatIsNoneIsNamed(String id) {
-    for (Answer answer : List.of(shop.get("/orders/" + id), shop.pay(id), shop.cancel(id))) {
+    for (Response answer : List.of(shop.get("/orders/" + id), shop.pay(id), shop.cancel(id))) {
       assertRefused(answer, 400, "invalid-request");
       assertThat(answer.fieldsAtFault()).containsExactly("id");
     }
@@ -210,7 +210,7 @@ class BadInputIT {
   @ParameterizedTest
   @MethodSource("rawRequests")
   void evenWhatIsHardlyHttpIsAnsweredWithAProblem(String head) {
-    Answer answer = new RawClient(shop.port()).send(head);
+    Response answer = new RawClient(shop.port()).send(head);
 
     assertThat(answer.status()).isBetween(400, 499);
     assertRefused(answer, answer.status(), "invalid-request");
@@ -226,7 +226,7 @@ class BadInputIT {
         Transfer-Encoding: chunked
         """;
 
-    Answer answer = new RawClient(shop.port()).send(head, "zz\r\n{}\r\n0\r\n\r\n");
+    Response answer = new RawClient(shop.port()).send(head, "zz\r\n{}\r\n0\r\n\r\n");
 
     assertRefused(answer, 400, "invalid-request");
   }
@@ -245,7 +245,7 @@ class BadInputIT {
           Content-Length: 60
           """;
 
-      Answer answer = new RawClient(shop.port()).send(head, "{");
+      Response answer = new RawClient(shop.port()).send(head, "{");
 
       assertRefused(answer, 408, "body-too-late");
     } finally {
@@ -253,7 +253,7 @@ class BadInputIT {
     }
   }
 
-  private void assertRefused(Answer answer, int status, String type) {
+  private void assertRefused(Response answer, int status, String type) {
     assertThat(answer.status()).isEqualTo(status);
     assertThat(answer.header("Content-Type").orElse("")).startsWith("application/problem+json");
     assertThat(answer.type()).isEqualTo(type);
@@ -268,7 +268,7 @@ class BadInputIT {
     return shop.sql().queryForObject("select count(*) from orders", Long.class);
   }
 
-  private Answer post(BodyPublisher body, String... headers) {
+  private Response post(BodyPublisher body, String... headers) {
     return shop.send(shop.request(shop.port(), "/orders").headers(headers).POST(body));
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class DatabaseOutageIT {
   void whilePostgresIsAwayClientsAreAskedToComeBackAndThenItWorksByItself() {
     String id = shop.placeOrder();
     try (Outage _ = new Outage(pool)) {
-      List<Answer> answers =
+      List<Response> answers =
           List.of(
               shop.pay(id),
               shop.pay(id, "Idempotency-Key", "in-the-outage"),

@@ -75,7 +75,7 @@ class LogsIT {
   private void duringAnOutage(String order) {
     try (Outage _ = new Outage(pool)) {
       assertThat(List.of(shop.post("/orders", order), shop.get("/orders")))
-          .extracting(Shop.Answer::status)
+          .extracting(Shop.Response::status)
           .containsOnly(503);
     }
   }

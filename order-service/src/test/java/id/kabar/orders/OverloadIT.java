@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -43,7 +43,7 @@ class OverloadIT {
   void whatCannotBeTakenSoonIsRefusedAtOnceAndTheRestIsTaken() throws Exception {
     String id = shop.placeOrder();
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<CompletableFuture<Answer>> all;
+      List<CompletableFuture<Response>> all;
       try (Connection busy = shop.database().connect();
           Statement statement = busy.createStatement()) {
         busy.setAutoCommit(false);
@@ -66,7 +66,7 @@ class OverloadIT {
         assertThat(shop.manage("/actuator/health/liveness").status()).isEqualTo(200);
       }
 
-      List<Answer> answers = all.stream().map(CompletableFuture::join).toList();
+      List<Response> answers = all.stream().map(CompletableFuture::join).toList();
       assertThat(answers.stream().filter(answer -> answer.status() == 503)).hasSize(MORE);
       assertThat(answers.stream().filter(answer -> answer.status() == 200)).hasSize(LIMIT);
     }

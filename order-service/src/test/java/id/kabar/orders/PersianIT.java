@@ -2,7 +2,7 @@ package id.kabar.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -32,7 +32,7 @@ class PersianIT {
 
   @Test
   void problemsTellTheirStatusInAscii() {
-    List<Answer> refusals =
+    List<Response> refusals =
         List.of(
             new RawClient(shop.port()).send("GET /orders/%zz HTTP/1.1\nHost: localhost"),
             shop.post("/orders", "{"),
@@ -53,7 +53,7 @@ class PersianIT {
     String id = shop.placeOrder();
     String key = UUID.randomUUID().toString();
 
-    Answer paid = shop.pay(id, "Idempotency-Key", key);
+    Response paid = shop.pay(id, "Idempotency-Key", key);
 
     assertThat(paid.status()).isEqualTo(200);
     assertThat(shop.pay(id, "Idempotency-Key", key).body()).isEqualTo(paid.body());

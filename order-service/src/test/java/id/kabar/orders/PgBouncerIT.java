@@ -22,7 +22,7 @@ class PgBouncerIT {
         Shop shop = new Shop(service.getEnvironment(), database)) {
       for (int round = 0; round < 20; round++) {
         assertThat(Shop.atOnce(10, () -> shop.pay(shop.placeOrder())))
-            .extracting(Shop.Answer::status)
+            .extracting(Shop.Response::status)
             .containsOnly(200);
       }
 

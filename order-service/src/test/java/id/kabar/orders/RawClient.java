@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -16,11 +16,11 @@ import java.util.Map;
 record RawClient(int port) {
 
   /** Header lines end at line ends of the text; the connection is closed after the answer. */
-  Answer send(String head) {
+  Response send(String head) {
     return send(head, "");
   }
 
-  Answer send(String head, String body) {
+  Response send(String head, String body) {
     try (Socket socket = new Socket("localhost", port)) {
       socket.setSoTimeout(10_000);
       String request = head.strip().replace("\n", "\r\n") + "\r\nConnection: close\r\n\r\n" + body;
@@ -32,7 +32,7 @@ record RawClient(int port) {
   }
 
   /** The body is a problem: a JSON object, in one chunk if it comes in chunks. */
-  private static Answer parse(String answer) {
+  private static Response parse(String answer) {
     int end = answer.indexOf("\r\n\r\n");
     Map<String, List<String>> headers =
         answer
@@ -42,6 +42,6 @@ record RawClient(int port) {
             .map(line -> line.split(": ?", 2))
             .collect(groupingBy(header -> header[0], mapping(header -> header[1], toList())));
     String body = answer.substring(answer.indexOf('{', end), answer.lastIndexOf('}') + 1);
-    return new Answer(Integer.parseInt(answer.substring(9, 12)), headers, body);
+    return new Response(Integer.parseInt(answer.substring(9, 12)), headers, body);
   }
 }

@@ -89,8 +89,8 @@ public class Shop implements AutoCloseable {
     return (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
   }
 
-  /** An answer, with its body as text and, if it is JSON, as such. */
-  public record Answer(int status, Map<String, List<String>> headers, String body) {
+  /** A response, with its body as text and, if it is JSON, as a tree. */
+  public record Response(int status, Map<String, List<String>> headers, String body) {
 
     public JsonNode json() {
       return JSON.readTree(body);
@@ -137,22 +137,22 @@ public class Shop implements AutoCloseable {
   public String placeOrder(String email) {
     String body =
         JSON.writeValueAsString(Map.of("customerEmail", email, "totalAmount", 15_000_000));
-    Answer placed = post("/orders", body);
+    Response placed = post("/orders", body);
     if (placed.status() != 201) {
       throw new AssertionError("The order was not placed: " + placed);
     }
     return placed.text("id");
   }
 
-  public Answer pay(String id, String... headers) {
+  public Response pay(String id, String... headers) {
     return post("/orders/" + id + "/pay", "", headers);
   }
 
-  public Answer cancel(String id, String... headers) {
+  public Response cancel(String id, String... headers) {
     return post("/orders/" + id + "/cancel", "", headers);
   }
 
-  public Answer post(String path, String body, String... headers) {
+  public Response post(String path, String body, String... headers) {
     HttpRequest.Builder request = request(port(), path).POST(BodyPublishers.ofString(body));
     if (!body.isEmpty()) {
       request.header("Content-Type", "application/json");
@@ -162,7 +162,7 @@ public class Shop implements AutoCloseable {
 
   /** Single quotes stand for double quotes, and the values for {@code %s}. */
   @SuppressWarnings("AnnotateFormatMethod")
-  public Answer report(String path, String body, Object... values) {
+  public Response report(String path, String body, Object... values) {
     return post(path, body.formatted(values).replace('\'', '"'));
   }
 
@@ -176,12 +176,12 @@ public class Shop implements AutoCloseable {
             order);
   }
 
-  public Answer get(String path, String... headers) {
+  public Response get(String path, String... headers) {
     HttpRequest.Builder request = request(port(), path).GET();
     return send(headers.length == 0 ? request : request.headers(headers));
   }
 
-  public Answer manage(String path) {
+  public Response manage(String path) {
     int port = environment.getRequiredProperty("local.management.port", Integer.class);
     return send(request(port, path).GET());
   }
@@ -191,27 +191,27 @@ public class Shop implements AutoCloseable {
         .timeout(Duration.ofSeconds(40));
   }
 
-  public Answer send(HttpRequest.Builder request) {
+  public Response send(HttpRequest.Builder request) {
     try {
-      HttpResponse<String> answer = http.send(request.build(), BodyHandlers.ofString());
-      return new Answer(answer.statusCode(), answer.headers().map(), answer.body());
+      HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+      return new Response(response.statusCode(), response.headers().map(), response.body());
     } catch (IOException e) {
-      throw new AssertionError("No answer", e);
+      throw new AssertionError("No response", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("Interrupted", e);
     }
   }
 
-  /** What so many clients are answered that ask at once. */
-  public static List<Answer> atOnce(int clients, Callable<Answer> request) throws Exception {
-    List<Answer> answers = new ArrayList<>();
+  /** The responses to this many concurrent requests. */
+  public static List<Response> atOnce(int clients, Callable<Response> request) throws Exception {
+    List<Response> responses = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Answer> answer : threads.invokeAll(Collections.nCopies(clients, request))) {
-        answers.add(answer.get());
+      for (Future<Response> response : threads.invokeAll(Collections.nCopies(clients, request))) {
+        responses.add(response.get());
       }
     }
-    return answers;
+    return responses;
   }
 
   public String statusOf(String id) {

@@ -20,8 +20,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
- * Handles a POST under an Idempotency-Key in one transaction with the answer it stores: both are
- * committed, or neither, and a crash at any moment leaves nothing half done. The answer is sent
+ * Handles a POST under an Idempotency-Key in one transaction with the response it stores: both are
+ * committed, or neither, and a crash at any moment leaves nothing half done. The response is sent
  * after the commit.
  */
 @Component
@@ -32,15 +32,15 @@ class IdempotencyFilter extends OncePerRequestFilter {
 
   private static final String REPLAYED = "Idempotency-Replayed";
 
-  private final StoredAnswers answers;
+  private final StoredResponses responses;
   private final PlatformTransactionManager transactions;
   private final HandlerExceptionResolver problems;
 
   IdempotencyFilter(
-      StoredAnswers answers,
+      StoredResponses responses,
       PlatformTransactionManager transactions,
       @Qualifier("handlerExceptionResolver") HandlerExceptionResolver problems) {
-    this.answers = answers;
+    this.responses = responses;
     this.transactions = transactions;
     this.problems = problems;
   }
@@ -58,19 +58,19 @@ class IdempotencyFilter extends OncePerRequestFilter {
       throws ServletException, IOException {
     ContentCachingResponseWrapper buffered = new ContentCachingResponseWrapper(response);
     try {
-      answerOnce(KeyedRequest.of(request), request, buffered, chain);
-    } catch (RuntimeException refused) {
+      handleOnce(KeyedRequest.of(request), request, buffered, chain);
+    } catch (RuntimeException rejection) {
       response.resetBuffer();
       response.setHeader(HttpHeaders.LOCATION, null);
-      if (problems.resolveException(request, response, null, refused) == null) {
-        throw refused;
+      if (problems.resolveException(request, response, null, rejection) == null) {
+        throw rejection;
       }
       return;
     }
     buffered.copyBodyToResponse();
   }
 
-  private void answerOnce(
+  private void handleOnce(
       KeyedRequest keyed,
       HttpServletRequest request,
       ContentCachingResponseWrapper response,
@@ -79,17 +79,17 @@ class IdempotencyFilter extends OncePerRequestFilter {
     TransactionStatus transaction = transactions.getTransaction(null);
     boolean stored = false;
     try {
-      if (!answers.claim(keyed.key())) {
+      if (!responses.claim(keyed.key())) {
         throw Problem.REQUEST_IN_PROGRESS.exception("Retry in one second to get its response.");
       }
-      Optional<StoredAnswers.Answer> earlier = answers.find(keyed.key());
+      Optional<StoredResponses.Response> earlier = responses.find(keyed.key());
       if (earlier.isPresent()) {
         replay(keyed, earlier.get(), response);
       } else {
         chain.doFilter(request, response);
-        // A refusal that rolls back is nothing to remember: the next try may fare better.
-        if (isWorthKeeping(response.getStatus()) && !transaction.isRollbackOnly()) {
-          answers.store(keyed.key(), answerOf(keyed, response));
+        // A rejection that rolls back is not stored, because a retry may succeed.
+        if (isStorable(response.getStatus()) && !transaction.isRollbackOnly()) {
+          responses.store(keyed.key(), responseOf(keyed, response));
           stored = true;
         }
       }
@@ -102,16 +102,14 @@ class IdempotencyFilter extends OncePerRequestFilter {
     }
   }
 
-  /**
-   * What was done, and what the state of things refused; never what was malformed or what failed.
-   */
-  private static boolean isWorthKeeping(int status) {
+  /** Successes and rejections that depend on stored state; never invalid requests or failures. */
+  private static boolean isStorable(int status) {
     return status < 300 || status == 404 || status == 409;
   }
 
-  private static StoredAnswers.Answer answerOf(
+  private static StoredResponses.Response responseOf(
       KeyedRequest keyed, ContentCachingResponseWrapper response) {
-    return new StoredAnswers.Answer(
+    return new StoredResponses.Response(
         keyed.fingerprint(),
         keyed.meaning(),
         response.getStatus(),
@@ -121,9 +119,9 @@ class IdempotencyFilter extends OncePerRequestFilter {
   }
 
   private static void replay(
-      KeyedRequest keyed, StoredAnswers.Answer earlier, HttpServletResponse response)
+      KeyedRequest keyed, StoredResponses.Response earlier, HttpServletResponse response)
       throws IOException {
-    if (!keyed.isThatOf(earlier)) {
+    if (!keyed.matches(earlier)) {
       throw Problem.IDEMPOTENCY_KEY_REUSED.exception(
           "This Idempotency-Key was used for a different request. Use a new key for each request.");
     }

@@ -1,10 +1,11 @@
 package id.kabar.orders.idempotency;
 
-/** Every statement of the stored answers. */
+/** The statements of {@link StoredResponses}. */
 final class IdempotencySql {
 
-  // Held until the transaction ends. A second request under the key does not wait: it is asked to
-  // come back, as is one whose key has the same hash. The word before the key sets these locks
+  // Held until the transaction ends. A second request under the key does not wait: it is rejected
+  // with a request to retry, as is one whose key has the same hash. The word before the key sets
+  // these locks
   // apart from others of this database.
   static final String CLAIM =
       """
@@ -20,12 +21,12 @@ final class IdempotencySql {
         and expires_at > clock_timestamp()
       """;
 
-  // On conflict: the earlier answer has expired and is not cleaned yet.
+  // On conflict: the earlier response has expired and is not pruned yet.
   static final String STORE =
       """
       insert into idempotent_answer (key, fingerprint, meaning, status, content_type, location, body, expires_at)
       values (:key, :fingerprint, :meaning, :status, :contentType, :location, :body,
-        clock_timestamp() + make_interval(secs => :keepSeconds))
+        clock_timestamp() + make_interval(secs => :retentionSeconds))
       on conflict (key) do update
       set fingerprint = excluded.fingerprint,
         meaning = excluded.meaning,
@@ -36,8 +37,8 @@ final class IdempotencySql {
         expires_at = excluded.expires_at
       """;
 
-  // Skip locked: several replicas clean side by side.
-  static final String CLEAN =
+  // Skip locked: several replicas prune concurrently.
+  static final String PRUNE =
       """
       delete from idempotent_answer
       where key = any (array(

@@ -22,12 +22,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request and the key its client gave it. Two fingerprints tell it from other requests under the
- * same key.
+ * A request and the key its client gave it. Two fingerprints distinguish it from other requests
+ * under the same key.
  *
  * @param fingerprint of the bytes: replicas of an earlier release, which may run beside this one,
  *     compare no other
- * @param meaning of what the request says
+ * @param meaning of the canonical form of the body
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by MessageDigest
 record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
@@ -56,9 +56,9 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
         keys.getFirst(), fingerprint(request, body), fingerprint(request, meaning(body)));
   }
 
-  boolean isThatOf(StoredAnswers.Answer answer) {
-    return MessageDigest.isEqual(fingerprint, answer.fingerprint())
-        || MessageDigest.isEqual(meaning, answer.meaning());
+  boolean matches(StoredResponses.Response response) {
+    return MessageDigest.isEqual(fingerprint, response.fingerprint())
+        || MessageDigest.isEqual(meaning, response.meaning());
   }
 
   private static byte[] fingerprint(HttpServletRequest request, byte[] body) {
@@ -69,7 +69,7 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
               .formatted(request.getMethod(), request.getRequestURI(), request.getQueryString());
       digest.update(line.getBytes(UTF_8));
       Principal caller = request.getUserPrincipal();
-      if (caller != null) { // nobody gets another's answer by guessing the key
+      if (caller != null) { // a guessed key must not return another caller's response
         digest.update((caller.getName() + "\n").getBytes(UTF_8));
       }
       return digest.digest(body);
@@ -79,9 +79,9 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
   }
 
   /**
-   * What a JSON document says, however it is written: spaces, escapes, the order of fields and the
-   * form of numbers make no difference. The bytes themselves if they are no JSON, or hold a number
-   * whose exponent has no room for its zeros.
+   * The canonical form of a JSON document: spaces, escapes, the order of fields and the form of
+   * numbers make no difference. The bytes themselves if they are no JSON, or hold a number whose
+   * exponent has no room for its zeros.
    */
   private static byte[] meaning(byte[] document) {
     try {

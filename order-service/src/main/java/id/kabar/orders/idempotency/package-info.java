@@ -1,6 +1,6 @@
 /**
- * Lets a client ask again after a lost answer: a request under the same Idempotency-Key takes
- * effect once, and is answered alike. It knows nothing of what the requests are about.
+ * Lets a client retry after a lost response: requests with the same Idempotency-Key take effect
+ * once and get the same response. It does not depend on orders.
  */
 @NullMarked
 package id.kabar.orders.idempotency;

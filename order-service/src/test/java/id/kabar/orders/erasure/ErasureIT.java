@@ -58,7 +58,7 @@ class ErasureIT {
                 .formatted(paid));
     assertThat(shop.database().columnsWith("rina gone")).isNotEmpty();
 
-    Shop.Answer forgotten =
+    Shop.Response forgotten =
         shop.post("/erasures", "{\"address\": \" rina.gone@xn--bcher-kva.example \"}", OPERATOR);
 
     assertThat(forgotten.status()).as(forgotten.body()).isEqualTo(200);
@@ -72,7 +72,7 @@ class ErasureIT {
         .contains(another);
     assertThat(output.getAll()).doesNotContainIgnoringCase("rina");
     assertThat(shop.statusOf(paid)).isEqualTo("PAID");
-    Shop.Answer again = shop.post("/orders", order, "Idempotency-Key", "key-1");
+    Shop.Response again = shop.post("/orders", order, "Idempotency-Key", "key-1");
     assertThat(again.header("Idempotency-Replayed")).hasValue("true");
     assertThat(again.text("id")).isEqualTo(paid);
     assertThat(shop.pay(pending).text("customerEmail")).isEqualTo("erased@kabar.invalid");
@@ -81,8 +81,8 @@ class ErasureIT {
   @Test
   void anAnswerThatIsStoredDuringTheErasureIsErasedToo() throws Exception {
     String order = shop.placeOrder("late.payer@example.com");
-    CompletableFuture<Shop.Answer> payment;
-    CompletableFuture<Shop.Answer> erasure;
+    CompletableFuture<Shop.Response> payment;
+    CompletableFuture<Shop.Response> erasure;
     try (Connection sameKey = shop.database().connect();
         Statement answer = sameKey.createStatement()) {
       sameKey.setAutoCommit(false);
@@ -122,13 +122,13 @@ class ErasureIT {
       shop.sql().execute("drop function refuse_erasure cascade");
     }
 
-    Shop.Answer erased = shop.post("/erasures", address, OPERATOR);
+    Shop.Response erased = shop.post("/erasures", address, OPERATOR);
 
     assertThat(erased.json().get("orderIds")).hasSize(1).first().hasToString('"' + order + '"');
     assertThat(shop.database().columnsWith("twice.asked")).isEmpty();
   }
 
-  private static CompletableFuture<Shop.Answer> soon(Supplier<Shop.Answer> request) {
+  private static CompletableFuture<Shop.Response> soon(Supplier<Shop.Response> request) {
     return CompletableFuture.supplyAsync(request, Thread::startVirtualThread);
   }
 
@@ -136,11 +136,11 @@ class ErasureIT {
   void onlyAnOperatorMayForget() {
     String body = "{\"address\": \"ani@example.com\"}";
 
-    Shop.Answer refused = shop.post("/erasures", body);
+    Shop.Response refused = shop.post("/erasures", body);
     assertThat(refused.status()).isEqualTo(401);
     assertThat(refused.type()).isEqualTo("operator-credentials");
 
-    Shop.Answer nobody = shop.post("/erasures", "{\"address\": \"ani\"}", OPERATOR);
+    Shop.Response nobody = shop.post("/erasures", "{\"address\": \"ani\"}", OPERATOR);
     assertThat(nobody.status()).isEqualTo(400);
     assertThat(nobody.fieldsAtFault()).containsExactly("address");
   }
@@ -242,7 +242,7 @@ class ErasureIT {
     assertThat(shop.database().columnsWith("rahasia")).isEmpty();
   }
 
-  private Shop.Answer erase(String address) {
+  private Shop.Response erase(String address) {
     return shop.post("/erasures", "{\"address\": \"" + address + "\"}", OPERATOR);
   }
 }

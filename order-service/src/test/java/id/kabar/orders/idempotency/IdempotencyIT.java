@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What a client is answered that asks again under its key. */
+/** Repeated requests with an Idempotency-Key. */
 @WholeService
 class IdempotencyIT {
 
@@ -29,9 +29,9 @@ class IdempotencyIT {
   private final String[] keyed = {HEADER, key};
 
   @Test
-  void theSameRequestPlacesOneOrderAndIsAnsweredAlike() {
-    Answer first = shop.post("/orders", Shop.ORDER, keyed);
-    Answer second = shop.post("/orders", Shop.ORDER, keyed);
+  void theSameRequestPlacesOneOrderAndGetsTheSameResponse() {
+    Response first = shop.post("/orders", Shop.ORDER, keyed);
+    Response second = shop.post("/orders", Shop.ORDER, keyed);
 
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.header("Idempotency-Replayed")).isEmpty();
@@ -40,7 +40,7 @@ class IdempotencyIT {
   }
 
   @Test
-  void aPaymentWhoseAnswerWasLostIsAnsweredWhenAskedAgain() throws IOException {
+  void aRetriedPaymentGetsTheResponseThatWasLost() throws IOException {
     String id = shop.placeOrder();
     String request =
         """
@@ -56,7 +56,7 @@ class IdempotencyIT {
     }
     await().untilAsserted(() -> assertThat(shop.statusOf(id)).isEqualTo("PAID"));
 
-    Answer again = shop.pay(id, keyed);
+    Response again = shop.pay(id, keyed);
 
     assertThat(again.status()).isEqualTo(200);
     assertThat(again.text("status")).isEqualTo("PAID");
@@ -65,11 +65,12 @@ class IdempotencyIT {
   }
 
   @Test
-  void anotherBodyOrAnotherAddressUnderTheKeyIsRefused() {
+  void anotherBodyOrAnotherAddressUnderTheKeyIsRejected() {
     String id = shop.placeOrder();
     shop.post("/orders", Shop.ORDER, keyed);
 
-    for (Answer other : List.of(shop.post("/orders", ANOTHER_ORDER, keyed), shop.pay(id, keyed))) {
+    for (Response other :
+        List.of(shop.post("/orders", ANOTHER_ORDER, keyed), shop.pay(id, keyed))) {
       assertThat(other.status()).isEqualTo(422);
       assertThat(other.type()).isEqualTo("idempotency-key-reused");
     }
@@ -78,15 +79,15 @@ class IdempotencyIT {
 
   @Test
   void theSameOrderWrittenDifferentlyIsTheSameOrder() {
-    Answer first = shop.post("/orders", Shop.ORDER, keyed);
+    Response first = shop.post("/orders", Shop.ORDER, keyed);
     String same = "{\"totalAmount\":1.5e7,\n\"customerEmail\":\"\\u0061ni@example.com\"}";
 
     assertRepeated(shop.post("/orders", same, keyed), first);
   }
 
   @Test
-  void anAnswerOfAReleaseThatComparedBytesIsFoundByThem() {
-    Answer first = shop.post("/orders", Shop.ORDER, keyed);
+  void aResponseOfAReleaseThatComparedBytesIsFoundByThem() {
+    Response first = shop.post("/orders", Shop.ORDER, keyed);
     shop.sql().update("update idempotent_answer set meaning = null where key = ?", key);
 
     assertRepeated(shop.post("/orders", Shop.ORDER, keyed), first);
@@ -94,7 +95,7 @@ class IdempotencyIT {
   }
 
   @Test
-  void aReplicaThatComparesBytesFindsThemInOurAnswers() throws NoSuchAlgorithmException {
+  void aReplicaThatComparesBytesFindsThemInOurResponses() throws NoSuchAlgorithmException {
     shop.post("/orders", Shop.ORDER, keyed);
 
     String request = "POST /orders?null\n" + Shop.ORDER;
@@ -103,13 +104,13 @@ class IdempotencyIT {
   }
 
   @Test
-  void aRefusalIsRememberedToo() {
+  void aRejectionIsStoredToo() {
     String cancelled = shop.placeOrder();
     shop.cancel(cancelled);
     String nobody = UUID.randomUUID().toString();
 
-    Answer conflict = shop.pay(cancelled, keyed);
-    Answer unknown = shop.pay(nobody, HEADER, "404" + key);
+    Response conflict = shop.pay(cancelled, keyed);
+    Response unknown = shop.pay(nobody, HEADER, "404" + key);
 
     assertThat(conflict.type()).isEqualTo("order-not-pending");
     assertThat(unknown.type()).isEqualTo("order-not-found");
@@ -118,7 +119,7 @@ class IdempotencyIT {
   }
 
   @Test
-  void aMalformedRequestIsNotRemembered() {
+  void aMalformedRequestIsNotStored() {
     assertThat(shop.post("/orders", "{", keyed).status()).isEqualTo(400);
     assertThat(shop.post("/orders", "{}", keyed).status()).isEqualTo(400);
     String largest = Shop.ORDER.replace("15000000", "1000e2147483647");
@@ -127,14 +128,14 @@ class IdempotencyIT {
   }
 
   @Test
-  void aKeyIsForgottenAfterADayOfTheDatabasesClock() {
-    Answer first = shop.post("/orders", Shop.ORDER, keyed);
+  void aKeyExpiresAfterADayOfTheDatabasesClock() {
+    Response first = shop.post("/orders", Shop.ORDER, keyed);
     String hours = "extract(epoch from expires_at - clock_timestamp()) / 3600";
     assertThat(stored(hours, Double.class)).isBetween(23.9, 24.0);
     shop.sql()
         .update("update idempotent_answer set expires_at = clock_timestamp() where key = ?", key);
 
-    Answer another = shop.post("/orders", ANOTHER_ORDER, keyed);
+    Response another = shop.post("/orders", ANOTHER_ORDER, keyed);
 
     assertThat(another.status()).isEqualTo(201);
     assertThat(another.text("id")).isNotEqualTo(first.text("id"));
@@ -142,7 +143,7 @@ class IdempotencyIT {
   }
 
   @Test
-  void cleaningDeletesWhatIsForgottenAndNothingElse(@Autowired StoredAnswers answers) {
+  void pruningDeletesOnlyExpiredResponses(@Autowired StoredResponses responses) {
     shop.post("/orders", Shop.ORDER, HEADER, "kept-" + key);
     shop.sql()
         .update(
@@ -152,7 +153,7 @@ class IdempotencyIT {
             """,
             "old-" + key);
 
-    answers.clean();
+    responses.prune();
 
     String left = "select key from idempotent_answer where strpos(key, ?) > 0";
     assertThat(shop.sql().queryForList(left, String.class, key)).containsExactly("kept-" + key);
@@ -160,20 +161,20 @@ class IdempotencyIT {
 
   @Test
   void aKeyIsGivenOnceWith1To255VisibleAsciiCharacters() {
-    String longest = "~".repeat(219) + key;
-    assertThat(shop.post("/orders", Shop.ORDER, HEADER, longest).status()).isEqualTo(201);
+    String maximum = "~".repeat(219) + key;
+    assertThat(shop.post("/orders", Shop.ORDER, HEADER, maximum).status()).isEqualTo(201);
 
-    for (String bad : List.of("", "a b", "~" + longest)) {
-      Answer refused = shop.post("/orders", Shop.ORDER, HEADER, bad);
-      assertThat(refused.status()).isEqualTo(400);
-      assertThat(refused.fieldsAtFault()).containsExactly(HEADER);
+    for (String bad : List.of("", "a b", "~" + maximum)) {
+      Response rejected = shop.post("/orders", Shop.ORDER, HEADER, bad);
+      assertThat(rejected.status()).isEqualTo(400);
+      assertThat(rejected.fieldsAtFault()).containsExactly(HEADER);
     }
     assertThat(shop.post("/orders", Shop.ORDER, HEADER, key, HEADER, key + "2").fieldsAtFault())
         .containsExactly(HEADER);
     assertThat(shop.get("/orders", HEADER, "a b").status()).as("of no use to look").isEqualTo(200);
   }
 
-  private static void assertRepeated(Answer again, Answer first) {
+  private static void assertRepeated(Response again, Response first) {
     assertThat(again.status()).isEqualTo(first.status());
     assertThat(again.body()).isEqualTo(first.body());
     assertThat(again.header("Content-Type")).isPresent().isEqualTo(first.header("Content-Type"));

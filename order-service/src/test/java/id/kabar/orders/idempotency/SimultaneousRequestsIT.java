@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.testservers.TestPostgres;
 import java.sql.Connection;
@@ -26,13 +26,13 @@ class SimultaneousRequestsIT {
   private final String[] keyed = {"Idempotency-Key", key};
 
   @Test
-  void whileTheFirstIsStillRunningTheSecondIsAskedToComeBack() throws Exception {
+  void rejectsASecondRequestWhileTheFirstIsInFlight() throws Exception {
     String id = shop.placeOrder();
-    CompletableFuture<Answer> first;
+    CompletableFuture<Response> first;
     try (Connection _ = holdingRowOf(id)) {
       first = payingBehindARow(id);
 
-      Answer second = shop.pay(id, keyed);
+      Response second = shop.pay(id, keyed);
 
       assertThat(second.status()).isEqualTo(409);
       assertThat(second.type()).isEqualTo("request-in-progress");
@@ -44,12 +44,12 @@ class SimultaneousRequestsIT {
 
   @Test
   void twentyAtOnceUnderOneKeyPlaceOneOrder() throws Exception {
-    List<Answer> answers = Shop.atOnce(20, () -> shop.post("/orders", Shop.ORDER, keyed));
+    List<Response> responses = Shop.atOnce(20, () -> shop.post("/orders", Shop.ORDER, keyed));
 
-    assertThat(answers).extracting(Answer::status).contains(201).isSubsetOf(201, 409);
-    assertThat(answers.stream().filter(a -> a.status() == 201).map(Answer::body).distinct())
+    assertThat(responses).extracting(Response::status).contains(201).isSubsetOf(201, 409);
+    assertThat(responses.stream().filter(a -> a.status() == 201).map(Response::body).distinct())
         .hasSize(1);
-    assertThat(answers.stream().filter(a -> a.status() == 409).map(Answer::type).distinct())
+    assertThat(responses.stream().filter(a -> a.status() == 409).map(Response::type).distinct())
         .isSubsetOf("request-in-progress");
   }
 
@@ -57,7 +57,7 @@ class SimultaneousRequestsIT {
   void aRequestThatBreaksOffLeavesNothingBehindAndMayBeTriedAgain() throws Exception {
     String id = shop.placeOrder();
     try (Connection _ = holdingRowOf(id)) {
-      CompletableFuture<Answer> first = payingBehindARow(id);
+      CompletableFuture<Response> first = payingBehindARow(id);
       TestPostgres.shared()
           .admin()
           .execute(
@@ -76,9 +76,9 @@ class SimultaneousRequestsIT {
   }
 
   @Test
-  void whoeverLosesARaceLearnsWhatTheOrderHasBecome() throws Exception {
+  void theLoserOfARaceGetsTheNewStatusOfTheOrder() throws Exception {
     String id = shop.placeOrder();
-    CompletableFuture<Answer> loser;
+    CompletableFuture<Response> loser;
     try (Connection winner = holdingRowOf(id);
         Statement change = winner.createStatement()) {
       loser = payingBehindARow(id);
@@ -91,27 +91,27 @@ class SimultaneousRequestsIT {
   }
 
   @Test
-  void aCommitThatFailsStoresNoAnswer() {
+  void aCommitThatFailsStoresNoResponse() {
     shop.sql()
         .execute(
             """
-            create function refuse_answer() returns trigger language plpgsql as
-              $$ begin raise exception 'refused at commit'; end $$;
-            create constraint trigger refuse_answer after insert on idempotent_answer
+            create function reject_response() returns trigger language plpgsql as
+              $$ begin raise exception 'rejected at commit'; end $$;
+            create constraint trigger reject_response after insert on idempotent_answer
               deferrable initially deferred
-              for each row when (new.key = '%s') execute function refuse_answer();
+              for each row when (new.key = '%s') execute function reject_response();
             """
                 .formatted(key));
     try {
-      Answer failed = shop.post("/orders", Shop.ORDER, keyed);
+      Response failed = shop.post("/orders", Shop.ORDER, keyed);
 
       assertThat(failed.status()).isEqualTo(500);
       assertThat(failed.type()).isEqualTo("internal-error");
       assertThat(failed.header("Location")).isEmpty();
     } finally {
-      shop.sql().execute("drop function refuse_answer cascade");
+      shop.sql().execute("drop function reject_response cascade");
     }
-    Answer again = shop.post("/orders", Shop.ORDER, keyed);
+    Response again = shop.post("/orders", Shop.ORDER, keyed);
     assertThat(again.status()).isEqualTo(201);
     assertThat(again.header("Idempotency-Replayed")).isEmpty();
   }
@@ -126,8 +126,8 @@ class SimultaneousRequestsIT {
   }
 
   /** Returns when the payment waits for the order's row. */
-  private CompletableFuture<Answer> payingBehindARow(String id) {
-    CompletableFuture<Answer> payment = CompletableFuture.supplyAsync(() -> shop.pay(id, keyed));
+  private CompletableFuture<Response> payingBehindARow(String id) {
+    CompletableFuture<Response> payment = CompletableFuture.supplyAsync(() -> shop.pay(id, keyed));
     shop.awaitLockWait("select");
     return payment;
   }

@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.UUID;
@@ -34,7 +34,7 @@ class AddressCorrectionIT {
     String since = shop.get("/corrected-orders").text("next");
 
     assertThat(List.of(correct(right), correct(right)))
-        .extracting(Answer::status)
+        .extracting(Response::status)
         .containsExactly(201, 200);
 
     shop.report(
@@ -81,7 +81,8 @@ class AddressCorrectionIT {
         right);
     String requested = byFormer ? wrong : right;
 
-    Answer erased = shop.post("/erasures", "{\"address\": \"" + requested + "\"}", Shop.operator());
+    Response erased =
+        shop.post("/erasures", "{\"address\": \"" + requested + "\"}", Shop.operator());
 
     assertThat(erased.text("orderIds/0")).isEqualTo(id);
     assertThat(erased.body())
@@ -130,9 +131,9 @@ class AddressCorrectionIT {
             from unnest(array['2001-01-01Z', '2001-01-03Z', '2001-01-03Z', now(), now() + '1s']) as at
             """);
 
-    Answer first = shop.get("/corrected-orders?limit=2&since=2001-01-01T00:00:00Z");
-    Answer second = shop.get("/corrected-orders?limit=1&since=" + first.text("next"));
-    Answer last = shop.get("/corrected-orders?limit=1&since=" + second.text("next"));
+    Response first = shop.get("/corrected-orders?limit=2&since=2001-01-01T00:00:00Z");
+    Response second = shop.get("/corrected-orders?limit=1&since=" + first.text("next"));
+    Response last = shop.get("/corrected-orders?limit=1&since=" + second.text("next"));
 
     assertThat(List.of(first, second, last))
         .map(page -> page.text("more"))
@@ -160,7 +161,7 @@ class AddressCorrectionIT {
     assertThat(correct(address).fieldsAtFault()).containsExactly("customerEmail");
   }
 
-  private Answer pay(String address) {
+  private Response pay(String address) {
     return shop.report(
         "/payments",
         "{'orderNumber': '%s', 'customerEmail': '%s', 'totalAmount': 5, 'adjustments': [{'label': '%2$s', 'amount': 1}],"
@@ -169,7 +170,7 @@ class AddressCorrectionIT {
         address);
   }
 
-  private Answer correct(String address) {
+  private Response correct(String address) {
     return shop.report(
         "/corrections",
         "{'orderNumber': '%s', 'customerEmail': '%s', 'requestedBy': 'sari', 'reason': 'not %s'}",

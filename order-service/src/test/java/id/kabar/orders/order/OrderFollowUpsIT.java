@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.UUID;
@@ -32,12 +32,12 @@ class OrderFollowUpsIT {
 
   @Test
   void concurrentRefundsNeverExceedThePaymentAndStayInOrder() throws Exception {
-    List<Answer> responses = Shop.atOnce(10, () -> refund(UUID.randomUUID().toString(), 30));
+    List<Response> responses = Shop.atOnce(10, () -> refund(UUID.randomUUID().toString(), 30));
 
     assertThat(responses)
         .filteredOn(it -> it.status() != 201)
         .hasSize(7)
-        .extracting(Answer::type)
+        .extracting(Response::type)
         .containsOnly("refund-exceeds-payment");
     assertThat(refund("rest", 11).text("refundableAmount")).isEqualTo("10");
     assertThat(refund("rest", 10).status()).isEqualTo(201);
@@ -50,10 +50,10 @@ class OrderFollowUpsIT {
 
   @Test
   void refundIsRecordedOncePerReference() throws Exception {
-    List<Answer> responses = Shop.atOnce(10, () -> refund("RF-1", 100));
+    List<Response> responses = Shop.atOnce(10, () -> refund("RF-1", 100));
 
-    assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
-    assertThat(responses.stream().map(Answer::body).distinct()).hasSize(1);
+    assertThat(responses).extracting(Response::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(responses.stream().map(Response::body).distinct()).hasSize(1);
     assertThat(refund("RF-1", 99).type()).isEqualTo("reference-reused");
     assertThat(shop.eventsOf(id)).isEqualTo(2);
   }
@@ -84,10 +84,10 @@ class OrderFollowUpsIT {
                 .fieldsAtFault())
         .containsExactly("carrier");
 
-    List<Answer> responses =
+    List<Response> responses =
         Shop.atOnce(5, () -> post(path, "{'reference': '1', 'trackingNumber': 'T'}"));
 
-    assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(responses).extracting(Response::status).containsOnly(200, 201).containsOnlyOnce(201);
     assertThat(post(path, untracked).body())
         .isEqualTo(responses.getFirst().body())
         .contains("JNE", "Locker 7");
@@ -114,7 +114,7 @@ class OrderFollowUpsIT {
     id = shop.placeOrder();
 
     assertThat(List.of(refund("1", 1), ship()))
-        .extracting(Answer::type)
+        .extracting(Response::type)
         .containsOnly("order-not-paid");
     assertThat(shop.eventsOf(id)).isZero();
   }
@@ -168,19 +168,19 @@ class OrderFollowUpsIT {
     return shop.inOutbox(id, field);
   }
 
-  private Answer refund(String reference, long amount) {
+  private Response refund(String reference, long amount) {
     return post(
         "/orders/" + id + "/refunds",
         "{'reference': '%s', 'amount': %s, 'reason': 'Two\\nlines'}".formatted(reference, amount));
   }
 
-  private Answer ship() {
+  private Response ship() {
     return post(
         "/orders/" + id + "/shipments",
         "{'reference': '1', 'trackingUrl': 'https://tracking.example/1'}");
   }
 
-  private Answer post(String path, String body) {
+  private Response post(String path, String body) {
     return shop.post(path, body.replace('\'', '"'));
   }
 }

@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,9 +29,9 @@ class OrderListIT {
   void showsEachOrderOnceTheNewestFirstThoughAllAreOfOneMomentAndMoreArePlaced() {
     shop.sql().update("update orders set created_at = '2026-11-30T12:00:00Z'");
 
-    Answer first = shop.get("/orders");
+    Response first = shop.get("/orders");
     shop.placeOrder();
-    Answer second = shop.get("/orders?after=" + first.text("next"));
+    Response second = shop.get("/orders?after=" + first.text("next"));
 
     assertThat(ids(first)).isEqualTo(newestFirst.subList(0, 20));
     assertThat(ids(second)).isEqualTo(newestFirst.subList(20, 25));
@@ -56,8 +56,8 @@ class OrderListIT {
                 from generate_series(1, 500))
             """);
 
-    Answer first = shop.get("/orders?limit=100");
-    Answer second = shop.get("/orders?limit=100&after=" + first.text("next"));
+    Response first = shop.get("/orders?limit=100");
+    Response second = shop.get("/orders?limit=100&after=" + first.text("next"));
 
     assertThat(ids(first)).isEqualTo(newestFirst.subList(0, 15)); // 70 KB each
     assertThat(ids(second)).isEqualTo(newestFirst.subList(15, 25));
@@ -73,8 +73,8 @@ class OrderListIT {
     assertThat(ids(shop.get("/orders?status=paid")))
         .containsExactly(newestFirst.get(2), newestFirst.get(7));
     assertThat(ids(shop.get("/orders?status=CANCELLED"))).containsExactly(newestFirst.get(4));
-    Answer first = shop.get("/orders?status=PENDING&limit=21");
-    Answer rest = shop.get("/orders?status=PENDING&limit=21&after=" + first.text("next"));
+    Response first = shop.get("/orders?status=PENDING&limit=21");
+    Response rest = shop.get("/orders?status=PENDING&limit=21&after=" + first.text("next"));
     assertThat(ids(first)).hasSize(21);
     assertThat(ids(rest)).containsExactly(newestFirst.getLast());
   }
@@ -94,7 +94,7 @@ class OrderListIT {
 
   @Test
   void showsAnOrderAsItIsShownAlone() {
-    Answer paid = shop.pay(newestFirst.getFirst());
+    Response paid = shop.pay(newestFirst.getFirst());
 
     assertThat(shop.get("/orders/" + newestFirst.getFirst()).json()).isEqualTo(paid.json());
     assertThat(shop.get("/orders?limit=1").json().at("/orders/0")).isEqualTo(paid.json());
@@ -119,13 +119,13 @@ class OrderListIT {
         "customerEmail=ani"
       })
   void whatItDoesNotUnderstandIsNamed(String question) {
-    Answer refused = shop.get("/orders?" + question);
+    Response rejected = shop.get("/orders?" + question);
 
-    assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.fieldsAtFault()).containsExactly(question.replaceAll("=.*", ""));
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.fieldsAtFault()).containsExactly(question.replaceAll("=.*", ""));
   }
 
-  private static List<String> ids(Answer page) {
+  private static List<String> ids(Response page) {
     return page.json().get("orders").valueStream().map(o -> o.get("id").stringValue()).toList();
   }
 }

@@ -37,14 +37,14 @@ class OrderPaidTest {
         "2026-11-30T12:00:00.123456Z",
         "2026-01-01T00:00:00.000001Z"
       })
-  void isWhatItsSchemaSays(String paidAt) throws IOException {
+  void matchesItsSchema(String paidAt) throws IOException {
     Outbox.Event event = paid("ani@example.com", Instant.parse(paidAt)).toOutboxEvent(json, true);
 
     assertThat(schema().validate(event.payload(), InputFormat.JSON)).isEmpty();
   }
 
   @Test
-  void withoutItsCustomerItSaysWhomToAskForHim() throws IOException {
+  void hasAPlaceholderAddressWithoutPersonalFields() throws IOException {
     OrderPaid paid = paid("ani@example.com", Instant.EPOCH);
 
     String payload = paid.toOutboxEvent(json, false).payload();
@@ -56,7 +56,7 @@ class OrderPaidTest {
   }
 
   @Test
-  void tellsTheCustomersNameAndLanguageWhereTheyAreKnown() throws IOException {
+  void includesTheCustomersNameAndLocaleIfKnown() throws IOException {
     OrderPaid paid =
         new OrderPaid(
             UUID.randomUUID(),

@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +31,11 @@ class OrderPaymentsIT {
   }
 
   @Test
-  void payingAnOrderLeavesOneEventThatTellsOfIt() {
+  void payingAnOrderAppendsOneEvent() {
     String email = "o'brien+😀é@exämple.com";
     String id = shop.placeOrder(email);
 
-    Answer paid = shop.pay(id);
+    Response paid = shop.pay(id);
 
     assertThat(paid.status()).isEqualTo(200);
     assertThat(paid.text("status")).isEqualTo("PAID");
@@ -53,13 +53,13 @@ class OrderPaymentsIT {
   }
 
   @Test
-  void theEventTellsWhatTheOrderToldHoweverItWasTyped() {
+  void theEventHasTheNormalizedValuesOfTheOrder() {
     String order =
         """
         {"customerEmail": "\\u00a0ani@example.com ", "totalAmount": 1.5e5, "currency": "idr",
          "customerLocale": "id", "customerName": "Ani"}
         """;
-    Answer placed = shop.post("/orders", order);
+    Response placed = shop.post("/orders", order);
 
     shop.pay(placed.text("id"));
 
@@ -91,13 +91,13 @@ class OrderPaymentsIT {
   }
 
   @Test
-  void anOrderThatIsPaidOrCancelledStaysSoAndWhoeverAsksLearnsWhatItIs() {
+  void aPaidOrCancelledOrderRejectsChangesAndReturnsItsStatus() {
     String paid = shop.placeOrder();
     String paidAt = shop.pay(paid).text("paidAt");
     String cancelled = shop.placeOrder();
     shop.cancel(cancelled);
 
-    Answer again = shop.pay(paid);
+    Response again = shop.pay(paid);
     assertThat(again.status()).isEqualTo(409);
     assertThat(again.type()).isEqualTo("order-already-paid");
     assertThat(again.text("paidAt")).isEqualTo(paidAt);
@@ -114,10 +114,10 @@ class OrderPaymentsIT {
   void fiftyPaymentsOfOneOrderAtOnceAreOnePayment() throws Exception {
     String id = shop.placeOrder();
 
-    List<Answer> answers = Shop.atOnce(50, () -> shop.pay(id));
+    List<Response> responses = Shop.atOnce(50, () -> shop.pay(id));
 
-    assertThat(answers.stream().filter(answer -> answer.status() == 200)).hasSize(1);
-    assertThat(answers.stream().filter(answer -> answer.status() == 409)).hasSize(49);
+    assertThat(responses.stream().filter(response -> response.status() == 200)).hasSize(1);
+    assertThat(responses.stream().filter(response -> response.status() == 409)).hasSize(49);
     assertThat(shop.eventsOf(id)).isEqualTo(1);
   }
 
@@ -127,38 +127,38 @@ class OrderPaymentsIT {
     shop.sql()
         .execute(
             """
-            create function refuse_commit() returns trigger language plpgsql as
-              $$ begin raise exception 'refused at commit'; end $$;
-            create constraint trigger refuse_commit after insert on outbox_event
+            create function reject_commit() returns trigger language plpgsql as
+              $$ begin raise exception 'rejected at commit'; end $$;
+            create constraint trigger reject_commit after insert on outbox_event
               deferrable initially deferred
-              for each row when (new.aggregate_id = '%s') execute function refuse_commit();
+              for each row when (new.aggregate_id = '%s') execute function reject_commit();
             """
                 .formatted(id));
     try {
-      Answer failed = shop.pay(id);
+      Response failed = shop.pay(id);
 
       assertThat(failed.status()).isEqualTo(500);
       assertThat(failed.type()).isEqualTo("internal-error");
-      assertThat(failed.body()).doesNotContain("refused at commit");
+      assertThat(failed.body()).doesNotContain("rejected at commit");
       assertThat(shop.statusOf(id)).isEqualTo("PENDING");
       assertThat(shop.eventsOf(id)).isZero();
     } finally {
-      shop.sql().execute("drop function refuse_commit cascade");
+      shop.sql().execute("drop function reject_commit cascade");
     }
     assertThat(shop.pay(id).status()).isEqualTo(200);
   }
 
   @Test
-  void aPaymentWhoseEventItsTopicWouldRefuseIsNotCommitted() {
+  void aPaymentWhoseEventItsTopicWouldRejectIsNotCommitted() {
     String id = shop.placeOrder();
     shop.sql()
         .update("update orders set customer_name = repeat('x', 1000000) where id = ?::uuid", id);
 
-    Answer refused = shop.pay(id);
+    Response rejected = shop.pay(id);
 
-    assertThat(refused.status()).isEqualTo(422);
-    assertThat(refused.type()).isEqualTo("event-too-large");
-    assertThat(refused.text("detail")).contains("the limit is 921600");
+    assertThat(rejected.status()).isEqualTo(422);
+    assertThat(rejected.type()).isEqualTo("event-too-large");
+    assertThat(rejected.text("detail")).contains("the limit is 921600");
     assertThat(shop.statusOf(id)).isEqualTo("PENDING");
     assertThat(shop.eventsOf(id)).isZero();
   }

@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,14 +29,14 @@ class OrderSettingsIT {
     shop.cancel(id);
     shop.cancel(id);
 
-    Answer listed = shop.get("/orders/" + id + "/events");
+    Response listed = shop.get("/orders/" + id + "/events");
     assertThat(listed.text("events/0/type")).isEqualTo("id.kabar.OrderCancelled.v1");
     assertThat(shop.payloadOf(id)).contains(listed.text("events/0/eventId"));
   }
 
   @Test
   void cancellationFollowsTheConfirmation() {
-    Answer order = shop.post("/orders", Shop.ORDER.replace("}", ", \"payLater\": true}"));
+    Response order = shop.post("/orders", Shop.ORDER.replace("}", ", \"payLater\": true}"));
 
     shop.cancel(order.text("id"));
 
@@ -51,7 +51,7 @@ class OrderSettingsIT {
 
   @Test
   void secondPaymentHasTheOlderProblemType() {
-    Answer second = shop.pay(shop.pay(shop.placeOrder()).text("id"));
+    Response second = shop.pay(shop.pay(shop.placeOrder()).text("id"));
 
     assertThat(second.status()).isEqualTo(409);
     assertThat(second.header("Content-Type")).contains("application/problem+json");
@@ -81,7 +81,7 @@ class OrderSettingsIT {
                 .texts("select payload::text from outbox_event where aggregate_id = '" + id + "'"))
         .hasSize(2)
         .noneMatch(payload -> payload.contains("private"));
-    Answer fields = shop.get("/orders/" + id + "/customer?eventId=" + refund);
+    Response fields = shop.get("/orders/" + id + "/customer?eventId=" + refund);
     assertThat(Stream.of("items/0/name", "data/street", "reason").map(fields::text))
         .containsOnly("private");
   }

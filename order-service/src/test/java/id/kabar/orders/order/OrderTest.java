@@ -66,7 +66,7 @@ class OrderTest {
   static List<OrderEvent> events() {
     Order paid = order(BODY);
     Order paidLater = order(WEIGHED.replace("INV/1", "INV/2"));
-    Order refused = order(WEIGHED.replace("INV/1", "INV/3"));
+    Order rejected = order(WEIGHED.replace("INV/1", "INV/3"));
     Order confirmed = order(BODY.replace("INV/1", "INV/4"));
     return List.of(
         pay(paid),
@@ -79,8 +79,8 @@ class OrderTest {
         paidLater.ship(SHIPMENT, CLOCK),
         paidLater.pay(new PayOrder(Instant.EPOCH, null), NAMESPACE, CLOCK).orElseThrow(),
         paidLater.refund(REFUND, CLOCK),
-        confirm(refused),
-        refused.cancel(false, NAMESPACE, CLOCK).orElseThrow());
+        confirm(rejected),
+        rejected.cancel(false, NAMESPACE, CLOCK).orElseThrow());
   }
 
   @ParameterizedTest

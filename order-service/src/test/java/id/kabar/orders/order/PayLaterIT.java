@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.outbox.Outbox;
 import java.util.List;
@@ -23,9 +23,9 @@ class PayLaterIT {
 
   @Test
   void concurrentRequestsAreOneConfirmation() throws Exception {
-    List<Answer> responses = Shop.atOnce(10, () -> report("/orders", ", 'payLater': true"));
+    List<Response> responses = Shop.atOnce(10, () -> report("/orders", ", 'payLater': true"));
 
-    assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(responses).extracting(Response::status).containsOnly(200, 201).containsOnlyOnce(201);
     assertThat(typesOf(responses.getFirst())).containsExactly("OrderConfirmed");
     assertThat(report("/orders", "").type()).isEqualTo("order-number-taken");
     assertThat(report("/orders", ", 'payLater': true, 'currency': 'EUR'").fieldsAtFault())
@@ -34,7 +34,7 @@ class PayLaterIT {
 
   @Test
   void isShippedBeforeItIsPaidAndItsEventsAreRebuiltByteForByte() {
-    Answer order =
+    Response order =
         report(
             "/orders",
             ", 'payLater': true, 'items': [{'name': 'Keju', 'quantity': 0.50, 'unitAmount': 1000}]");
@@ -73,14 +73,14 @@ class PayLaterIT {
 
   @Test
   void pendingOrderCanBeConfirmedButAPaidOneNeedsNoConfirmation() {
-    Answer pending = report("/orders", "");
+    Response pending = report("/orders", "");
     assertThat(ship("").type()).isEqualTo("order-not-paid");
     assertThat(report("/orders", ", 'payLater': true").status()).isEqualTo(201);
     assertThat(typesOf(pending)).containsExactly("OrderConfirmed");
 
     String other =
         "{'orderNumber': '%s-2', 'customerEmail': 'ani@example.com', 'totalAmount': 0, 'payLater': true}";
-    Answer paid = shop.report("/payments", other, number);
+    Response paid = shop.report("/payments", other, number);
     assertThat(shop.report("/orders", other, number).status()).isEqualTo(200);
     assertThat(typesOf(paid)).containsExactly("OrderPaid");
   }
@@ -104,10 +104,10 @@ class PayLaterIT {
 
   @Test
   void paymentFromBeforeGoLiveHasNoEventButCanBeShippedAndRefunded() {
-    Answer order = report("/payments", ", 'notify': false");
+    Response order = report("/payments", ", 'notify': false");
 
     assertThat(report("/payments", "").status()).isEqualTo(200);
-    assertThat(List.of(ship(""), refund())).extracting(Answer::status).containsOnly(201);
+    assertThat(List.of(ship(""), refund())).extracting(Response::status).containsOnly(201);
     assertThat(typesOf(order)).containsExactly("OrderShipped", "OrderRefunded");
     assertThat(shop.get("/orders/" + order.text("id") + "/events").json().get("events")).hasSize(2);
     assertThat(shop.get("/orders/" + order.text("id") + "/event").text("state")).isEqualTo("NONE");
@@ -118,7 +118,7 @@ class PayLaterIT {
     String silent = shop.placeOrder();
     String path = "/orders/%s/pay";
 
-    Answer paid =
+    Response paid =
         shop.report(
             path.formatted(silent),
             "{'notify': false, 'paidAt': '2026-01-02T03:04:05Z', 'gateway': 1}");
@@ -141,7 +141,7 @@ class PayLaterIT {
         .containsExactly("paidAt", "notify");
   }
 
-  private Answer report(String path, String fields) {
+  private Response report(String path, String fields) {
     return shop.report(
         path,
         "{'orderNumber': '%s', 'customerEmail': 'ani@example.com', 'totalAmount': 500%s}",
@@ -149,18 +149,18 @@ class PayLaterIT {
         fields);
   }
 
-  private Answer ship(String fields) {
+  private Response ship(String fields) {
     return shop.report("/shipments", "{'orderNumber': '%s', 'reference': '1'%s}", number, fields);
   }
 
-  private Answer refund() {
+  private Response refund() {
     return shop.report(
         "/refunds",
         "{'orderNumber': '%s', 'reference': '1', 'amount': 1, 'items': [{'name': 'Keju', 'quantity': 0.1}]}",
         number);
   }
 
-  private List<String> typesOf(Answer order) {
+  private List<String> typesOf(Response order) {
     return shop.sql()
         .queryForList(
             "select event_type from outbox_event where aggregate_id = ? order by position",

@@ -3,13 +3,13 @@ package id.kabar.orders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What the shop is told of an event on its way to Kafka; no relay runs here. */
+/** The publication state of a payment event. No relay runs here. */
 @WholeService
 class PaymentEventIT {
 
@@ -45,13 +45,13 @@ class PaymentEventIT {
   }
 
   @Test
-  void refusedEventTellsWhyAndWhenItIsTriedAgain() {
+  void rejectedEventShowsTheCauseAndTheNextAttempt() {
     String order = paid();
     outbox(order, "attempts = 1, last_error = 'too large', due_at = now() + interval '1 minute'");
-    Answer refused = eventOf(order);
-    assertThat(refused.text("waitsFor"))
+    Response rejected = eventOf(order);
+    assertThat(rejected.text("waitsFor"))
         .isEqualTo("the next attempt to publish it, after: too large");
-    assertThat(refused.text("until")).isNotEmpty();
+    assertThat(rejected.text("until")).isNotEmpty();
 
     outbox(order, "parked_at = now()");
 
@@ -80,7 +80,7 @@ class PaymentEventIT {
     return eventOf(order).text("waitsFor");
   }
 
-  private Answer eventOf(String order) {
+  private Response eventOf(String order) {
     return shop.get("/orders/" + order + "/event");
   }
 }

@@ -25,7 +25,7 @@ class PlaceOrderTest {
       JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
   @Test
-  void isInRupiahUnlessItSaysOtherwiseAndMayTellTheCustomersName() {
+  void defaultsToRupiahAndAcceptsACustomerName() {
     PlaceOrder request = with("customerName", "\" Siti Nurhaliza\u00a0\"");
 
     assertThat(request.currencyCode()).isEqualTo("IDR");
@@ -73,7 +73,7 @@ class PlaceOrderTest {
     "15E+4, 150000",
     "1500000e-1, 150000"
   })
-  void takesEveryAmountThatDoublesTellHoweverItIsWritten(String written, long amount) {
+  void acceptsEveryAmountThatADoubleRepresentsExactly(String written, long amount) {
     assertThat(with("totalAmount", written).totalAmount()).isEqualTo(amount);
   }
 
@@ -85,7 +85,7 @@ class PlaceOrderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"DEM (German Mark)", "HRK (Croatian Kuna)", "TRL (Turkish Lira"})
-  void refusesACurrencyThatNoLongerExistsByItsName(String currency) {
+  void rejectsAndNamesACurrencyThatNoLongerExists(String currency) {
     assertThatExceptionOfType(InvalidValue.class)
         .isThrownBy(() -> PaymentCurrency.read(currency.substring(0, 3)))
         .withMessageContaining(currency)
@@ -128,9 +128,9 @@ class PlaceOrderTest {
           paidAt         | "2026-12-02T12:00:01Z" | "1970-01-01T00:00:00Z" | "0001-01-01T00:00:00Z"
           totalAmount    | 1e999999999 | 1e-999999999 | "15000" | true | null | [1] | {}
           """)
-  void refusesWhatAFieldCannotBe(ArgumentsAccessor row) {
+  void rejectsInvalidFieldValues(ArgumentsAccessor row) {
     for (Object value : row.toList().subList(1, row.size())) {
-      assertRefused(row.getString(0), value.toString());
+      assertRejected(row.getString(0), value.toString());
     }
   }
 
@@ -142,7 +142,7 @@ class PlaceOrderTest {
 
     assertThat(with("customerLocale", '"' + language + "f\"").customerLocale()).isNull();
     for (String digits : List.of("9".repeat(900), "1." + "0".repeat(900), "0." + "0".repeat(900))) {
-      assertRefused("totalAmount", digits);
+      assertRejected("totalAmount", digits);
     }
   }
 
@@ -154,7 +154,7 @@ class PlaceOrderTest {
         .withMessageContaining("JSON object");
   }
 
-  private static void assertRefused(String field, String value) {
+  private static void assertRejected(String field, String value) {
     assertThatExceptionOfType(InvalidRequest.class)
         .as("%s: %s", field, value)
         .isThrownBy(() -> with(field, value))

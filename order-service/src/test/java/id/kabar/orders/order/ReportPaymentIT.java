@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.Shop.Answer;
+import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Collections;
@@ -42,12 +42,12 @@ class ReportPaymentIT {
   @ParameterizedTest
   @ValueSource(strings = {"X-Request-Id", "Idempotency-Key"})
   void fiftyConcurrentReportsAreOnePayment(String header) throws Exception {
-    List<Answer> responses =
+    List<Response> responses =
         Shop.atOnce(
             50, () -> shop.post("/payments", itemized, header, UUID.randomUUID().toString()));
 
-    assertThat(responses).extracting(Answer::status).containsOnly(200, 201).containsOnlyOnce(201);
-    assertThat(responses.stream().map(Answer::body).distinct()).hasSize(1);
+    assertThat(responses).extracting(Response::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(responses.stream().map(Response::body).distinct()).hasSize(1);
     assertThat(shop.payloadOf(responses.getFirst().text("id")))
         .contains(number, "\"name\":\"Kopi\"", "{\"weight\":1.50,\"gift\":null}");
   }
@@ -69,12 +69,12 @@ class ReportPaymentIT {
     String item =
         "{\"name\": \"%s\", \"quantity\": 1, \"unitAmount\": 1}".formatted("é".repeat(230));
     String items = String.join(",", Collections.nCopies(500, item));
-    Answer placed = shop.post("/orders", plain.replace("}", ", \"items\": [" + items + "]}"));
+    Response placed = shop.post("/orders", plain.replace("}", ", \"items\": [" + items + "]}"));
     assertThat(placed.status()).isEqualTo(201);
     String data =
         ", \"customerName\": \"Ani\", \"data\": {\"note\": \"%s\"}}".formatted("x".repeat(30_000));
 
-    Answer paid = shop.post("/payments", plain.replace("}", data));
+    Response paid = shop.post("/payments", plain.replace("}", data));
 
     assertThat(paid.status()).isEqualTo(201);
     assertThat(
@@ -89,7 +89,7 @@ class ReportPaymentIT {
   void conflictNamesTheDifferences() {
     shop.post("/payments", plain);
 
-    Answer conflict =
+    Response conflict =
         shop.post(
             "/payments",
             plain.replace("ani@", "budi@").replace("500}", "5, \"currency\": \"USD\"}"));
@@ -103,9 +103,9 @@ class ReportPaymentIT {
 
   @Test
   void cancelledOrderIsNotChanged() {
-    Answer cancelled = shop.cancel(shop.post("/orders", plain).text("id"));
+    Response cancelled = shop.cancel(shop.post("/orders", plain).text("id"));
 
-    Answer conflict = shop.post("/payments", itemized);
+    Response conflict = shop.post("/payments", itemized);
 
     assertThat(conflict.status()).isEqualTo(409);
     assertThat(conflict.text("detail")).contains("is CANCELLED");
@@ -120,9 +120,9 @@ class ReportPaymentIT {
 
   @Test
   void numberIsUniqueAndFindsItsOrder() throws Exception {
-    List<Answer> responses = Shop.atOnce(10, () -> shop.post("/orders", plain));
+    List<Response> responses = Shop.atOnce(10, () -> shop.post("/orders", plain));
 
-    assertThat(responses).extracting(Answer::status).containsOnly(201, 409).containsOnlyOnce(201);
+    assertThat(responses).extracting(Response::status).containsOnly(201, 409).containsOnlyOnce(201);
     String search = "/orders?orderNumber=" + number;
     assertThat(shop.get(search).text("orders/0/orderNumber")).isEqualTo(number);
     for (String other : List.of("x", "&status=PAID", "&customerEmail=budi@example.com")) {

@@ -27,7 +27,7 @@ class TimeOrderedIdsTest {
   private static final Comparator<UUID> BY_BYTES = Comparator.comparing(UUID::toString);
 
   @Test
-  void areOfVersion7AndTellTheirMillisecond() {
+  void areOfVersion7AndContainTheirMillisecond() {
     UUID id = at(NOON).get();
 
     assertThat(id.version()).isEqualTo(7);

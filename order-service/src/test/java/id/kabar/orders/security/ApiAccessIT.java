@@ -80,7 +80,7 @@ class ApiAccessIT {
     return token("orders:read orders:write", Map.of("email", customer));
   }
 
-  private Shop.Answer order(String email, String... token) {
+  private Shop.Response order(String email, String... token) {
     return shop.post("/orders", Shop.ORDER.replace("ani@example.com", email), token);
   }
 
@@ -92,7 +92,7 @@ class ApiAccessIT {
     String his = order("budi@one.example", shopkeeper).text("id");
 
     assertThat(shop.get("/orders/" + hers, ani).status()).isEqualTo(200);
-    for (Shop.Answer answer :
+    for (Shop.Response answer :
         List.of(
             shop.get("/orders/" + his, ani),
             shop.get("/orders/" + his + "/customer", ani),
@@ -139,7 +139,7 @@ class ApiAccessIT {
                 shop.post(order + "/corrections", correction, reader),
                 shop.get("/corrected-orders", ani),
                 shop.get("/rejected-reports", ani)))
-        .extracting(Shop.Answer::status)
+        .extracting(Shop.Response::status)
         .containsOnly(403);
     assertThat(shop.pay("01930000-0000-7000-8000-000000000001", ani).status()).isEqualTo(404);
     assertThat(shop.eventsOf(shop.post(order + "/pay", "{\"notify\": false}", ani).text("id")))
@@ -163,7 +163,7 @@ class ApiAccessIT {
     assertThat(shop.pay(order, keyed).status()).isEqualTo(200);
 
     String[] budi = of("budi@two.example");
-    Shop.Answer guess = shop.pay(order, "Idempotency-Key", "guessed", budi[0], budi[1]);
+    Shop.Response guess = shop.pay(order, "Idempotency-Key", "guessed", budi[0], budi[1]);
 
     assertThat(guess.type()).isEqualTo("idempotency-key-reused");
     assertThat(guess.body()).doesNotContain("ani");
@@ -171,7 +171,7 @@ class ApiAccessIT {
 
   @Test
   void whatTheTokenDoesNotAllowIsRefusedWithTheReason() {
-    Shop.Answer none = shop.get("/orders");
+    Shop.Response none = shop.get("/orders");
     assertThat(none.status()).isEqualTo(401);
     assertThat(none.type()).isEqualTo("token-missing");
     assertThat(none.header("WWW-Authenticate").orElseThrow()).startsWith("Bearer");
@@ -183,10 +183,10 @@ class ApiAccessIT {
     assertThat(shop.get("/orders", reader).status()).isEqualTo(200);
     assertThat(shop.send(shop.request(shop.port(), "/orders").HEAD().headers(reader)).status())
         .isEqualTo(200);
-    Shop.Answer written = order("a@b.example", reader);
+    Shop.Response written = order("a@b.example", reader);
     assertThat(written.status()).isEqualTo(403);
     assertThat(written.text("detail")).contains("orders:write");
-    Shop.Answer nobodys = shop.get("/orders", token("orders:read", Map.of()));
+    Shop.Response nobodys = shop.get("/orders", token("orders:read", Map.of()));
     assertThat(nobodys.status()).as("a customer's token that does not name him").isEqualTo(403);
     assertThat(nobodys.text("detail")).contains("email", "orders:all");
     String[] unverified =

@@ -9,13 +9,13 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Answers what failed outside Spring MVC. */
+/** Returns a problem response for failures outside Spring MVC. */
 @Hidden
 @RestController
-class ErrorAnswer implements ErrorController {
+class ErrorEndpoint implements ErrorController {
 
   @RequestMapping("/error")
-  ResponseEntity<ProblemDetail> answer(HttpServletRequest request) {
+  ResponseEntity<ProblemDetail> respond(HttpServletRequest request) {
     Object code = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
     int status = code instanceof Integer known ? known : 404;
     return ResponseEntity.status(status)

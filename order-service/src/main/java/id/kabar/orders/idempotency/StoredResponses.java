@@ -13,21 +13,21 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.stereotype.Component;
 
 /**
- * The answers that were given, by key. All but {@code clean} belong in the transaction of the
- * request.
+ * The stored responses, by idempotency key. All methods except {@code prune} run in the transaction
+ * of the request.
  */
 @Component
-class StoredAnswers implements SchedulingConfigurer {
+class StoredResponses implements SchedulingConfigurer {
 
-  private static final Logger log = LoggerFactory.getLogger(StoredAnswers.class);
+  private static final Logger log = LoggerFactory.getLogger(StoredResponses.class);
 
   /**
-   * What a request was answered, and what the request was.
+   * A response, and the fingerprints of its request.
    *
-   * @param meaning null if an earlier release answered
+   * @param meaning null if an earlier release stored the response
    */
   @SuppressWarnings("ArrayRecordComponent") // rows of bytes; never compared as a whole
-  record Answer(
+  record Response(
       byte[] fingerprint,
       byte @Nullable [] meaning,
       int status,
@@ -59,7 +59,7 @@ class StoredAnswers implements SchedulingConfigurer {
   private final JdbcClient jdbc;
   private final IdempotencySettings settings;
 
-  StoredAnswers(JdbcClient jdbc, IdempotencySettings settings) {
+  StoredResponses(JdbcClient jdbc, IdempotencySettings settings) {
     this.jdbc = jdbc;
     this.settings = settings;
   }
@@ -69,12 +69,12 @@ class StoredAnswers implements SchedulingConfigurer {
     return jdbc.sql(IdempotencySql.CLAIM).param("key", key).query(Boolean.class).single();
   }
 
-  Optional<Answer> find(String key) {
+  Optional<Response> find(String key) {
     return jdbc.sql(IdempotencySql.FIND)
         .param("key", key)
         .query(
             (row, n) ->
-                new Answer(
+                new Response(
                     row.getBytes("fingerprint"),
                     row.getBytes("meaning"),
                     row.getInt("status"),
@@ -84,30 +84,30 @@ class StoredAnswers implements SchedulingConfigurer {
         .optional();
   }
 
-  void store(String key, Answer answer) {
+  void store(String key, Response response) {
     jdbc.sql(IdempotencySql.STORE)
         .param("key", key)
-        .param("fingerprint", answer.fingerprint())
-        .param("meaning", answer.meaning())
-        .param("status", answer.status())
-        .param("contentType", answer.contentType())
-        .param("location", answer.location())
-        .param("body", answer.body())
-        .param("keepSeconds", settings.keep().toSeconds())
+        .param("fingerprint", response.fingerprint())
+        .param("meaning", response.meaning())
+        .param("status", response.status())
+        .param("contentType", response.contentType())
+        .param("location", response.location())
+        .param("body", response.body())
+        .param("retentionSeconds", settings.keep().toSeconds())
         .update();
   }
 
   @Override
   public void configureTasks(ScheduledTaskRegistrar tasks) {
-    tasks.addFixedDelayTask(this::clean, settings.cleanEvery());
+    tasks.addFixedDelayTask(this::prune, settings.cleanEvery());
   }
 
-  /** Deletes the answers past their time, in batches that hold nobody up. */
-  void clean() {
+  /** Deletes expired responses in batches, so that locks are short. */
+  void prune() {
     int total = 0;
     int deleted;
     do {
-      deleted = jdbc.sql(IdempotencySql.CLEAN).param("batch", settings.cleanBatch()).update();
+      deleted = jdbc.sql(IdempotencySql.PRUNE).param("batch", settings.cleanBatch()).update();
       total += deleted;
     } while (deleted == settings.cleanBatch());
     if (total > 0) {
