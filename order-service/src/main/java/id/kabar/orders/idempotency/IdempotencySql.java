@@ -5,8 +5,7 @@ final class IdempotencySql {
 
   // Held until the transaction ends. A second request under the key does not wait: it is rejected
   // with a request to retry, as is one whose key has the same hash. The word before the key sets
-  // these locks
-  // apart from others of this database.
+  // these locks apart from others of this database.
   static final String CLAIM =
       """
       select pg_try_advisory_xact_lock(hashtextextended('idempotent_answer ' || :key, 0))

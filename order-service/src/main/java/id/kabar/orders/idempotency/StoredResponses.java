@@ -38,18 +38,18 @@ class StoredResponses implements SchedulingConfigurer {
   /**
    * Retention of the responses stored under idempotency keys.
    *
-   * @param keep How long a key and its response are kept, by the database's clock.
-   * @param cleanEvery Interval between deletions of expired responses.
-   * @param cleanBatch Maximum number of expired responses that one statement deletes.
+   * @param retention How long a key and its response are kept, by the database's clock.
+   * @param pruneInterval Interval between deletions of expired responses.
+   * @param pruneBatch Maximum number of expired responses that one statement deletes.
    */
   @ConfigurationProperties("orders.idempotency")
   record IdempotencySettings(
-      @DefaultValue("24h") Duration keep,
-      @DefaultValue("10m") Duration cleanEvery,
-      @DefaultValue("1000") int cleanBatch) {
+      @DefaultValue("24h") Duration retention,
+      @DefaultValue("10m") Duration pruneInterval,
+      @DefaultValue("1000") int pruneBatch) {
 
     IdempotencySettings {
-      if (!keep.isPositive() || !cleanEvery.isPositive() || cleanBatch < 1) {
+      if (!retention.isPositive() || !pruneInterval.isPositive() || pruneBatch < 1) {
         throw new IllegalArgumentException(
             "orders.idempotency: retention, prune-interval and prune-batch must be positive");
       }
@@ -93,13 +93,13 @@ class StoredResponses implements SchedulingConfigurer {
         .param("contentType", response.contentType())
         .param("location", response.location())
         .param("body", response.body())
-        .param("retentionSeconds", settings.keep().toSeconds())
+        .param("retentionSeconds", settings.retention().toSeconds())
         .update();
   }
 
   @Override
   public void configureTasks(ScheduledTaskRegistrar tasks) {
-    tasks.addFixedDelayTask(this::prune, settings.cleanEvery());
+    tasks.addFixedDelayTask(this::prune, settings.pruneInterval());
   }
 
   /** Deletes expired responses in batches, so that locks are short. */
@@ -107,9 +107,9 @@ class StoredResponses implements SchedulingConfigurer {
     int total = 0;
     int deleted;
     do {
-      deleted = jdbc.sql(IdempotencySql.PRUNE).param("batch", settings.cleanBatch()).update();
+      deleted = jdbc.sql(IdempotencySql.PRUNE).param("batch", settings.pruneBatch()).update();
       total += deleted;
-    } while (deleted == settings.cleanBatch());
+    } while (deleted == settings.pruneBatch());
     if (total > 0) {
       log.info("Deleted {} expired idempotency keys", total);
     }
