@@ -3,7 +3,7 @@ package id.kabar.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.notification.customers.CorrectedOrders;
+import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.GivenClient;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package id.kabar.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.notification.store.DeliveryReports;
+import id.kabar.notification.webhooks.DeliveryReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.localstack.servers.ServiceClient.Answer;
-import id.kabar.notification.customers.CorrectedOrders;
 import id.kabar.notification.erasure.GivenErasures;
+import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.testservers.Database;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package id.kabar.notification;
 
-import id.kabar.notification.delivery.SendingMode;
+import id.kabar.notification.sending.SendingMode;
 import java.util.UUID;
 import org.springframework.test.context.TestPropertySource;
 

@@ -2,6 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.maintenance.Retention;
 import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.util.List;

@@ -3,11 +3,11 @@ package id.kabar.notification;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.consumer.NewEmails;
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.CorrectedOrders;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.OrderService;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.header.internals.RecordHeaders;

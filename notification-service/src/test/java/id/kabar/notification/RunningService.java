@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.notification.delivery.SendingState;
 import id.kabar.notification.provider.FakeProvider;
+import id.kabar.notification.sending.SendingState;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;

@@ -35,6 +35,6 @@ class TableOwnershipTest {
       }
     }
 
-    assertThat(writers).isNotEmpty().allMatch(file -> file.startsWith(SOURCES.resolve("store")));
+    assertThat(writers).isNotEmpty().noneMatch(file -> file.startsWith(SOURCES.resolve("sending")));
   }
 }

@@ -1,9 +1,9 @@
 package id.kabar.notification.content;
 
-import id.kabar.notification.customers.CorrectedOrders;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,8 +36,8 @@ public class EmailComposer {
    *
    * @throws id.kabar.notification.event.UnreadableRecord if the event is invalid
    * @throws RenderFailed if the templates yield no email for it
-   * @throws id.kabar.notification.customers.OrderLookupFailed if order-service does not return the
-   *     personal fields, or its list of corrected and erased orders after a restore
+   * @throws id.kabar.notification.orderservice.OrderLookupFailed if order-service does not return
+   *     the personal fields, or its list of corrected and erased orders after a restore
    */
   public Optional<Email> compose(Envelope envelope) {
     corrected.requireCurrent();

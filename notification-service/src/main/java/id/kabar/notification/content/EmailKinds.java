@@ -3,9 +3,9 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.operators.StoredAddress;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,11 +1,8 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.delivery.SendingState;
-import id.kabar.notification.delivery.SendingStatus;
+import id.kabar.notification.sending.SendingState;
+import id.kabar.notification.sending.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.notification.store.ReplayKind;
-import id.kabar.notification.store.ReplayQueue;
-import id.kabar.notification.store.ReplayRequest;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,7 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.store.AuditLog;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.DeadLetters;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

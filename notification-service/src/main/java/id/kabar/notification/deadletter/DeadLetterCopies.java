@@ -1,13 +1,11 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.customers.CorrectedOrders;
-import id.kabar.notification.customers.ErasedPayload;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.notification.store.DeadLetters;
-import id.kabar.notification.store.TopicCopy;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;

@@ -6,8 +6,6 @@ import static id.kabar.notification.event.DeadLetterHeaders.uuid;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.DeadLetters;
-import id.kabar.notification.store.NewDeadLetter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;

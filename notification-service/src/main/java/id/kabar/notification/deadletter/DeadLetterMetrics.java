@@ -1,6 +1,5 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.store.DeadLetters;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;

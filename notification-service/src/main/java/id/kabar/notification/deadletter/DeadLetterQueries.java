@@ -1,9 +1,9 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.KeyWindows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

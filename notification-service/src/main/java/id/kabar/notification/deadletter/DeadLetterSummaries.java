@@ -1,11 +1,11 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.Order;
-import id.kabar.notification.customers.OrderLookupFailed;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

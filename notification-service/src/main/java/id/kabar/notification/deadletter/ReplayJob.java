@@ -1,6 +1,5 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.store.ReplayRequest;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

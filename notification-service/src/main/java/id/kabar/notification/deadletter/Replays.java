@@ -3,16 +3,10 @@ package id.kabar.notification.deadletter;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.delivery.Routes;
-import id.kabar.notification.delivery.SendingMode;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.sending.Routes;
+import id.kabar.notification.sending.SendingMode;
 import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.notification.store.AuditEntry;
-import id.kabar.notification.store.AuditLog;
-import id.kabar.notification.store.DeadLetters;
-import id.kabar.notification.store.ReplayKind;
-import id.kabar.notification.store.ReplayQueue;
-import id.kabar.notification.store.ReplayRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

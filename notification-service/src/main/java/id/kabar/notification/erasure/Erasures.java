@@ -1,8 +1,7 @@
 package id.kabar.notification.erasure;
 
-import id.kabar.notification.customers.CorrectedOrders;
-import id.kabar.notification.customers.ErasedPayload;
-import id.kabar.notification.store.CustomerData;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.store.DatabaseErrors;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package id.kabar.notification.history;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.customers.CorrectedOrders;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.OrderService;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.deadletter.DeadLetter;
-import id.kabar.notification.delivery.SendingState;
-import id.kabar.notification.delivery.SendingStatus;
-import id.kabar.notification.delivery.SuspensionReason;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.sending.SendingState;
+import id.kabar.notification.sending.SendingStatus;
+import id.kabar.notification.sending.SuspensionReason;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.LedgerCheckpoints;
-import id.kabar.notification.store.LedgerState;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

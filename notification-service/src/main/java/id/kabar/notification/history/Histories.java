@@ -1,13 +1,13 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.Order;
-import id.kabar.notification.customers.OrderActivity;
-import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.customers.OrderLookupFailed;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderActivity;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

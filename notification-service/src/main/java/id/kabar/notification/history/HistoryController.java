@@ -1,13 +1,13 @@
 package id.kabar.notification.history;
 
-import id.kabar.notification.customers.Order;
-import id.kabar.notification.customers.OrderLookupFailed;
-import id.kabar.notification.customers.OrderService;
-import id.kabar.notification.customers.RejectedReport;
+import id.kabar.notification.deadletter.AuditLog;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.store.AuditLog;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RejectedReport;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

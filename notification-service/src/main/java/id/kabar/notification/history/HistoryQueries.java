@@ -1,8 +1,8 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.orderservice.OrderEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package id.kabar.notification.history;
 
-import id.kabar.notification.customers.OrderEvent;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.orderservice.OrderEvent;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

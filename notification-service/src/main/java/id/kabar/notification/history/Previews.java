@@ -2,11 +2,11 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
-import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderService;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;

@@ -3,11 +3,11 @@ package id.kabar.notification.history;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.Order;
-import id.kabar.notification.customers.OrderActivity;
-import id.kabar.notification.customers.OrderEvent;
-import id.kabar.notification.customers.RejectedReport;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderActivity;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.RejectedReport;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.ArrayList;

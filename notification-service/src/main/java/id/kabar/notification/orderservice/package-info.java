@@ -1,4 +1,4 @@
-/** The authenticated HTTP client for order-service. Its callers define what they request. */
+/** Orders and their personal data, read from order-service through one authenticated client. */
 @NullMarked
 package id.kabar.notification.orderservice;
 

@@ -1,7 +1,7 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.store.Checkpoint;
-import id.kabar.notification.store.LedgerCheckpoints;
+import id.kabar.notification.ledger.Checkpoint;
+import id.kabar.notification.ledger.LedgerCheckpoints;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,8 +1,8 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.customers.OrderLookupFailed;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -1,6 +1,6 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.customers.RejectedReports;
+import id.kabar.notification.orderservice.RejectedReports;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.reconciliation.ReconciliationReport.Ledger;
 import id.kabar.notification.reconciliation.ReconciliationReport.State;
-import id.kabar.notification.store.LedgerCheckpoints;
-import id.kabar.notification.store.LedgerState;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

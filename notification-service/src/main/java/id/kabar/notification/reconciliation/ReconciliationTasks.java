@@ -2,7 +2,7 @@ package id.kabar.notification.reconciliation;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.store.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerCheckpoints;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.consumer.NewEmails;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.ledger.PossiblySentEmails;
 import id.kabar.notification.orderservice.OrderServiceException;
-import id.kabar.notification.store.Inbox;
-import id.kabar.notification.store.NewEmail;
-import id.kabar.notification.store.PossiblySentEmails;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

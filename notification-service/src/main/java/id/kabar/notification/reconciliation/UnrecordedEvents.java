@@ -1,10 +1,10 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.consumer.NewEmails;
+import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.store.Checkpoint;
-import id.kabar.notification.store.NewEmail;
-import id.kabar.notification.store.PossiblySentEmails;
+import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.ledger.Checkpoint;
+import id.kabar.notification.ledger.PossiblySentEmails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;

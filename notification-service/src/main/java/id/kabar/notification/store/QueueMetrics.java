@@ -17,7 +17,7 @@ public class QueueMetrics {
   private final Counter duplicates;
   private volatile Instant lastFinished;
 
-  QueueMetrics(MeterRegistry meters, Clock clock) {
+  public QueueMetrics(MeterRegistry meters, Clock clock) {
     this.meters = meters;
     this.clock = clock;
     this.lastFinished = clock.instant();
@@ -38,14 +38,14 @@ public class QueueMetrics {
     meters.counter("notification.dead_lettered", "cause", cause.name()).increment((double) count);
   }
 
-  void duplicates(long count) {
+  public void duplicates(long count) {
     if (count > 0) {
       duplicates.increment((double) count);
       finished();
     }
   }
 
-  void finished() {
+  public void finished() {
     lastFinished = clock.instant();
   }
 

@@ -1,4 +1,4 @@
-/** Every write to the inbox, the ledger and the dead letters, one method per transition. */
+/** What the packages that write the queue tables share: statement execution, causes, metrics. */
 @NullMarked
 package id.kabar.notification.store;
 

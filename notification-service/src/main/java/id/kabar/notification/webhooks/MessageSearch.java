@@ -5,7 +5,6 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.SelectedProvider;
-import id.kabar.notification.store.DeliveryReports;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;

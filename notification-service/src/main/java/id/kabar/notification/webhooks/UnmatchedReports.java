@@ -1,7 +1,6 @@
 package id.kabar.notification.webhooks;
 
 import id.kabar.notification.settings.EmailSettings;
-import id.kabar.notification.store.DeliveryReports;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,6 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.ReportReader;
 import id.kabar.notification.provider.WebhookNotAuthentic;
 import id.kabar.notification.provider.WebhookRequest;
-import id.kabar.notification.store.DeliveryReports;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;

@@ -3,9 +3,9 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.mockito.Mockito.mock;
 
-import id.kabar.notification.customers.CorrectedOrders;
-import id.kabar.notification.customers.OrderService;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.GivenSettings;

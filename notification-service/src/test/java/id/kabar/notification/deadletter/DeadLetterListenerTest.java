@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.NewDeadLetter;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;

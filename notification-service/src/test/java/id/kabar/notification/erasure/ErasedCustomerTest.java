@@ -3,7 +3,7 @@ package id.kabar.notification.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.customers.ErasedPayload;
+import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.operators.StoredAddress;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@ package id.kabar.notification.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.model.SimulatedProvider.Message;
 import id.kabar.notification.model.SimulatedShop.Event;
 import id.kabar.notification.model.SimulatedShop.Order;
-import id.kabar.notification.store.LedgerCheckpoints;
-import id.kabar.notification.store.LedgerState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,9 @@
 package id.kabar.notification.model;
 
-import id.kabar.notification.consumer.NewEmails;
-import id.kabar.notification.delivery.GivenSending;
 import id.kabar.notification.erasure.GivenErasures;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.model.RestorableDatabase.Backup;
 import id.kabar.notification.model.SimulatedProvider.Message;
 import id.kabar.notification.model.SimulatedProvider.Response;
@@ -10,9 +11,8 @@ import id.kabar.notification.model.SimulatedShop.Order;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.reconciliation.GivenReconciliation;
-import id.kabar.notification.store.ClaimedEmail;
-import id.kabar.notification.store.DeliveryReports;
-import id.kabar.notification.store.NewEmail;
+import id.kabar.notification.sending.GivenSending;
+import id.kabar.notification.webhooks.DeliveryReports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

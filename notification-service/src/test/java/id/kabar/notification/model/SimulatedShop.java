@@ -3,7 +3,7 @@ package id.kabar.notification.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.customers.OrderService;
+import id.kabar.notification.orderservice.OrderService;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

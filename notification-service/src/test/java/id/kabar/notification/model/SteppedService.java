@@ -3,7 +3,7 @@ package id.kabar.notification.model;
 import static org.mockito.Mockito.mock;
 import static org.springframework.scheduling.config.TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 
-import id.kabar.notification.customers.CorrectedOrders;
+import id.kabar.notification.orderservice.CorrectedOrders;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

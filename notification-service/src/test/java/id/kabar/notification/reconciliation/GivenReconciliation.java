@@ -7,8 +7,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 import static org.mockito.Mockito.withSettings;
 
+import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.model.SimulatedKafka;
-import id.kabar.notification.store.LedgerCheckpoints;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.beans.factory.BeanFactory;

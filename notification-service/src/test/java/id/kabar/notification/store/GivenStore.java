@@ -6,11 +6,28 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.ReplayQueue;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.OrderPosition;
+import id.kabar.notification.inbox.ClaimRequest;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.Expiry;
+import id.kabar.notification.inbox.Failed;
+import id.kabar.notification.inbox.FailedAttempt;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.OrderingSettings;
+import id.kabar.notification.inbox.Results;
+import id.kabar.notification.inbox.Retry;
+import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.inbox.WaitingEmails;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.PossiblySentEmails;
+import id.kabar.notification.maintenance.Pruning;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.GivenSettings;
-import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -22,59 +39,72 @@ import java.util.UUID;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.flywaydb.core.Flyway;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The store on one connection, like one instance without its send loop. */
-final class GivenStore implements AutoCloseable {
+public final class GivenStore implements AutoCloseable {
 
   /** No claim expires unless a test makes it expire. */
-  static final Duration LIFETIME = Duration.ofHours(1);
+  public static final Duration LIFETIME = Duration.ofHours(1);
 
-  final SingleConnectionDataSource connection;
-  final JdbcClient jdbc;
-  final QueueStatements statements;
-  final Inbox inbox;
-  final Claims claims;
-  final Results results;
-  final Expiry expiry;
-  final WaitingEmails waiting;
-  final ReplayQueue replays;
-  final Pruning pruning;
+  public final SingleConnectionDataSource connection;
+  public final JdbcClient jdbc;
+  public final QueueStatements statements;
+  public final Inbox inbox;
+  public final Claims claims;
+  public final Results results;
+  public final Expiry expiry;
+  public final WaitingEmails waiting;
+  public final ReplayQueue replays;
+  public final Pruning pruning;
+  public final PossiblySentEmails possiblySent;
+  public final LedgerCheckpoints checkpoints;
+  private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 
-  GivenStore(Database database) {
+  public GivenStore(Database database) {
     connection =
         new SingleConnectionDataSource(
             database.jdbcUrl(), database.user(), database.password(), true);
     jdbc = JdbcClient.create(connection);
-    statements = new QueueStatements(connection);
-    var meters = new SimpleMeterRegistry();
-    var metrics = new QueueMetrics(meters, Clock.systemUTC());
-    NotificationSettings settings = GivenSettings.notification();
     EmailProviders providers = mock();
     when(providers.primary())
         .thenReturn(new SelectedProvider("smtp", mock(), LIFETIME, Duration.ZERO));
     when(providers.claimLifetime()).thenReturn(LIFETIME);
-    var checkpoints =
-        new LedgerCheckpoints(statements, new TransactionTemplate(), mock(), providers);
-    inbox = new Inbox(statements, metrics, checkpoints);
-    results = new Results(statements, metrics);
-    claims =
-        new Claims(
-            statements,
-            results,
-            metrics,
-            checkpoints,
+    List.of(
+            connection,
+            jdbc,
+            providers,
+            new SimpleMeterRegistry(),
+            Clock.systemUTC(),
+            new TransactionTemplate(new DataSourceTransactionManager(connection)),
             new OrderingSettings(Duration.ofMinutes(15)),
-            settings);
-    expiry = new Expiry(statements, metrics, providers);
-    waiting = new WaitingEmails(statements);
-    replays = new ReplayQueue(jdbc, statements, meters);
-    pruning = new Pruning(statements, settings);
+            GivenSettings.notification())
+        .forEach(bean -> beans.registerSingleton(bean.getClass().getName(), bean));
+    statements = create(QueueStatements.class);
+    create(QueueMetrics.class);
+    possiblySent = create(PossiblySentEmails.class);
+    checkpoints = create(LedgerCheckpoints.class);
+    inbox = create(Inbox.class);
+    results = create(Results.class);
+    claims = create(Claims.class);
+    expiry = create(Expiry.class);
+    waiting = create(WaitingEmails.class);
+    replays = create(ReplayQueue.class);
+    pruning = create(Pruning.class);
   }
 
-  static Database migratedDatabase() {
+  /** Creates a component of any package from those that exist already. */
+  public <T> T create(Class<T> type) {
+    T bean = beans.createBean(type);
+    beans.registerSingleton(type.getName(), bean);
+    return bean;
+  }
+
+  public static Database migratedDatabase() {
     Database database = TestPostgres.shared().freshDatabase("store", "notification_service");
     Flyway.configure()
         .dataSource(database.jdbcUrl(), database.user(), database.password())
@@ -83,25 +113,25 @@ final class GivenStore implements AutoCloseable {
     return database;
   }
 
-  static NewEmail receipt() {
+  public static NewEmail receipt() {
     return email(UUID.randomUUID(), EmailKinds.RECEIPT_TYPE, new OrderPosition(1, null, null));
   }
 
-  static NewEmail refundAfter(NewEmail previous) {
+  public static NewEmail refundAfter(NewEmail previous) {
     return email(
         previous.envelope().orderId(),
         "id.kabar.OrderRefunded.v1",
         new OrderPosition(previous.position().sequence() + 1, id(previous), null));
   }
 
-  static NewEmail shopCopyOf(NewEmail original) {
+  public static NewEmail shopCopyOf(NewEmail original) {
     return email(
         original.envelope().orderId(),
         original.envelope().type(),
         new OrderPosition(original.position().sequence(), null, id(original)));
   }
 
-  static NewEmail email(UUID order, String type, OrderPosition position) {
+  public static NewEmail email(UUID order, String type, OrderPosition position) {
     UUID id = UUID.randomUUID();
     byte[] data =
         ("{\"eventId\":\"" + id + "\",\"customerEmail\":\"ani@example.com\"}").getBytes(UTF_8);
@@ -110,62 +140,62 @@ final class GivenStore implements AutoCloseable {
         new Envelope(id, order, type, data), null, headers, null, Instant.now(), position);
   }
 
-  static UUID id(NewEmail email) {
+  public static UUID id(NewEmail email) {
     return email.envelope().eventId();
   }
 
-  static ClaimRequest upTo(int limit) {
+  public static ClaimRequest upTo(int limit) {
     return new ClaimRequest(limit, LIFETIME, null);
   }
 
-  static FailedAttempt failure(Cause cause) {
+  public static FailedAttempt failure(Cause cause) {
     return new FailedAttempt(cause, "failed", "smtp", 451, cause == Cause.OUTCOME_UNKNOWN);
   }
 
-  void empty() {
+  public void empty() {
     run(
         "delete from inbox; delete from dead_letter; delete from processed_event; update provider set shut_until = null");
   }
 
-  int enqueue(NewEmail... emails) {
+  public int enqueue(NewEmail... emails) {
     return inbox.enqueue(List.of(emails));
   }
 
   /** Claims without waiting for postponed emails to become due. */
-  List<ClaimedEmail> claim() {
+  public List<ClaimedEmail> claim() {
     run("update inbox set due_at = least(due_at, now())");
     return claims.claim(upTo(10));
   }
 
-  ClaimedEmail claimOnly(NewEmail expected) {
+  public ClaimedEmail claimOnly(NewEmail expected) {
     List<ClaimedEmail> claimed = claim();
     assertThat(claimed).extracting(ClaimedEmail::eventId).containsExactly(id(expected));
     return claimed.getFirst();
   }
 
-  void markSent(ClaimedEmail email) {
+  public void markSent(ClaimedEmail email) {
     results.markSent(List.of(new Sent(email, "smtp", "message", System.nanoTime())));
   }
 
-  void retry(ClaimedEmail email, Cause cause) {
+  public void retry(ClaimedEmail email, Cause cause) {
     results.retryLater(List.of(new Retry(email, failure(cause), email.failures(), Duration.ZERO)));
   }
 
-  void deadLetter(ClaimedEmail email, Cause cause) {
+  public void deadLetter(ClaimedEmail email, Cause cause) {
     results.deadLetter(List.of(new Failed(email, failure(cause))));
   }
 
-  void expireClaims() {
+  public void expireClaims() {
     run(
         "update processed_event set claim_expires_at = now() - interval '1 s' where state = 'SENDING'");
     run("update inbox set due_at = now()");
   }
 
-  int run(String sql, Object... parameters) {
+  public int run(String sql, Object... parameters) {
     return jdbc.sql(sql).params(parameters).update();
   }
 
-  List<String> texts(String sql) {
+  public List<String> texts(String sql) {
     return jdbc.sql(sql).query(String.class).list();
   }
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
-import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.Deadline;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -16,6 +15,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContract;
+import id.kabar.notification.sending.FailurePolicy;
 import id.kabar.notification.settings.GivenSettings;
 import java.time.Duration;
 import java.util.List;

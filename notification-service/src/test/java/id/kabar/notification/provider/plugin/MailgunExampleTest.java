@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
-import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
+import id.kabar.notification.sending.FailurePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import id.kabar.notification.content.EmailKind;
-import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
@@ -15,6 +14,7 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.sending.FailurePolicy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.standardwebhooks.Webhook;
-import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
+import id.kabar.notification.sending.FailurePolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

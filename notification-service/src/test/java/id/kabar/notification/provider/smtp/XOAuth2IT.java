@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.notification.delivery.FailurePolicy;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.FailurePolicy;
 import id.kabar.testservers.DovecotSasl;
 import id.kabar.testservers.OidcIssuer;
 import id.kabar.testservers.Postfix;

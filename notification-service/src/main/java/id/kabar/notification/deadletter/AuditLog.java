@@ -1,0 +1,31 @@
+package id.kabar.notification.deadletter;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Records the actions of operators that no transition audits in its own statement. */
+@Component
+public class AuditLog {
+
+  private static final String INSERT =
+      """
+      insert into dead_letter_audit (operator, action, letter_id, filter, count, reason, job_id)
+      values (:operator, :action, cast(:letter as bigint), cast(:filter as text), :count, cast(:reason as text), cast(:job as bigint))
+      """;
+
+  private final JdbcClient jdbc;
+
+  AuditLog(JdbcClient jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  public void record(AuditEntry entry) {
+    jdbc.sql(INSERT).paramSource(entry).update();
+  }
+
+  /** Records that an operator has seen customer data, in a dead letter or in the named place. */
+  public void addressShown(String operator, @Nullable Long deadLetter, @Nullable String where) {
+    record(new AuditEntry(operator, "SHOW", deadLetter, where, 1, null, null));
+  }
+}

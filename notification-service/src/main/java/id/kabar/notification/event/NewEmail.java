@@ -1,0 +1,21 @@
+package id.kabar.notification.event;
+
+import java.time.Instant;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An email to enqueue.
+ *
+ * @param origin null unless it was read from Kafka
+ * @param headers of its record
+ * @param occurredAt the time of its event
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record NewEmail(
+    Envelope envelope,
+    byte @Nullable [] recordKey,
+    Headers headers,
+    @Nullable Origin origin,
+    Instant occurredAt,
+    OrderPosition position) {}

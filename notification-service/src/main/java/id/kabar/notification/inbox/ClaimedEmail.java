@@ -1,0 +1,32 @@
+package id.kabar.notification.inbox;
+
+import id.kabar.notification.event.Envelope;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An email that this instance may send until the claim expires.
+ *
+ * @param claim the token without which the claim cannot be released
+ * @param trace the headers that continue the trace of the event
+ * @param failures earlier attempts that count toward the retry limit
+ * @param unknown earlier attempts that may have been accepted; null if there is none
+ * @param probe whether it tests if the provider has recovered
+ * @param shopCopy whether it is the shop's copy of a customer's email
+ * @param claimedAt by {@link System#nanoTime()}
+ */
+public record ClaimedEmail(
+    Envelope envelope,
+    String claim,
+    Map<String, String> trace,
+    int failures,
+    @Nullable UnknownAttempts unknown,
+    boolean probe,
+    boolean shopCopy,
+    long claimedAt) {
+
+  public UUID eventId() {
+    return envelope.eventId();
+  }
+}

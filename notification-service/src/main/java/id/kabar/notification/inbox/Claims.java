@@ -1,0 +1,215 @@
+package id.kabar.notification.inbox;
+
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.QueueMetrics;
+import id.kabar.notification.store.QueueStatements;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Gives each due email to one instance at a time, and the emails of an order in sequence. */
+@Component
+public class Claims {
+
+  private static final Logger log = LoggerFactory.getLogger(Claims.class);
+
+  /** Due emails among which a probe is chosen. A failed probe moves to the end of the queue. */
+  private static final int PROBE_CANDIDATES = 200;
+
+  /** Emails inspected per statement once the head of the queue has turned out to be blocked. */
+  private static final int WIDE_WINDOW = 500;
+
+  private static final int MAX_STATEMENTS = 5;
+
+  /** The driver sends this as {@code -infinity}. */
+  private static final OffsetDateTime ANY_TIME = OffsetDateTime.MIN;
+
+  private enum Mode {
+    ACTIVE,
+    PROBE,
+    UNTRIED_PROBE,
+    FALLBACK;
+
+    boolean isProbe() {
+      return this == PROBE || this == UNTRIED_PROBE;
+    }
+  }
+
+  /**
+   * A row of the claim statement.
+   *
+   * @param email null if it was not claimed
+   */
+  private record Inspected(@Nullable ClaimedEmail email, boolean finished, boolean replayed) {}
+
+  private final QueueStatements statements;
+  private final Results results;
+  private final QueueMetrics metrics;
+  private final LedgerCheckpoints checkpoints;
+  private final Map<String, Object> orderingRules;
+
+  Claims(
+      QueueStatements statements,
+      Results results,
+      QueueMetrics metrics,
+      LedgerCheckpoints checkpoints,
+      OrderingSettings ordering,
+      NotificationSettings settings) {
+    this.statements = statements;
+    this.results = results;
+    this.metrics = metrics;
+    this.checkpoints = checkpoints;
+    this.orderingRules =
+        Map.of(
+            "maxWait",
+            ordering.maxWait().toString(),
+            "redrives",
+            settings.redrive().enabled() ? settings.redrive().rounds() : 0);
+  }
+
+  /** Claims the emails that have been due longest; none while sending is suspended. */
+  public List<ClaimedEmail> claim(ClaimRequest request) {
+    return claimDue(request, Mode.ACTIVE, "", ANY_TIME);
+  }
+
+  /**
+   * Claims an email that tests whether the provider has recovered: an untried one if possible,
+   * otherwise the one that failed longest ago.
+   */
+  public List<ClaimedEmail> claimProbe(ClaimRequest request) {
+    return claimDue(request, Mode.PROBE, "", ANY_TIME);
+  }
+
+  /**
+   * Claims an email that has never failed, while sending is suspended for a failure that may
+   * concern only the emails that got it.
+   */
+  public List<ClaimedEmail> claimUntriedProbe(ClaimRequest request) {
+    List<OffsetDateTime> dueAt =
+        statements.query(
+            ClaimSql.UNTRIED_DUE_AT,
+            Map.of("window", PROBE_CANDIDATES),
+            (row, _) -> row.getObject("due_at", OffsetDateTime.class));
+    return dueAt.isEmpty()
+        ? List.of()
+        : claimDue(request, Mode.UNTRIED_PROBE, "", dueAt.getFirst());
+  }
+
+  /** Claims emails that no other provider may have accepted, unless an operator paused sending. */
+  public List<ClaimedEmail> claimForFallback(ClaimRequest request, String provider) {
+    return claimDue(request, Mode.FALLBACK, provider, ANY_TIME);
+  }
+
+  /**
+   * Records that the provider is about to receive the email. From here on a crash leaves an unknown
+   * outcome.
+   *
+   * @return false if the claim was lost or has expired, or the ledger is not verified: the email
+   *     must not be sent
+   */
+  public boolean markMayBeSent(ClaimedEmail email, String provider) {
+    return checkpoints.markMayBeSent(email.eventId(), email.claim(), provider);
+  }
+
+  private List<ClaimedEmail> claimDue(
+      ClaimRequest request, Mode mode, String fallback, OffsetDateTime dueFrom) {
+    String token = ClaimRequest.newToken();
+    Map<String, Object> parameters = request.parameters(token);
+    parameters.putAll(orderingRules);
+    parameters.put("mode", mode.name());
+    parameters.put("fallback", fallback);
+    parameters.put("dueFrom", dueFrom);
+    parameters.put("seen", checkpoints.requiredPosition());
+    long now = System.nanoTime();
+    List<ClaimedEmail> claimed = new ArrayList<>();
+    int window = mode.isProbe() ? PROBE_CANDIDATES : request.limit();
+    for (int run = 0; run < MAX_STATEMENTS && claimed.size() < request.limit(); run++) {
+      parameters.put("limit", request.limit() - claimed.size());
+      parameters.put("window", window);
+      List<Inspected> rows =
+          statements.query(
+              ClaimSql.CLAIM,
+              parameters,
+              (row, _) ->
+                  new Inspected(
+                      row.getBoolean("claimed") ? email(row, token, mode, now) : null,
+                      row.getString("status").equals("FINISHED"),
+                      row.getBoolean("reported")));
+      claimed.addAll(sendable(rows));
+      if (rows.size() < window) {
+        break;
+      }
+      window = Math.max(request.limit(), Math.min(4 * window, WIDE_WINDOW));
+    }
+    if (request.sendingThrough() != null) {
+      checkpoints.noteClaimed(claimed.size());
+    }
+    return claimed;
+  }
+
+  private static ClaimedEmail email(ResultSet row, String token, Mode mode, long now)
+      throws SQLException {
+    Headers headers = StoredHeaders.read(row.getString("headers"));
+    var envelope =
+        new Envelope(
+            row.getObject("event_id", UUID.class),
+            row.getObject("order_id", UUID.class),
+            StoredHeaders.type(headers),
+            row.getBytes("payload"));
+    OffsetDateTime since = row.getObject("unknown_since", OffsetDateTime.class);
+    UnknownAttempts unknown =
+        since == null
+            ? null
+            : new UnknownAttempts(
+                since,
+                Duration.ofMillis(row.getLong("unknown_millis")),
+                row.getInt("unknown_attempts"),
+                row.getString("unknown_provider"));
+    return new ClaimedEmail(
+        envelope,
+        token,
+        StoredHeaders.trace(headers),
+        row.getInt("failures"),
+        unknown,
+        mode.isProbe(),
+        row.getObject("copy_of") != null,
+        now);
+  }
+
+  /** A dead letter taken from the topic may carry another event, which would then be sent twice. */
+  private List<ClaimedEmail> sendable(List<Inspected> rows) {
+    metrics.duplicates(rows.stream().filter(Inspected::finished).count());
+    List<ClaimedEmail> sendable = new ArrayList<>();
+    for (Inspected row : rows) {
+      ClaimedEmail email = row.email();
+      if (email == null) {
+        continue;
+      }
+      if (row.replayed()
+          && !email.eventId().equals(StoredEvent.of(email.envelope().data()).uuid("eventId"))) {
+        String detail = "the payload is not the event that the dead letter names";
+        log.warn("Dead-lettered event {}: {}", email.eventId(), detail);
+        results.deadLetter(
+            List.of(new Failed(email, new FailedAttempt(Cause.POISON, detail, null, null, false))));
+      } else {
+        sendable.add(email);
+      }
+    }
+    return sendable;
+  }
+}

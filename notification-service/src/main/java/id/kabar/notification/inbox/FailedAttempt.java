@@ -1,0 +1,19 @@
+package id.kabar.notification.inbox;
+
+import id.kabar.notification.store.Cause;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An attempt that did not end with a confirmed acceptance.
+ *
+ * @param detail for operators: the server's reply, with addresses masked
+ * @param provider null if none was called
+ * @param providerStatus the HTTP status or SMTP reply code; null without a response
+ * @param outcomeUnknown whether the provider may have accepted the email
+ */
+public record FailedAttempt(
+    Cause cause,
+    String detail,
+    @Nullable String provider,
+    @Nullable Integer providerStatus,
+    boolean outcomeUnknown) {}

@@ -1,0 +1,139 @@
+package id.kabar.notification.inbox;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.notification.event.Rows;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.QueueMetrics;
+import id.kabar.notification.store.QueueStatements;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Records the outcomes of claims, many per statement. No outcome undoes a recorded acceptance. */
+@Component
+public class Results {
+
+  /** PostgreSQL rejects these; in one server's reply they would fail the whole batch. */
+  private static final Pattern UNSTORABLE = Pattern.compile("[\\x00\\p{Cs}]");
+
+  /** Well below the maximum size of an index entry. */
+  private static final int MAX_MESSAGE_ID = 500;
+
+  private record SentRow(UUID eventId, String provider, String messageId, Duration ago) {}
+
+  private record ReleaseRow(
+      UUID eventId,
+      String claim,
+      @Nullable OffsetDateTime unknownBefore,
+      int failures,
+      @Nullable Duration delay,
+      @JsonUnwrapped @Nullable FailedAttempt attempt) {}
+
+  private final QueueStatements statements;
+  private final QueueMetrics metrics;
+
+  Results(QueueStatements statements, QueueMetrics metrics) {
+    this.statements = statements;
+    this.metrics = metrics;
+  }
+
+  /** Removes the emails from the inbox and resolves their dead letters. */
+  public void markSent(List<Sent> results) {
+    long now = System.nanoTime();
+    List<SentRow> rows =
+        results.stream()
+            .map(
+                each ->
+                    new SentRow(
+                        each.email().eventId(),
+                        each.provider(),
+                        storableId(each.messageId()),
+                        Duration.ofNanos(now - each.at())))
+            .toList();
+    statements.update(ResultSql.MARK_SENT, Map.of("results", Rows.of(rows)));
+    metrics.finished();
+  }
+
+  /**
+   * Records an acceptance that a delivery report or a search has proven. The email may be in
+   * flight, waiting for a retry or dead-lettered.
+   *
+   * @return false if the email is unknown or already recorded as sent
+   */
+  public boolean markSentByEvidence(UUID eventId, String messageId, Instant acceptedAt) {
+    Map<String, Object> parameters =
+        Map.of(
+            "event",
+            eventId,
+            "message",
+            storableId(messageId),
+            "at",
+            acceptedAt.atOffset(ZoneOffset.UTC));
+    return !statements
+        .query(ResultSql.MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getString(1))
+        .isEmpty();
+  }
+
+  /** Closes the emails of erased customers without sending them. */
+  public void markErased(List<Erased> results) {
+    UUID[] events = results.stream().map(each -> each.email().eventId()).toArray(UUID[]::new);
+    statements.update(ResultSql.MARK_ERASED, Map.of("events", events));
+    metrics.finished();
+  }
+
+  /** Releases the claims, and makes the emails due again after their delays. */
+  public void retryLater(List<Retry> results) {
+    release(
+        results.stream()
+            .map(each -> row(each.email(), each.failures(), each.delay(), each.attempt()))
+            .toList());
+  }
+
+  /** Releases the claims, and moves the emails from the inbox to the dead letters. */
+  public void deadLetter(List<Failed> results) {
+    release(results.stream().map(each -> row(each.email(), 0, null, each.attempt())).toList());
+  }
+
+  private void release(List<ReleaseRow> rows) {
+    statements
+        .query(
+            ResultSql.RELEASE,
+            Map.of("results", Rows.of(rows)),
+            (row, _) -> Cause.valueOf(row.getString("cause")))
+        .forEach(cause -> metrics.deadLettered(cause, 1));
+    metrics.finished();
+  }
+
+  private static ReleaseRow row(
+      ClaimedEmail email, int failures, @Nullable Duration delay, @Nullable FailedAttempt attempt) {
+    return new ReleaseRow(
+        email.eventId(),
+        email.claim(),
+        email.unknown() == null ? null : email.unknown().since(),
+        failures,
+        delay,
+        attempt == null
+            ? null
+            : new FailedAttempt(
+                attempt.cause(),
+                storable(attempt.detail()),
+                attempt.provider(),
+                attempt.providerStatus(),
+                attempt.outcomeUnknown()));
+  }
+
+  private static String storableId(String messageId) {
+    return storable(messageId.substring(0, Math.min(messageId.length(), MAX_MESSAGE_ID)));
+  }
+
+  private static String storable(String text) {
+    return UNSTORABLE.matcher(text).replaceAll("?");
+  }
+}

@@ -1,0 +1,143 @@
+package id.kabar.notification.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.OrderPosition;
+import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.ErasedPayload;
+import id.kabar.notification.settings.NotificationSettings;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Turns an event into the emails to enqueue: the customer's, and the shop's copy if configured. */
+@Component
+public class NewEmails {
+
+  private final EmailKinds kinds;
+  private final CorrectedOrders orders;
+  private final Duration ledgerRetention;
+  private final Clock clock;
+
+  NewEmails(EmailKinds kinds, CorrectedOrders orders, NotificationSettings settings, Clock clock) {
+    this.kinds = kinds;
+    this.orders = orders;
+    this.ledgerRetention = settings.ledger().retention();
+    this.clock = clock;
+  }
+
+  /**
+   * Reads a record.
+   *
+   * @throws UnreadableRecord if it holds no valid event
+   */
+  public List<NewEmail> of(ConsumerRecord<byte[], byte @Nullable []> record) {
+    Envelope event =
+        kinds.read(StoredHeaders.text(record.headers(), StoredHeaders.TYPE), record.value());
+    followErasure(event);
+    return withCopy(email(event, record.key(), record.headers(), Origin.of(record)));
+  }
+
+  /**
+   * Returns the emails of an event that was not read from Kafka. Call it outside a transaction,
+   * because it may record an erasure.
+   */
+  public List<NewEmail> of(Envelope event, Headers headers, @Nullable Origin origin) {
+    followErasure(event);
+    return withCopy(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
+  }
+
+  /** Returns an operator's resend, which has no copy and waits for no missing event. */
+  public NewEmail resend(Envelope event) {
+    var position = new OrderPosition(StoredEvent.of(event.data()).sequence(), null, null);
+    return new NewEmail(
+        withoutErasedData(event),
+        key(event),
+        typed(new RecordHeaders(), StoredHeaders.TYPE, event),
+        null,
+        clock.instant(),
+        position);
+  }
+
+  /** An erased order that is lost in a restore and reported again has a new id. */
+  private void followErasure(Envelope event) {
+    orders.refreshIfStale();
+    UUID previous = StoredEvent.of(event.data()).uuid("previousEventId");
+    if (orders.isErased(null, event.eventId()) || orders.isErased(null, previous)) {
+      orders.addErased(List.of(event.orderId()));
+    }
+  }
+
+  private NewEmail email(
+      Envelope event, byte @Nullable [] key, Headers headers, @Nullable Origin origin) {
+    StoredEvent fields = StoredEvent.of(event.data());
+    Instant occurredAt = StoredEvent.parseTime(StoredHeaders.text(headers, "ce_time"));
+    if (occurredAt == null) {
+      occurredAt = origin == null ? clock.instant() : origin.at();
+    }
+    var position = new OrderPosition(fields.sequence(), predecessor(event, fields), null);
+    return new NewEmail(withoutErasedData(event), key, headers, origin, occurredAt, position);
+  }
+
+  private Envelope withoutErasedData(Envelope event) {
+    return orders.isErased(event.orderId(), event.eventId())
+        ? new Envelope(
+            event.eventId(), event.orderId(), event.type(), ErasedPayload.of(event.data()))
+        : event;
+  }
+
+  /**
+   * An event older than the ledger's retention has been pruned, so there is no point in waiting.
+   */
+  private @Nullable UUID predecessor(Envelope event, StoredEvent fields) {
+    Instant at = fields.time("previousEventAt");
+    if (fields.sequence() == 1
+        || (at != null && at.plus(ledgerRetention).isBefore(clock.instant()))) {
+      return null;
+    }
+    return Objects.requireNonNullElse(fields.uuid("previousEventId"), event.orderId());
+  }
+
+  private List<NewEmail> withCopy(NewEmail original) {
+    Envelope copy = kinds.shopCopy(original.envelope()).orElse(null);
+    if (copy == null) {
+      return List.of(original);
+    }
+    var position =
+        new OrderPosition(original.position().sequence(), null, original.envelope().eventId());
+    Headers headers = typed(original.headers(), StoredHeaders.COPY_TYPE, copy);
+    return List.of(
+        original,
+        new NewEmail(
+            copy,
+            original.recordKey(),
+            headers,
+            original.origin(),
+            original.occurredAt(),
+            position));
+  }
+
+  private static Headers typed(Headers headers, String name, Envelope event) {
+    return new RecordHeaders(headers)
+        .remove(StoredHeaders.TYPE)
+        .add(name, event.type().getBytes(UTF_8));
+  }
+
+  private static byte[] key(Envelope event) {
+    return event.orderId().toString().getBytes(UTF_8);
+  }
+}

@@ -1,0 +1,158 @@
+package id.kabar.notification.kafka;
+
+import id.kabar.notification.deadletter.DeadLetters;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.inbox.Batch;
+import id.kabar.notification.sending.Sender;
+import id.kabar.notification.store.DatabaseErrors;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.listener.AbstractConsumerSeekAware;
+import org.springframework.stereotype.Component;
+
+/**
+ * Moves each poll's events into the inbox before their offsets are committed, so a slow provider
+ * never blocks a partition (K-4). If the database is unavailable, the poll is retried.
+ */
+@Component
+class OrderEventListener extends AbstractConsumerSeekAware {
+
+  static final String PAYMENTS = "order-paid";
+  static final String OTHER_EVENTS = "order-events";
+
+  private static final Logger log = LoggerFactory.getLogger(OrderEventListener.class);
+  private static final ThreadLocal<PollPacing> PACING = ThreadLocal.withInitial(PollPacing::new);
+
+  private final Sender sender;
+  private final NewEmails emails;
+  private final DeadLetters deadLetters;
+  private final ObservationRegistry observations;
+  private final Set<String> rewinding = ConcurrentHashMap.newKeySet();
+  private final Map<String, Long> batchStarts = new ConcurrentHashMap<>();
+
+  OrderEventListener(
+      Sender sender,
+      NewEmails emails,
+      DeadLetters deadLetters,
+      ObservationRegistry observations,
+      MeterRegistry meters) {
+    this.sender = sender;
+    this.emails = emails;
+    this.deadLetters = deadLetters;
+    this.observations = observations;
+    TimeGauge.builder(
+            "notification.in_hand",
+            this,
+            TimeUnit.NANOSECONDS,
+            it ->
+                it.batchStarts.values().stream()
+                    .mapToLong(start -> System.nanoTime() - start)
+                    .max()
+                    .orElse(0))
+        .description("How long the current poll has been waiting to be stored in the inbox")
+        .register(meters);
+  }
+
+  @KafkaListener(
+      id = PAYMENTS,
+      clientIdPrefix = "notification-service-order-paid",
+      topics = "${notification.topics.order-paid:order.paid}",
+      groupId = "${notification.listener.group:notification-service}",
+      concurrency = "${notification.listener.concurrency:1}",
+      batch = "true")
+  void onPayments(List<ConsumerRecord<byte[], byte @Nullable []>> records) {
+    consume(PAYMENTS, records);
+  }
+
+  /** In a group of its own, so that a missing permission for this topic does not stop receipts. */
+  @KafkaListener(
+      id = OTHER_EVENTS,
+      clientIdPrefix = "notification-service-order-events",
+      topics = "${notification.topics.order-events:order.events}",
+      groupId = "${notification.listener.group:notification-service}-events",
+      concurrency = "${notification.listener.concurrency:1}",
+      batch = "true")
+  void onOtherEvents(List<ConsumerRecord<byte[], byte @Nullable []>> records) {
+    consume(OTHER_EVENTS, records);
+  }
+
+  private void consume(String listener, List<ConsumerRecord<byte[], byte @Nullable []>> records) {
+    long start = System.nanoTime();
+    batchStarts.put(listener, start);
+    try {
+      Observation.createNotStarted(
+              "spring.kafka.listener", observations) // Spring observes no batches
+          .lowCardinalityKeyValue("spring.kafka.listener.id", listener)
+          .observe(() -> enqueue(records));
+      batchStarts.remove(listener);
+    } catch (DataAccessException e) {
+      log.warn(
+          "Failed to store {} events; retrying: {}", records.size(), DatabaseErrors.describe(e));
+      throw e;
+    }
+    LockSupport.parkNanos(
+        PACING.get().pauseAfter(records.size(), start, System.nanoTime()).toNanos());
+  }
+
+  private void enqueue(List<ConsumerRecord<byte[], byte @Nullable []>> records) {
+    List<NewEmail> batch = new ArrayList<>(records.size());
+    for (ConsumerRecord<byte[], byte @Nullable []> record : records) {
+      try {
+        batch.addAll(emails.of(record));
+      } catch (UnreadableRecord e) {
+        deadLetters.addUnreadable(record, e.reason());
+      }
+    }
+    if (!batch.isEmpty()) {
+      sender.take(new Batch(batch));
+    }
+  }
+
+  /**
+   * Reads a recreated topic from the beginning, including partitions that are assigned later.
+   * Kafka's client would continue at the old topic's offsets.
+   */
+  void startRewinding(String topic) {
+    rewinding.add(topic);
+    getCallbacksAndTopics()
+        .forEach((callback, partitions) -> rewind(callback, partitions, Set.of(topic)));
+  }
+
+  void stopRewinding(String topic) {
+    rewinding.remove(topic);
+  }
+
+  @Override
+  public void onPartitionsAssigned(
+      Map<TopicPartition, Long> assignments, ConsumerSeekCallback callback) {
+    super.onPartitionsAssigned(assignments, callback);
+    rewind(callback, assignments.keySet(), rewinding);
+  }
+
+  private static void rewind(
+      ConsumerSeekCallback callback, Collection<TopicPartition> partitions, Set<String> topics) {
+    for (TopicPartition partition : List.copyOf(partitions)) {
+      if (topics.contains(partition.topic())) {
+        callback.seekToBeginning(partition.topic(), partition.partition());
+      }
+    }
+  }
+}

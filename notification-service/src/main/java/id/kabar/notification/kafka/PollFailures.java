@@ -1,0 +1,115 @@
+package id.kabar.notification.kafka;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.kafka.event.ConsumerRetryAuthEvent;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.stereotype.Component;
+
+/** Tracks the listeners whose polls keep failing, and logs each of them once a minute. */
+@Component
+class PollFailures {
+
+  private static final Logger log = LoggerFactory.getLogger(PollFailures.class);
+
+  /** A rebalance can cause one or two failures. */
+  private static final int PERSISTENT = 3;
+
+  /** Longer than the 10 seconds between two attempts to authenticate. */
+  private static final Duration RECOVERED_AFTER = Duration.ofSeconds(25);
+
+  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+
+  /** Failures of one listener that followed each other closely. */
+  private record Series(long failures, String description, Instant latest, Instant logged) {}
+
+  private final Clock clock;
+  private final Map<String, Series> byListener = new HashMap<>();
+
+  PollFailures(Clock clock) {
+    this.clock = clock;
+  }
+
+  void add(String listener, Exception failure) {
+    add(listener, describe(failure), failure);
+  }
+
+  /** The container logs and retries these itself, without calling the error handler. */
+  @EventListener
+  void onAccessDenied(ConsumerRetryAuthEvent event) {
+    add(
+        event.getContainer(MessageListenerContainer.class).getListenerId(),
+        switch (event.getReason()) {
+          case AUTHENTICATION ->
+              "Authentication with Kafka failed. Check the service's credentials and certificates.";
+          case AUTHORIZATION ->
+              "Kafka denied access. Grant Read on the listener's topic and group; `kabar doctor` names what is missing.";
+        },
+        null);
+  }
+
+  private synchronized void add(String listener, String description, @Nullable Exception failure) {
+    forgetRecovered();
+    Instant now = clock.instant();
+    Series before = byListener.get(listener);
+    long failures = before == null ? 1 : before.failures() + 1;
+    Instant logged = now;
+    if (before == null) {
+      log.warn("Listener {} failed to poll Kafka; retrying: {}", listener, description, failure);
+    } else if (hasPassed(LOG_INTERVAL, before.logged())) {
+      log.error("Listener {} failed to poll Kafka {} times: {}", listener, failures, description);
+    } else {
+      logged = before.logged();
+    }
+    byListener.put(listener, new Series(failures, description, now, logged));
+  }
+
+  /** Returns the cause and the fix for each listener that keeps failing. */
+  synchronized Map<String, String> persistent() {
+    forgetRecovered();
+    Map<String, String> failing = new TreeMap<>();
+    byListener.forEach(
+        (listener, series) -> {
+          if (series.failures() >= PERSISTENT) {
+            failing.put(listener, series.description());
+          }
+        });
+    return failing;
+  }
+
+  private void forgetRecovered() {
+    byListener.values().removeIf(series -> hasPassed(RECOVERED_AFTER, series.latest()));
+  }
+
+  /** Also true if the clock was set back by that much. */
+  private boolean hasPassed(Duration duration, Instant since) {
+    return Duration.between(since, clock.instant()).abs().compareTo(duration) >= 0;
+  }
+
+  private static String describe(Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      // Snappy is not on the compile class path.
+      if (cause instanceof LinkageError || cause.getClass().getSimpleName().equals("SnappyError")) {
+        return "Cannot load the native library for the topic's compression. It is unpacked to "
+            + System.getProperty("java.io.tmpdir")
+            + ", which must be writable and not mounted noexec. Change the mount, or select another"
+            + " folder with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER, and restart the service."
+            + " Cause: "
+            + cause.toString().lines().findFirst().orElseThrow();
+      }
+    }
+    Throwable root = NestedExceptionUtils.getRootCause(failure);
+    return "If this persists, correct the cause and restart the service. Cause: "
+        + failure
+        + (root == null ? "" : "; " + root);
+  }
+}

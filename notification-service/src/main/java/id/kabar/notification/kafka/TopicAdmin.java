@@ -1,0 +1,105 @@
+package id.kabar.notification.kafka;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.kafka.core.KafkaAdmin;
+import org.springframework.stereotype.Component;
+
+/** Blocking calls of Kafka's admin API. Every failure is a {@link KafkaException}. */
+@Component
+class TopicAdmin implements DisposableBean {
+
+  private static final int TIMEOUT_MILLIS = 5_000;
+
+  /** Stands for unlimited retention. */
+  private static final Duration FOREVER = Duration.ofDays(100 * 365L);
+
+  private final Admin admin;
+
+  TopicAdmin(KafkaAdmin kafka) {
+    Map<String, Object> connection = new HashMap<>(kafka.getConfigurationProperties());
+    connection.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    connection.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    this.admin = Admin.create(connection);
+  }
+
+  Optional<TopicDescription> find(String topic) {
+    try {
+      return await(admin.describeTopics(List.of(topic)).allTopicNames()).values().stream()
+          .findFirst();
+    } catch (UnknownTopicOrPartitionException e) {
+      return Optional.empty();
+    }
+  }
+
+  void create(NewTopic topic) {
+    await(admin.createTopics(List.of(topic)).all());
+  }
+
+  Duration retention(String name) {
+    var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+    String millis =
+        await(admin.describeConfigs(List.of(topic)).all())
+            .values()
+            .iterator()
+            .next()
+            .get(TopicConfig.RETENTION_MS_CONFIG)
+            .value();
+    Duration retention = Duration.ofMillis(Long.parseLong(millis));
+    return retention.isNegative() || retention.compareTo(FOREVER) > 0 ? FOREVER : retention;
+  }
+
+  Map<TopicPartition, @Nullable OffsetAndMetadata> committed(String group) {
+    return await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+  }
+
+  Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    await(
+            admin
+                .listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, _ -> which)))
+                .all())
+        .forEach((partition, found) -> offsets.put(partition, found.offset()));
+    return offsets;
+  }
+
+  private static <T> T await(KafkaFuture<T> response) {
+    try {
+      return response.get(2L * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof KafkaException known ? known : new KafkaException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new KafkaException(e);
+    } catch (InterruptedException e) {
+      throw new InterruptException(e); // restores the interrupt flag
+    }
+  }
+
+  @Override
+  public void destroy() {
+    admin.close(Duration.ofSeconds(1));
+  }
+}

@@ -1,0 +1,230 @@
+package id.kabar.notification.orderservice;
+
+import static java.util.function.Predicate.not;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * The orders whose address was corrected or erased, and whose events may therefore have one that
+ * must not be used. An order is listed with its own id and those of its events.
+ *
+ * <p>The list is requested from order-service and does not travel through Kafka, where it would
+ * queue behind the very events that it corrects. It only grows, and is the union of
+ * order-service's, the stored one and the one in memory, so it survives a restore of either
+ * database. Sending depends on the request only if the stored list may have lost entries.
+ */
+@Component
+public class CorrectedOrders {
+
+  /** Bounds the requests under load, and how late a correction takes effect. */
+  private static final Duration MAX_AGE = Duration.ofMillis(200);
+
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
+
+  /** Short, because a request is made while emails are claimed. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** Small enough for the timeout. */
+  private static final int PAGE_SIZE = 500;
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Page(
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> orderIds,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> eventIds,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedOrderIds,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedEventIds,
+      Instant next,
+      @Nullable Boolean more) {}
+
+  private enum Received {
+    NOTHING,
+    PART,
+    ALL
+  }
+
+  private final OrderServiceClient client;
+  private final CorrectedOrderTable table;
+  private final Set<UUID> corrected = ConcurrentHashMap.newKeySet();
+  private final Set<UUID> erased = ConcurrentHashMap.newKeySet();
+
+  /** Fair, so that a sender waits for one page and not for the whole list. */
+  private final ReentrantLock updating = new ReentrantLock(true);
+
+  private volatile long refreshAt = System.nanoTime();
+  private volatile boolean current;
+  private long requestAt = System.nanoTime();
+  private Instant since = Instant.EPOCH;
+  private CorrectedOrderTable.@Nullable State merged;
+
+  public CorrectedOrders(OrderServiceClient client, JdbcClient jdbc) {
+    this.client = client;
+    this.table = new CorrectedOrderTable(jdbc);
+  }
+
+  /** Returns whether the address was corrected, according to the latest refresh. */
+  public boolean isCorrected(UUID order, UUID event) {
+    return corrected.contains(order) || corrected.contains(event);
+  }
+
+  /** Returns whether the customer was erased, according to the latest refresh. */
+  public boolean isErased(@Nullable UUID order, @Nullable UUID event) {
+    return (order != null && erased.contains(order)) || (event != null && erased.contains(event));
+  }
+
+  /** Records corrections, so that they take effect at once and survive a restart. */
+  public void add(List<UUID> orders) {
+    locked(() -> store(orders, false));
+  }
+
+  /** Records erasures permanently. */
+  public void addErased(Collection<UUID> ids) {
+    locked(() -> store(ids, true));
+  }
+
+  /**
+   * Refreshes the list before an email is sent.
+   *
+   * @throws OrderLookupFailed if the list may lack entries
+   */
+  public void requireCurrent() {
+    try {
+      if (!refreshIfStale()) {
+        throw new OrderLookupFailed(
+            "the database was restarted or restored, and emails wait for the list of corrected and erased orders: "
+                + client.failure().orElse("order-service has not returned it yet"),
+            false);
+      }
+    } catch (DataAccessException e) {
+      throw new OrderLookupFailed("the list of corrected and erased orders is unavailable", false);
+    }
+  }
+
+  /**
+   * Refreshes the list, by at most one page, unless that was just done. Call it outside a
+   * transaction.
+   *
+   * @return false if a restore may have removed entries, and order-service has not returned its
+   *     whole list since
+   */
+  public boolean refreshIfStale() {
+    if (isDue(refreshAt)) {
+      locked(
+          () -> {
+            if (isDue(refreshAt)) { // concurrent emails share one request
+              update(isDue(requestAt));
+            }
+          });
+    }
+    return current;
+  }
+
+  /** Refreshes the list however recent it is, up to the last page. */
+  public void refresh() {
+    Received received;
+    do {
+      updating.lock();
+      try {
+        received = update(true);
+      } finally {
+        updating.unlock();
+      }
+    } while (received == Received.PART);
+  }
+
+  private Received update(boolean mayRequest) {
+    CorrectedOrderTable.State state = table.state();
+    if (merged == null || !state.continues(merged)) {
+      mergeWithTable();
+    } else if (state.revision() > merged.revision()) {
+      readFrom(merged.revision() + 1);
+    }
+    merged = state;
+    Received received = mayRequest && client.isConfigured() ? request() : Received.NOTHING;
+    if (received == Received.ALL && !state.isComplete()) {
+      table.markComplete(state);
+    }
+    current = received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries();
+    refreshAt = System.nanoTime() + MAX_AGE.toNanos();
+    return received;
+  }
+
+  /** Reads the whole table, and writes back what a restore has removed. */
+  private void mergeWithTable() {
+    Set<UUID> storedErased = new HashSet<>(table.idsFrom(0, true));
+    Set<UUID> stored = new HashSet<>(table.idsFrom(0, false));
+    erased.addAll(storedErased);
+    corrected.addAll(stored);
+    corrected.removeAll(erased);
+    table.add(erased.stream().filter(not(storedErased::contains)).toList(), true);
+    table.add(corrected.stream().filter(not(stored::contains)).toList(), false);
+  }
+
+  /** Reads what other instances have added. */
+  private void readFrom(long revision) {
+    corrected.addAll(table.idsFrom(revision, false));
+    erased.addAll(table.idsFrom(revision, true));
+  }
+
+  /** Requests the next page. The client logs a failure. */
+  private Received request() {
+    try {
+      Page page =
+          client.get(
+              Page.class,
+              TIMEOUT,
+              "/corrected-orders?since={since}&limit={limit}",
+              since,
+              PAGE_SIZE);
+      store(concat(page.erasedOrderIds(), page.erasedEventIds()), true);
+      store(concat(page.orderIds(), page.eventIds()), false);
+      since = page.next();
+      return Boolean.TRUE.equals(page.more()) ? Received.PART : Received.ALL;
+    } catch (OrderServiceException e) {
+      requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
+      return e.status() == 404 ? Received.ALL : Received.NOTHING; // version 0.2.0 keeps no list
+    }
+  }
+
+  private void store(Collection<UUID> ids, boolean erasure) {
+    Set<UUID> known = erasure ? erased : corrected;
+    List<UUID> added =
+        ids.stream().filter(id -> !known.contains(id) && !erased.contains(id)).toList();
+    if (!added.isEmpty()) {
+      table.add(added, erasure);
+      known.addAll(added);
+    }
+  }
+
+  private void locked(Runnable action) {
+    updating.lock();
+    try {
+      action.run();
+    } finally {
+      updating.unlock();
+    }
+  }
+
+  private static boolean isDue(long nanoTime) {
+    return System.nanoTime() - nanoTime >= 0;
+  }
+
+  private static List<UUID> concat(List<UUID> first, List<UUID> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

@@ -1,0 +1,20 @@
+package id.kabar.notification.orderservice;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of an order that this service uses. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Order(
+    UUID id,
+    String customerEmail,
+    long totalAmount,
+    String currency,
+    @Nullable String customerLocale,
+    @Nullable String customerName,
+    String status,
+    Instant createdAt,
+    @Nullable Instant paidAt,
+    @Nullable String orderNumber) {}

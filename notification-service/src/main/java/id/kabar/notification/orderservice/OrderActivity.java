@@ -1,0 +1,35 @@
+package id.kabar.notification.orderservice;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What order-service has recorded about an order. Version 0.2.0 returns only the events. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record OrderActivity(
+    List<OrderEvent> events,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Correction> corrections,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RejectedReport> rejectedReports) {
+
+  public static final OrderActivity NONE = new OrderActivity(List.of(), List.of(), List.of());
+
+  /** {@link Instant#MIN} if the address was never corrected. */
+  public Instant lastCorrectedAt() {
+    return corrections.isEmpty() ? Instant.MIN : corrections.getLast().correctedAt();
+  }
+
+  /**
+   * A correction of the order's address.
+   *
+   * @param caller the subject of the token that requested it
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Correction(
+      Instant correctedAt,
+      @Nullable String caller,
+      @Nullable String requestedBy,
+      @Nullable String reason) {}
+}

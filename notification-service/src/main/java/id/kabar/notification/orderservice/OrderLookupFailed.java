@@ -1,0 +1,17 @@
+package id.kabar.notification.orderservice;
+
+/** order-service did not return the requested data. */
+public final class OrderLookupFailed extends RuntimeException {
+
+  private final boolean permanent;
+
+  OrderLookupFailed(String message, boolean permanent) {
+    super(message);
+    this.permanent = permanent;
+  }
+
+  /** Whether a retry would fail too. */
+  public boolean isPermanent() {
+    return permanent;
+  }
+}

@@ -1,0 +1,173 @@
+package id.kabar.notification.orderservice;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import id.kabar.notification.operator.Problems;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads orders, their events and their customers from order-service, and corrects addresses. */
+@Component
+public class OrderService {
+
+  /** Replaces the address of an erased customer, who gets no email. */
+  public static final String ERASED = "erased@kabar.invalid";
+
+  /** Replaces the address in an event whose personal fields must be fetched. */
+  public static final String WITHHELD = "ask-order-service@kabar.invalid";
+
+  /** Short, because a request is made while an email is claimed. */
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final OrderServiceClient client;
+
+  OrderService(OrderServiceClient client) {
+    this.client = client;
+  }
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Orders(List<Order> orders) {}
+
+  /**
+   * Returns the fields that an event omits when {@code orders.events.addresses} is false.
+   *
+   * @param number finds the order if it was lost in a failover and reported again, with a new id
+   */
+  public ObjectNode personalFields(UUID order, @Nullable String number, UUID event) {
+    try {
+      return personalFields(order, event);
+    } catch (OrderLookupFailed e) {
+      if (!e.isPermanent()) {
+        throw e;
+      }
+      return Optional.ofNullable(number)
+          .flatMap(it -> reportedAgain(it, event))
+          .map(newId -> personalFields(newId, event))
+          .orElseThrow(
+              () ->
+                  new OrderLookupFailed(
+                      "order-service has no such order; if it was lost in a failover or restore, the shop must report it again",
+                      true));
+    }
+  }
+
+  private Optional<UUID> reportedAgain(String number, UUID event) {
+    return get(Orders.class, SEND_TIMEOUT, "/orders?orderNumber={number}", number).orders().stream()
+        .filter(each -> number.equals(each.orderNumber()))
+        .map(Order::id)
+        .filter(order -> hasEvent(order, event))
+        .findFirst();
+  }
+
+  /** The number alone could be that of another installation's order. */
+  private boolean hasEvent(UUID order, UUID event) {
+    return get(OrderActivity.class, SEND_TIMEOUT, "/orders/{order}/events", order).events().stream()
+        .anyMatch(each -> event.equals(each.eventId()));
+  }
+
+  private ObjectNode personalFields(UUID order, UUID event) {
+    return get(ObjectNode.class, SEND_TIMEOUT, "/orders/{order}/customer?eventId=" + event, order);
+  }
+
+  /** Returns the complete events of an order, oldest first. */
+  public List<OrderEvent> events(UUID order) {
+    return activity(order).events();
+  }
+
+  public OrderActivity activity(UUID order) {
+    return get(OrderActivity.class, TIMEOUT, "/orders/{order}/events", order);
+  }
+
+  /** Returns the open rejected reports of an order number, or all of them. */
+  public RejectedReports rejectedReports(@Nullable String orderNumber) {
+    try {
+      return orderNumber == null
+          ? client.get(RejectedReports.class, TIMEOUT, "/rejected-reports")
+          : client.get(
+              RejectedReports.class,
+              TIMEOUT,
+              "/rejected-reports?orderNumber={number}",
+              orderNumber);
+    } catch (OrderServiceException e) {
+      if (e.status() == 404) { // version 0.2.0 keeps none
+        return new RejectedReports(0, List.of());
+      }
+      throw lookupFailed(e);
+    }
+  }
+
+  /** Changes the order's address on behalf of an operator. Repeating the call changes nothing. */
+  public void correctAddress(UUID order, String address, String operator, String reason) {
+    var correction = Map.of("customerEmail", address, "requestedBy", operator, "reason", reason);
+    try {
+      client.post(correction, TIMEOUT, "/orders/{order}/corrections", order);
+    } catch (OrderServiceException e) {
+      throw switch (e.status()) {
+        case 400 -> Problems.badRequest("to: must be one plain address, such as ani@example.com");
+        case 403 ->
+            new OrderLookupFailed(
+                "order-service returned HTTP 403; to correct addresses, grant notification-service's token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
+                false);
+        case 404 ->
+            new OrderLookupFailed("order-service has no such order, or is older than 0.3.0", true);
+        case 409 ->
+            Problems.of(
+                HttpStatus.CONFLICT,
+                "customer-erased",
+                "The customer was erased, so the address cannot be corrected.");
+        default -> lookupFailed(e);
+      };
+    }
+  }
+
+  /** Returns the order with the shop's own number, if there is one. */
+  public List<Order> ordersByNumber(String number) {
+    // 0.1.0 ignores the parameter and lists all orders.
+    return search(
+            "orderNumber", number, "orderNumber: must be an order number, such as INV/2026/0042")
+        .stream()
+        .filter(order -> number.equals(order.orderNumber()))
+        .toList();
+  }
+
+  public Order order(UUID order) {
+    return get(Order.class, TIMEOUT, "/orders/{order}", order);
+  }
+
+  /** The latest orders of a mailbox. */
+  public List<Order> ordersOf(String address) {
+    return search(
+        "customerEmail", address, "customer: must be an email address, such as ani@example.com");
+  }
+
+  /** The operator typed the value, so HTTP 400 means a mistake in it, not an outage. */
+  private List<Order> search(String parameter, String value, String ifRejected) {
+    try {
+      return client.get(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value).orders();
+    } catch (OrderServiceException e) {
+      throw e.status() == 400 ? Problems.badRequest(ifRejected) : lookupFailed(e);
+    }
+  }
+
+  private <T> T get(Class<T> type, Duration timeout, String path, Object variable) {
+    try {
+      return client.get(type, timeout, path, variable);
+    } catch (OrderServiceException e) {
+      throw lookupFailed(e);
+    }
+  }
+
+  private static OrderLookupFailed lookupFailed(OrderServiceException e) {
+    return e.status() == 404
+        ? new OrderLookupFailed("order-service has no such order", true)
+        : new OrderLookupFailed(e.getMessage(), false);
+  }
+}

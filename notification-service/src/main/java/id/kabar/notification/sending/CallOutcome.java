@@ -1,0 +1,14 @@
+package id.kabar.notification.sending;
+
+/** How the last call of an attempt ended. */
+sealed interface CallOutcome {
+
+  record Accepted(String messageId) implements CallOutcome {}
+
+  record NotAccepted(Assessment failure) implements CallOutcome {}
+
+  /** The provider's adapter threw an exception that it should have reported as a failure. */
+  record AdapterError(RuntimeException exception, boolean mayBeSent) implements CallOutcome {}
+
+  record NotCalled() implements CallOutcome {}
+}

@@ -1,0 +1,129 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.inbox.Expiry;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.store.DatabaseErrors;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
+
+/** The one thread that writes results, claims due emails, and expires those past the hold. */
+@Component
+class SendLoop implements SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(SendLoop.class);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
+  private static final Duration MIN_STOP_TIMEOUT = Duration.ofSeconds(8);
+
+  private final Sender sender;
+  private final Dispatcher dispatcher;
+  private final SendingState sending;
+  private final Routes routes;
+  private final Expiry expiry;
+  private final EmailProviders providers;
+  private final SenderHealth health;
+  private @Nullable Thread thread;
+  private long polledAt = System.nanoTime() - POLL_INTERVAL.toNanos();
+
+  SendLoop(
+      Sender sender,
+      Dispatcher dispatcher,
+      SendingState sending,
+      Routes routes,
+      Expiry expiry,
+      EmailProviders providers,
+      SenderHealth health) {
+    this.sender = sender;
+    this.dispatcher = dispatcher;
+    this.sending = sending;
+    this.routes = routes;
+    this.expiry = expiry;
+    this.providers = providers;
+    this.health = health;
+  }
+
+  private void run() {
+    try {
+      while (isRunning() || !dispatcher.isIdle()) {
+        runOnce();
+      }
+    } catch (InterruptedException e) {
+      log.warn("Stopped before all results were recorded; the remaining claims will expire");
+    }
+  }
+
+  private void runOnce() throws InterruptedException {
+    try {
+      dispatcher.writeResults();
+      boolean foundWork = isRunning() && claim();
+      health.onSuccess();
+      if (!foundWork && (isRunning() || !dispatcher.isIdle())) {
+        dispatcher.awaitWork(POLL_INTERVAL);
+      }
+    } catch (RuntimeException e) {
+      health.onFailure(e);
+      if (e instanceof DataAccessException || e instanceof TransactionException) {
+        log.warn(
+            "Failed to claim emails or record results; retrying: {}", DatabaseErrors.describe(e));
+      } else {
+        log.error("Unexpected error in the send loop; retrying", e);
+      }
+      Thread.sleep(FAILURE_PAUSE);
+    }
+  }
+
+  private boolean claim() {
+    if (Durations.since(polledAt).compareTo(POLL_INTERVAL) >= 0) {
+      polledAt = System.nanoTime();
+      sender.poll();
+    }
+    return sender.claimDue() || expire();
+  }
+
+  private boolean expire() {
+    return routes.isGivingUp()
+        && sending.status().mode() == SendingMode.SUSPENDED
+        && expiry.deadLetterWaiting();
+  }
+
+  @Override
+  public void start() {
+    dispatcher.setRunning(true);
+    thread = Thread.ofPlatform().daemon().name("inbox").start(this::run);
+  }
+
+  /** Waits for the calls in flight and their results. */
+  @Override
+  public void stop() {
+    dispatcher.setRunning(false);
+    Duration timeout =
+        providers.all().stream()
+            .map(provider -> provider.maxCallTime().plusSeconds(1))
+            .reduce(MIN_STOP_TIMEOUT, Durations::max);
+    try {
+      if (thread != null && !thread.join(timeout)) {
+        thread.interrupt();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return dispatcher.isRunning();
+  }
+
+  /** Starts before the Kafka listeners and stops after them. */
+  @Override
+  public int getPhase() {
+    return 0;
+  }
+}

@@ -1,7 +1,0 @@
-package id.kabar.notification.store;
-
-/** The outcome of a claim, which {@link Results} records. */
-public sealed interface Result permits Sent, Erased, Retry, Failed {
-
-  ClaimedEmail email();
-}

@@ -1,9 +1,0 @@
-package id.kabar.notification.store;
-
-/**
- * The provider accepted the email.
- *
- * @param at by {@link System#nanoTime()}
- */
-public record Sent(ClaimedEmail email, String provider, String messageId, long at)
-    implements Result {}

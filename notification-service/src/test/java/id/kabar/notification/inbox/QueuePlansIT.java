@@ -1,0 +1,158 @@
+package id.kabar.notification.inbox;
+
+import static id.kabar.notification.store.GivenStore.failure;
+import static id.kabar.notification.store.GivenStore.upTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.GivenStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** A burst after a quiet period: plans made for empty tables must stay cheap on full ones. */
+@Tag("slow")
+class QueuePlansIT {
+
+  private static final int BATCH = 20;
+
+  /** A scan of the smaller inbox alone reads over 1,300 buffers. */
+  private static final int MAX_BUFFERS_PER_EMAIL = 60;
+
+  private static final String BUFFERS =
+      """
+      select sum(pg_stat_get_xact_blocks_fetched(oid)) from pg_class
+      where relnamespace = 'public'::regnamespace
+      """;
+
+  @AutoClose private final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
+  private final Map<String, Long> buffers = new TreeMap<>();
+
+  @ParameterizedTest
+  @ValueSource(ints = {20_000, 200_000})
+  void statementsReadFewBuffersWithStatisticsOfEmptyTables(int rows) {
+    for (String table : List.of("inbox", "processed_event", "dead_letter", "attempt")) {
+      store.run("alter table " + table + " set (autovacuum_enabled = off)");
+      store.run("vacuum analyze " + table);
+    }
+    for (int poll = 0; poll < 12; poll++) { // enough for the driver and the server to cache plans
+      runEachStatement(List.of());
+    }
+    fill(rows);
+
+    runEachStatement(Stream.generate(GivenStore::receipt).limit(BATCH).toList());
+
+    long pages = Long.parseLong(store.texts("select pg_relation_size('inbox') / 8192").getFirst());
+    assertThat(buffers.remove("backlog")).isBetween(1L, pages);
+    assertThat(buffers.remove("expiry")).isBetween(1L, 500L * MAX_BUFFERS_PER_EMAIL);
+    assertThat(buffers.remove("search for an untried email")).isBetween(1L, 400L * 5);
+    // This claim also postpones the refunds that lie between the receipts.
+    assertThat(buffers.remove("claim")).isBetween(1L, 2L * BATCH * MAX_BUFFERS_PER_EMAIL);
+    assertThat(buffers)
+        .allSatisfy(
+            (name, read) ->
+                assertThat(read).as(name).isBetween(1L, (long) BATCH * MAX_BUFFERS_PER_EMAIL));
+    assertThat(
+            store.texts(
+                "select custom_plans from pg_prepared_statements where statement ~ 'with (fresh|due|result)'"))
+        .hasSize(5)
+        .containsOnly("0");
+  }
+
+  @Test
+  void timeoutAppliesToTheStatementAndNotToTheConnection() {
+    assertThat(
+            store.statements.query(
+                "show statement_timeout", Map.of(), (row, _) -> row.getString(1)))
+        .containsExactly("10s");
+    assertThat(store.texts("show statement_timeout")).containsExactly("0");
+  }
+
+  /** Orders with a receipt and a refund each, so that the ordering rules run too. */
+  private void fill(int rows) {
+    store.run(
+        """
+        insert into inbox (event_id, order_id, since, due_at, type, sequence, follows, payload, headers)
+        select lpad(n::text, 32, '0')::uuid, lpad((n / 2)::text, 32, '0')::uuid, now(), now(), 'type', 1 + n % 2,
+               case when n % 2 = 1 then lpad((n - 1)::text, 32, '0')::uuid end, repeat('x', 400)::bytea, '[]'
+        from generate_series(0, ? - 1) n
+        """,
+        rows);
+    store.run(
+        """
+        with ledger as (
+            insert into processed_event (event_id, order_id, state, attempts, type, last_failed_at)
+            select gen_random_uuid(), gen_random_uuid(), 'UNSENT', 1, 'type', now() from generate_series(1, 20000)
+            returning event_id, order_id
+        )
+        insert into dead_letter
+            (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at, headers)
+        select event_id, event_id, order_id, 'REJECTED', repeat('x', 400), 'OPEN', 1, now(), now(), '[]' from ledger
+        """);
+  }
+
+  private void runEachStatement(List<NewEmail> arrivals) {
+    List<ClaimedEmail> first = new ArrayList<>();
+    List<ClaimedEmail> second = new ArrayList<>();
+    measure(
+        "enqueue",
+        () -> first.addAll(store.inbox.enqueue(new Batch(arrivals), upTo(BATCH)).claimed()));
+    measure("claim", () -> second.addAll(store.claims.claim(upTo(BATCH))));
+    assertThat(first).hasSameSizeAs(second).hasSameSizeAs(arrivals);
+    measure("markMayBeSent", () -> first.forEach(each -> store.claims.markMayBeSent(each, "smtp")));
+    measure(
+        "deadLetter",
+        () ->
+            store.results.deadLetter(
+                first.stream().map(each -> new Failed(each, failure(Cause.REJECTED))).toList()));
+    measure(
+        "retryLater",
+        () ->
+            store.results.retryLater(
+                second.stream()
+                    .map(each -> new Retry(each, failure(Cause.REJECTED), 1, Duration.ZERO))
+                    .toList()));
+    measure(
+        "markSent",
+        () ->
+            store.results.markSent(
+                second.stream()
+                    .map(each -> new Sent(each, "smtp", "message", System.nanoTime()))
+                    .toList()));
+    store.run(
+        "update inbox set due_at = now() - interval '1 hour' where follows = any(?)",
+        (Object) second.stream().map(ClaimedEmail::eventId).toArray(UUID[]::new));
+    measure(
+        "claim of refunds",
+        () -> assertThat(store.claims.claim(upTo(BATCH))).hasSameSizeAs(arrivals));
+    store.run("update provider set shut_until = now(), untried_probe_at = now()");
+    measure(
+        "search for an untried email",
+        () -> store.statements.query(ClaimSql.UNTRIED_DUE_AT, Map.of("window", 200), (_, _) -> 1));
+    store.run("update provider set shut_until = null");
+    measure("expiry", store.expiry::deadLetterWaiting);
+    measure("backlog", store.inbox::backlog);
+  }
+
+  private void measure(String name, Runnable statement) {
+    new TransactionTemplate(new DataSourceTransactionManager(store.connection))
+        .executeWithoutResult(
+            _ -> {
+              long before = store.jdbc.sql(BUFFERS).query(Long.class).single();
+              statement.run();
+              buffers.put(name, store.jdbc.sql(BUFFERS).query(Long.class).single() - before);
+            });
+  }
+}

@@ -1,0 +1,241 @@
+package id.kabar.notification.inbox;
+
+import static id.kabar.notification.store.GivenStore.id;
+import static id.kabar.notification.store.GivenStore.receipt;
+import static id.kabar.notification.store.GivenStore.refundAfter;
+import static id.kabar.notification.store.GivenStore.shopCopyOf;
+import static id.kabar.notification.store.GivenStore.upTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.GivenStore;
+import id.kabar.testservers.Database;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The transitions of one email, including those that race or follow a crash. */
+class TransitionsIT {
+
+  private static final Database DATABASE = GivenStore.migratedDatabase();
+
+  @AutoClose private final GivenStore store = new GivenStore(DATABASE);
+  private final NewEmail email = receipt();
+
+  @BeforeEach
+  void oneEmailIsWaiting() {
+    store.empty();
+    store.enqueue(email);
+  }
+
+  @Test
+  void onlyOneOfManyContendersTakesOverAnExpiredClaim() throws Exception {
+    store.claims.markMayBeSent(store.claimOnly(email), "smtp");
+    store.expireClaims();
+    int contenders = 16;
+    var start = new CyclicBarrier(contenders);
+    Callable<List<ClaimedEmail>> contender =
+        () -> {
+          try (var instance = new GivenStore(DATABASE)) {
+            instance.inbox.backlog(); // connects
+            start.await(2, TimeUnit.MINUTES);
+            return instance.claims.claim(upTo(1));
+          }
+        };
+
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertThat(
+              threads.invokeAll(Collections.nCopies(contenders, contender)).stream()
+                  .flatMap(each -> each.resultNow().stream()))
+          .singleElement()
+          .extracting(won -> won.unknown().count(), won -> won.unknown().provider())
+          .containsExactly(1, "smtp");
+    }
+    assertThat(store.texts("select cause from attempt")).containsExactly("OUTCOME_UNKNOWN");
+  }
+
+  @Test
+  void crashBeforeTheHandoverLeavesNoUnknownOutcome() {
+    ClaimedEmail stale = store.claimOnly(email);
+    assertThat(store.claim()).isEmpty();
+    store.expireClaims();
+
+    assertThat(store.claimOnly(email).unknown()).isNull();
+    assertThat(store.claims.markMayBeSent(stale, "smtp")).isFalse();
+    store.deadLetter(stale, Cause.REJECTED);
+    assertThat(store.texts("select cause from attempt union all select cause from dead_letter"))
+        .isEmpty();
+  }
+
+  @Test
+  void definiteFailureTakesBackOnlyItsOwnUnknownOutcome() {
+    List<Integer> counts = new ArrayList<>();
+    for (Cause cause :
+        List.of(
+            Cause.REJECTED,
+            Cause.OUTCOME_UNKNOWN,
+            Cause.REJECTED,
+            Cause.OUTCOME_UNKNOWN,
+            Cause.REJECTED)) {
+      ClaimedEmail claimed = store.claimOnly(email);
+      counts.add(claimed.unknown() == null ? 0 : claimed.unknown().count());
+      store.claims.markMayBeSent(claimed, "smtp");
+      store.retry(claimed, cause);
+    }
+    assertThat(counts).containsExactly(0, 0, 1, 1, 2);
+  }
+
+  @Test
+  void inDoubtANewEmailProbesAheadOfAnyNumberOfFailedOnes() {
+    store.enqueue(Stream.generate(GivenStore::receipt).limit(250).toArray(NewEmail[]::new));
+    store.results.retryLater(
+        store.claims.claim(upTo(251)).stream()
+            .map(each -> new Retry(each, GivenStore.failure(Cause.REJECTED), 0, Duration.ZERO))
+            .toList());
+    store.run(
+        "update provider set shut_until = now() + interval '5 minutes', untried_probe_at = now()");
+    assertThat(store.claims.claimUntriedProbe(upTo(1))).as("a failed email").isEmpty();
+
+    NewEmail next = receipt();
+    store.enqueue(next);
+    store.enqueue(receipt());
+    store.run("update provider set manual = 'PAUSED'");
+    assertThat(store.claims.claimUntriedProbe(upTo(1))).as("during a pause").isEmpty();
+    store.run("update provider set manual = 'AUTOMATIC'");
+
+    assertThat(store.claims.claimUntriedProbe(upTo(1)))
+        .singleElement()
+        .extracting(ClaimedEmail::eventId, ClaimedEmail::probe)
+        .containsExactly(id(next), true);
+    assertThat(store.claims.claimUntriedProbe(upTo(1))).as("a second probe").isEmpty();
+  }
+
+  @Test
+  void probesPreferUntriedEmailsAndThenRotate() {
+    store.retry(store.claimOnly(email), Cause.PROVIDER_UNAVAILABLE);
+    NewEmail untried = receipt();
+    store.enqueue(untried);
+
+    for (NewEmail expected : List.of(untried, email, untried)) {
+      store.run("update provider set shut_until = now() - interval '1 s'");
+      assertThat(store.claim()).isEmpty();
+      var request = new ClaimRequest(1, Duration.ofMinutes(5), null);
+      ClaimedEmail probe = store.claims.claimProbe(request).getFirst();
+      assertThat(probe.eventId()).isEqualTo(id(expected));
+      assertThat(store.claims.claimProbe(request)).as("a second probe").isEmpty();
+      store.retry(probe, Cause.PROVIDER_UNAVAILABLE);
+    }
+  }
+
+  @Test
+  void fallbackSkipsEmailsThatAnotherProviderMayHave() {
+    store.retry(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
+    NewEmail unsent = receipt();
+    store.enqueue(unsent);
+
+    assertThat(store.claims.claimForFallback(upTo(1), "ses"))
+        .extracting(ClaimedEmail::eventId)
+        .containsExactly(id(unsent));
+  }
+
+  @Test
+  void evidenceBeforeTheSendReturnsSurvivesALateFailure() {
+    ClaimedEmail claimed = store.claimOnly(email);
+    store.claims.markMayBeSent(claimed, "ses");
+
+    assertThat(store.results.markSentByEvidence(id(email), "m", Instant.now())).isTrue();
+    store.deadLetter(claimed, Cause.OUTCOME_UNKNOWN);
+
+    assertThat(store.texts("select state || ' ' || provider from processed_event"))
+        .containsExactly("SENT ses");
+    assertThat(store.texts("select event_id from inbox union all select event_id from dead_letter"))
+        .isEmpty();
+    assertThat(store.results.markSentByEvidence(id(email), "m", Instant.now())).isFalse();
+  }
+
+  @Test
+  void discardRevokesAClaimAndOutlastsRedelivery() {
+    ClaimedEmail claimed = store.claimOnly(email);
+    assertThat(store.waiting.list(10)).extracting(WaitingEmail::eventId).containsExactly(id(email));
+
+    assertThat(store.waiting.discard(id(email), "operator", "test order"))
+        .isEqualTo(DiscardOutcome.DISCARDED);
+
+    assertThat(store.claims.markMayBeSent(claimed, "smtp")).isFalse();
+    assertThat(store.enqueue(email)).isZero();
+    assertThat(store.waiting.discard(id(email), "operator", "again"))
+        .isEqualTo(DiscardOutcome.NOT_WAITING);
+  }
+
+  @Test
+  void emailThatAProviderIsReceivingCannotBeDiscarded() {
+    store.claims.markMayBeSent(store.claimOnly(email), "smtp");
+
+    assertThat(store.waiting.discard(id(email), "operator", "late"))
+        .isEqualTo(DiscardOutcome.IN_FLIGHT);
+  }
+
+  @Test
+  void storesRepliesWithCharactersThatPostgresRejects() {
+    var reply = new FailedAttempt(Cause.REJECTED, "550 \0 \ud83d", "smtp", 550, false);
+
+    store.results.deadLetter(List.of(new Failed(store.claimOnly(email), reply)));
+
+    assertThat(store.texts("select detail from dead_letter")).containsExactly("550 ? ?");
+  }
+
+  @Test
+  void erasedEmailIsNotEnqueuedAgainAndIsPrunedLater() {
+    store.results.markErased(List.of(new Erased(store.claimOnly(email))));
+    assertThat(store.enqueue(email)).isZero();
+    assertThat(store.pruning.pruneLedger(Duration.ZERO)).isZero();
+
+    store.run("update processed_event set closed_at = closed_at - interval '46 days'");
+
+    assertThat(store.pruning.pruneLedger(Duration.ZERO)).isOne();
+  }
+
+  @Test
+  void removesTheAddressThirtyDaysAfterADeadLetterIsClosed() {
+    store.waiting.discard(id(email), "operator", "test order");
+    store.run(
+        "update dead_letter set dead_letter_offset = 0, settled_at = now() - interval '29 days'");
+    store.pruning.pruneDeadLetters();
+    assertThat(DATABASE.columnsWith("ani@example.com")).isNotEmpty();
+
+    store.run("update dead_letter set settled_at = now() - interval '31 days'");
+    store.pruning.pruneDeadLetters();
+
+    assertThat(DATABASE.columnsWith("ani@example.com")).isEmpty();
+    assertThat(store.texts("select state from dead_letter")).containsExactly("DISCARDED");
+  }
+
+  @Test
+  void previousVersionCanClaimOnlyTheCustomersReceipts() {
+    NewEmail other = receipt();
+    store.enqueue(other, shopCopyOf(other), refundAfter(other));
+
+    List<String> claimed =
+        store.texts(
+            """
+            insert into processed_event (event_id, order_id, state, owner, claim_expires_at, attempts, unknown_since)
+            select event_id, order_id, 'SENDING', '0.1.0', now(), 1, now() from inbox
+            returning event_id
+            """);
+
+    assertThat(claimed).map(UUID::fromString).containsExactlyInAnyOrder(id(email), id(other));
+  }
+}

@@ -1,0 +1,71 @@
+package id.kabar.notification.ledger;
+
+import static id.kabar.notification.store.GivenStore.id;
+import static id.kabar.notification.store.GivenStore.receipt;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.GivenStore;
+import java.time.Instant;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a claim means after a database has lost data. */
+class RestoredClaimsIT {
+
+  @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
+
+  private final NewEmail email = receipt();
+
+  @BeforeEach
+  void enqueue() {
+    store.empty();
+    store.run("update ledger_checkpoint set lost_until = null");
+    store.enqueue(email);
+  }
+
+  @Test
+  void claimFromBeforeARestoreCanNeitherSendNorClearTheDoubt() {
+    ClaimedEmail stale = store.claimOnly(email);
+
+    detectRestore();
+
+    assertThat(store.claims.markMayBeSent(stale, "smtp")).isFalse();
+    store.retry(stale, Cause.PROVIDER_UNAVAILABLE);
+    assertThat(store.claimOnly(email).unknown()).isNotNull();
+  }
+
+  @Test
+  void callThatWasInFlightInTheBackupCountsAsAnAttempt() {
+    store.claims.markMayBeSent(store.claimOnly(email), "smtp");
+
+    detectRestore();
+    store.expireClaims();
+
+    assertThat(store.claimOnly(email).unknown().count()).isOne();
+  }
+
+  @Test
+  void ledgerTakesTheIdOfAnOrderThatWasReportedAgain() {
+    store.deadLetter(store.claimOnly(email), Cause.UNEXPECTED);
+    UUID order = UUID.randomUUID();
+    var event = new Envelope(id(email), order, email.envelope().type(), email.envelope().data());
+
+    store.enqueue(
+        new NewEmail(event, null, email.headers(), null, Instant.now(), email.position()));
+    store.markSent(store.claimOnly(email));
+
+    assertThat(store.texts("select order_id from processed_event"))
+        .containsExactly(order.toString());
+  }
+
+  private static void detectRestore() {
+    store.run("update ledger_checkpoint set lost_until = now() + interval '1 minute'");
+    store.possiblySent.markAllUnsent(Instant.EPOCH);
+  }
+}

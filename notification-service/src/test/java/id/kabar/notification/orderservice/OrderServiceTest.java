@@ -1,0 +1,150 @@
+package id.kabar.notification.orderservice;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.any;
+import static com.github.tomakehurst.wiremock.client.WireMock.anyRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okForContentType;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.unauthorized;
+import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.tomakehurst.wiremock.WireMockServer;
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.GivenContent;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.provider.Email;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Emails of events that omit their personal fields. */
+class OrderServiceTest {
+
+  private static final UUID ORDER = UUID.randomUUID();
+
+  private static final UUID EVENT = UUID.randomUUID();
+  private static final GivenContent CONTENT =
+      new GivenContent("kinds.refund.copy-to", "books@example.com");
+
+  @TempDir Path folder;
+  private final WireMockServer orderService = new WireMockServer(wireMockConfig().dynamicPort());
+
+  @BeforeEach
+  void startOrderService() {
+    orderService.start();
+    orderService.stubFor(any(anyUrl()).willReturn(unauthorized()));
+    orderService.stubFor(
+        get("/orders/" + ORDER + "/customer?eventId=" + EVENT)
+            .withHeader("Authorization", equalTo("Bearer good"))
+            .willReturn(
+                okJson(
+                    """
+                {"customerEmail": "ani@example.com", "customerName": "Ani", "reason": "Too small",
+                 "items": [{"name": "Sarong", "quantity": 1, "unitAmount": 500}]}
+                """)));
+  }
+
+  @AfterEach
+  void stopOrderService() {
+    orderService.stop();
+  }
+
+  @Test
+  void fetchesThePersonalFields() throws IOException {
+    Email email = composer("good").compose(event("receipt", OrderService.WITHHELD)).orElseThrow();
+
+    assertThat(email.to()).isEqualTo("ani@example.com");
+    assertThat(email.text()).contains("Dear Ani", "Sarong");
+  }
+
+  @Test
+  void copyAndResendFetchTheFieldsOfTheOriginalEvent() throws IOException {
+    Envelope refund = event("refund", OrderService.WITHHELD);
+    EmailComposer composer = composer("good");
+
+    Email copy = CONTENT.kinds.shopCopy(refund).flatMap(composer::compose).orElseThrow();
+    Email resent =
+        composer.compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null)).orElseThrow();
+
+    assertThat(copy.to()).isEqualTo("books@example.com");
+    assertThat(resent.text()).contains("Too small");
+    assertThat(copy.text()).isEqualTo("Copy of an email to ani@example.com\n\n" + resent.text());
+  }
+
+  @Test
+  void makesNoRequestForACompleteOrErasedEvent() throws IOException {
+    EmailComposer composer = composer("good");
+
+    assertThat(composer.compose(event("receipt", "budi@example.com"))).isPresent();
+    assertThat(composer.compose(event("receipt", OrderService.ERASED))).isEmpty();
+    orderService.verify(0, anyRequestedFor(anyUrl()));
+  }
+
+  @Test
+  void failsWithTheCauseIfTheFieldsAreUnavailable() {
+    Envelope event = event("receipt", OrderService.WITHHELD);
+
+    assertThatThrownBy(() -> composer("bad").compose(event))
+        .isInstanceOf(OrderLookupFailed.class)
+        .hasMessageContaining("HTTP 401");
+    assertThatThrownBy(() -> composer(Map.of()).compose(event))
+        .hasMessageContaining("notification.orders.url");
+  }
+
+  @Test
+  void keepsDecimalsAsWritten() {
+    String fields = "{\"data\":{\"total\":15000000.00}}";
+    orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
+
+    assertThat(orders().personalFields(ORDER, null, EVENT)).hasToString(fields);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "application/json, '', is empty",
+    "text/html, <p>private</p>, is not JSON",
+    "application/json, private, contains invalid JSON",
+    "application/json, '[\"private\"]', has unexpected content"
+  })
+  void describesAnUnreadableResponseWithoutQuotingIt(String type, String body, String cause) {
+    orderService.stubFor(get(anyUrl()).willReturn(okForContentType(type, body)));
+
+    assertThatThrownBy(() -> orders().order(ORDER))
+        .hasMessageContaining(cause)
+        .hasMessageNotContaining("private");
+  }
+
+  private OrderService orders() {
+    return new OrderService(GivenClient.with(Map.of("orders.url", orderService.baseUrl())));
+  }
+
+  private EmailComposer composer(String token) throws IOException {
+    Path file = Files.write(folder.resolve("token"), List.of(token));
+    return composer(
+        Map.of("orders.url", orderService.baseUrl(), "orders.token-file", file.toString()));
+  }
+
+  private static EmailComposer composer(Map<String, String> settings) {
+    return CONTENT.composer(new OrderService(GivenClient.with(settings)));
+  }
+
+  private static Envelope event(String kind, String address) {
+    return CONTENT.event(
+        kind,
+        "{'eventId': '%s', 'orderId': '%s', 'customerEmail': '%s', 'totalAmount': 500}"
+            .formatted(EVENT, ORDER, address));
+  }
+}

@@ -1,0 +1,150 @@
+package id.kabar.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.Failed;
+import id.kabar.notification.inbox.Result;
+import id.kabar.notification.inbox.Retry;
+import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.store.Cause;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.github.resilience4j.retry.RetryConfig;
+import io.github.resilience4j.retry.RetryRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.mock.env.MockEnvironment;
+
+/** When an email counts as "may be sent" with a provider that has no idempotency keys. */
+class DeliveryTest {
+
+  private final Claims claims = mock();
+  private final EmailComposer composer = mock();
+  private final EmailProviders providers = mock();
+  private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
+  private final SendingState sending =
+      new SendingState(mock(), breakers, GivenSettings.notification());
+  private final AtomicInteger calls = new AtomicInteger();
+  private final EmailProvider accepting = (_, _) -> "id-" + calls.incrementAndGet();
+
+  @BeforeEach
+  void everythingWorks() {
+    when(composer.compose(any()))
+        .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
+    when(claims.markMayBeSent(any(), any())).thenReturn(true);
+    when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
+  }
+
+  @Test
+  void claimRecordsMayBeSentOnlyWithIdempotencyKeys() {
+    assertThat(routes("http", accepting).markedAtClaim()).isEqualTo("http@default");
+    assertThat(routes("http", accepting).primary().limit()).isEqualTo(64);
+    assertThat(routes("ses", accepting).markedAtClaim()).isNull();
+    assertThat(routes("ses", accepting).primary().limit()).isEqualTo(10);
+  }
+
+  @Test
+  void sendsNothingUnlessMayBeSentWasRecorded() {
+    when(claims.markMayBeSent(any(), any()))
+        .thenReturn(false)
+        .thenThrow(new DataAccessResourceFailureException("down"))
+        .thenReturn(true);
+    assertThat(((Retry) deliver(accepting)).attempt()).isNull();
+    assertThat(((Retry) deliver(accepting)).attempt()).isNull();
+    assertThat(((Sent) deliver(accepting)).messageId()).isEqualTo("id-1");
+  }
+
+  @Test
+  void startsNoCallThatCouldOutlastTheClaim() {
+    when(providers.claimLifetime()).thenReturn(Duration.ofSeconds(61));
+    assertThat(deliver(accepting)).isInstanceOf(Retry.class);
+    assertThat(calls).hasValue(0);
+  }
+
+  @Test
+  void renderErrorIsNoUnknownOutcome() {
+    when(composer.compose(any())).thenThrow(new IllegalStateException("broken template"));
+    assertThat(((Retry) deliver(accepting)).attempt().outcomeUnknown()).isFalse();
+    verify(claims, never()).markMayBeSent(any(), any());
+  }
+
+  @Test
+  void adapterErrorAfterTheHandoverIsAnUnknownOutcome() {
+    Result result =
+        deliver(
+            (_, _) -> {
+              calls.incrementAndGet();
+              throw new IllegalStateException("unparsable response");
+            });
+    assertThat(((Failed) result).attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+    assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  void reply421IsRetriedAndIsNoUnknownOutcome() {
+    Result result =
+        deliver(
+            (_, _) -> {
+              calls.incrementAndGet();
+              throw new EmailNotSent(FailureReport.smtp(Stage.END_OF_DATA, 421, "Closing"));
+            });
+    assertThat(((Retry) result).attempt().outcomeUnknown()).isFalse();
+    assertThat(calls).hasValue(3);
+  }
+
+  private Routes routes(String name, EmailProvider provider) {
+    when(providers.primary()).thenReturn(GivenEmails.provider(name, provider));
+    return new Routes(
+        providers,
+        sending,
+        breakers,
+        GivenSettings.notification(),
+        new MockEnvironment(),
+        Clock.systemUTC());
+  }
+
+  private Result deliver(EmailProvider provider) {
+    Routes routes = routes("ses", provider);
+    var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
+    EmailCalls.emailRetry().customize(retry);
+    var emailCalls =
+        new EmailCalls(
+            routes,
+            new Handovers(claims, routes),
+            mock(),
+            RetryRegistry.of(retry.build()),
+            providers);
+    var policy =
+        new RetryPolicy(
+            GivenSettings.notification(), GivenSettings.email(), new UnknownOutcomeSettings(8));
+    return new Delivery(
+            composer,
+            emailCalls,
+            policy,
+            sending,
+            providers,
+            ObservationRegistry.NOOP,
+            new SimpleMeterRegistry())
+        .deliver(GivenEmails.claimed(0, null), routes.primary());
+  }
+}

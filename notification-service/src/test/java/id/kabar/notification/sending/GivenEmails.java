@@ -1,0 +1,34 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.UnknownAttempts;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.SelectedProvider;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.UUID;
+
+/** Claimed emails and providers for unit tests. */
+final class GivenEmails {
+
+  private GivenEmails() {}
+
+  static ClaimedEmail claimed(int failures, UnknownAttempts unknown) {
+    var envelope = new Envelope(UUID.randomUUID(), UUID.randomUUID(), "any", new byte[0]);
+    return new ClaimedEmail(
+        envelope, "claim", Map.of(), failures, unknown, false, false, System.nanoTime());
+  }
+
+  static UnknownAttempts unknown(String provider, int count, Duration ago) {
+    return new UnknownAttempts(OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, provider);
+  }
+
+  /** Only the one named {@code http} supports idempotency keys. */
+  static SelectedProvider provider(String name, EmailProvider provider) {
+    return new SelectedProvider(
+        name, provider, Duration.ofMinutes(1), Duration.ofHours(name.equals("http") ? 24 : 0));
+  }
+}

@@ -1,0 +1,53 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.Batch;
+import id.kabar.notification.inbox.ClaimRequest;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.Result;
+import id.kabar.notification.provider.EmailProviders;
+import java.util.List;
+import org.springframework.beans.factory.BeanFactory;
+
+/** The steps of the send loop, which a test takes one at a time on its own thread. */
+public final class GivenSending {
+
+  private static final int LIMIT = 100;
+
+  private final BeanFactory service;
+
+  public GivenSending(BeanFactory service) {
+    this.service = service;
+  }
+
+  /** Enqueues emails, and returns those that the same statement has claimed. */
+  public List<ClaimedEmail> enqueue(List<NewEmail> emails, boolean claim) {
+    return service
+        .getBean(Inbox.class)
+        .enqueue(new Batch(emails), request(claim ? LIMIT : 0))
+        .claimed();
+  }
+
+  public List<ClaimedEmail> claim() {
+    service.getBean(SendingState.class).refresh();
+    return service.getBean(Claims.class).claim(request(LIMIT));
+  }
+
+  public void send(ClaimedEmail email) {
+    service.getBean(SendingState.class).refresh();
+    Result result =
+        service.getBean(Delivery.class).deliver(email, service.getBean(Routes.class).choose(email));
+    if (!service.getBean(ResultWriter.class).writeNow(result)) {
+      throw new IllegalStateException("Failed to record " + result);
+    }
+  }
+
+  private ClaimRequest request(int limit) {
+    return new ClaimRequest(
+        limit,
+        service.getBean(EmailProviders.class).claimLifetime(),
+        service.getBean(Routes.class).markedAtClaim());
+  }
+}
