@@ -35,8 +35,8 @@ class FallbackIT extends SeveralInstances {
             "email.resend.url=" + resend.baseUrl(),
             "email.resend.api-key=re_test",
             "email.fallback-provider=http",
-            "email.deadline=30s",
-            "notification.outage.hold=forever",
+            "email.timeout=30s",
+            "notification.outage.dead-letter-after=forever",
             "notification.listener.backoff=200ms",
             "resilience4j.circuitbreaker.instances.email.wait-duration-in-open-state=500ms");
   }

@@ -8,12 +8,12 @@ import org.springframework.test.context.TestPropertySource;
 @TestPropertySource(
     properties = {
       "notification.listener.backoff=200ms",
-      "notification.listener.redeliveries=1",
-      "notification.listener.progress-bound=3s",
+      "notification.listener.max-retries=1",
+      "notification.listener.stall-timeout=3s",
       "notification.redrive.enabled=true",
-      "notification.redrive.rounds=2",
-      "notification.redrive.pause=200ms",
-      "notification.redrive.look-every=200ms",
+      "notification.redrive.max-attempts=2",
+      "notification.redrive.backoff=200ms",
+      "notification.redrive.poll-interval=200ms",
       "spring.datasource.hikari.connection-timeout=1000",
       "resilience4j.circuitbreaker.instances.email.sliding-window-size=20",
       "resilience4j.circuitbreaker.instances.email.minimum-number-of-calls=10",

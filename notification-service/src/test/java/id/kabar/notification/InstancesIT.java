@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class InstancesIT extends SeveralInstances {
 
   /** Calls that may take so long leave an email little time to wait for its turn. */
-  private static final String[] SETTINGS = {"email.rate-limit=40", "email.deadline=4s"};
+  private static final String[] SETTINGS = {"email.rate-limit=40", "email.timeout=4s"};
 
   private ServiceClient one;
   private ServiceClient other;

@@ -29,7 +29,7 @@ import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 /** Read this first: an event that Kafka delivers twice causes one email. */
-@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "email.deadline=10s")
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "email.timeout=10s")
 @Testcontainers(disabledWithoutDocker = true)
 @DisabledIfSystemProperty(named = "kabar.test-servers", matches = "embedded")
 @DirtiesContext

@@ -28,7 +28,7 @@ class PgBouncerIT extends SeveralInstances {
               "spring.datasource.url=" + bouncer.database().jdbcUrl(),
               "notification.orders.url=" + feed.url(),
               "notification.reconciliation.interval=100ms",
-              "email.deadline=30s", // a busy machine must not cause a second call
+              "email.timeout=30s", // a busy machine must not cause a second call
               "notification.ledger.claim-lifetime=2m");
       try {
         List<UUID> events = pay(40);

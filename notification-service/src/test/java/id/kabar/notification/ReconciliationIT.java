@@ -54,9 +54,9 @@ class ReconciliationIT extends SeveralInstances {
       "notification.orders.url=" + feed.url(),
       "notification.reconciliation.interval=100ms",
       "notification.reconciliation.max-clock-skew=0s",
-      "email.remembers-keys=false",
-      "email.repeat-unknown-after=1ms", // must not apply to emails that a restore puts in doubt
-      "email.deadline=30s",
+      "email.idempotency-keys=false",
+      "email.retry-unknown-after=1ms", // must not apply to emails that a restore puts in doubt
+      "email.timeout=30s",
       "notification.ledger.claim-lifetime=2m"
     };
     operator = start(settings);

@@ -58,7 +58,7 @@ abstract class SeveralInstances {
                 "notification.topics.order-paid=" + topic,
                 "notification.topics.dead-letters=" + topic + ".DLT",
                 "notification.listener.group=group-" + topic,
-                "notification.listener.look-every=500ms",
+                "notification.listener.check-interval=500ms",
                 "spring.kafka.consumer.properties.metadata.max.age.ms=500",
                 "notification.dead-letters.group=dead-letters-" + topic,
                 "email.url=" + PROVIDER.url())

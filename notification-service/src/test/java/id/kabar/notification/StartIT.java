@@ -19,7 +19,7 @@ class StartIT extends SeveralInstances {
     ServiceClient instance;
     TestKafka.shared().stop();
     try {
-      instance = start("notification.listener.progress-bound=1s");
+      instance = start("notification.listener.stall-timeout=1s");
       assertThat(instance.call("GET", "/actuator/health/liveness", null).status()).isEqualTo(200);
       assertReady(instance);
       eventually().until(() -> stuck(instance), "NaN"::equals); // nobody can tell

@@ -16,8 +16,8 @@ class StopIT extends SeveralInstances {
   void aSlowCallComesToItsEnd() {
     TestKafka.shared().createTopic(topic, 1); // as outbox-relay does
     start(
-        "email.remembers-keys=false",
-        "email.deadline=16s",
+        "email.idempotency-keys=false",
+        "email.timeout=16s",
         "notification.ledger.claim-lifetime=55s");
     PROVIDER.acceptsAfter(Duration.ofSeconds(13));
     UUID event = pay(1).getFirst();

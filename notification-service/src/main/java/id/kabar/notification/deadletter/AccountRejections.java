@@ -45,7 +45,7 @@ class AccountRejections {
     this.settings = settings.redrive();
   }
 
-  @Scheduled(fixedDelayString = "${notification.redrive.look-every:2s}")
+  @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
   void requeue() {
     SendingStatus status = sending.status();
     if (status.rejection() == null || !settings.enabled()) {

@@ -139,7 +139,7 @@ class DeadLetterCopies {
     List<TopicCopy> copies = publish(letters);
     store.markCopied(copies);
     if (copies.size() < letters.size()) {
-      restUntil = System.nanoTime() + settings.deadLetters().pause().toNanos();
+      restUntil = System.nanoTime() + settings.deadLetters().publishBackoff().toNanos();
     }
     return letters.size() == BATCH;
   }

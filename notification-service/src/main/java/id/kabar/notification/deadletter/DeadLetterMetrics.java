@@ -42,7 +42,7 @@ class DeadLetterMetrics {
         .register(meters);
   }
 
-  @Scheduled(fixedDelayString = "${notification.dead-letters.sample-every:15s}")
+  @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")
   void sample() {
     try {
       store.resolveSent();

@@ -26,9 +26,9 @@ public class DeadLetterQueries {
     this.rules =
         Map.of(
             "maxReplays", settings.deadLetters().maxReplays(),
-            "rounds", redrive.enabled() ? redrive.rounds() : 0,
-            "pause", redrive.pause().toString(),
-            "maxPause", redrive.longestPause().toString(),
+            "rounds", redrive.enabled() ? redrive.maxAttempts() : 0,
+            "pause", redrive.backoff().toString(),
+            "maxPause", redrive.maxBackoff().toString(),
             "keyWindows", KeyWindows.of(providers));
   }
 

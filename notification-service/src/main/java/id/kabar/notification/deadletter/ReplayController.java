@@ -93,7 +93,7 @@ class ReplayController {
     if (request.state() != null && request.state() != DeadLetter.State.OPEN) {
       throw Problems.badRequest("state: only OPEN dead letters can be replayed or discarded");
     }
-    int largest = settings.deadLetters().largestReplay();
+    int largest = settings.deadLetters().maxBulkSize();
     int most = request.limit() == null ? largest : request.limit();
     Problems.within("limit", most, largest);
     if (request.ids() != null) {

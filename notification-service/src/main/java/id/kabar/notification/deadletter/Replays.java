@@ -166,7 +166,7 @@ class Replays {
   }
 
   /** Retries the dead letters of an outage once it is over, and supplies a probe until then. */
-  @Scheduled(fixedDelayString = "${notification.redrive.look-every:2s}")
+  @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
   @Transactional
   public void redrive() {
     SendingMode now = routes.effectiveMode();

@@ -79,7 +79,7 @@ public class Claims {
             "maxWait",
             ordering.maxWait().toString(),
             "redrives",
-            settings.redrive().enabled() ? settings.redrive().rounds() : 0);
+            settings.redrive().enabled() ? settings.redrive().maxAttempts() : 0);
   }
 
   /** Claims the emails that have been due longest; none while sending is suspended. */

@@ -60,7 +60,7 @@ class ListenersHealth implements HealthIndicator {
     this.metrics = metrics;
     this.topics = topics;
     this.sending = sending;
-    this.bound = settings.listener().progressBound();
+    this.bound = settings.listener().stallTimeout();
     this.clock = clock;
     Gauge.builder("notification.waiting", () -> waiting == null ? Double.NaN : waiting.emails())
         .description("Emails in the inbox")
@@ -85,7 +85,7 @@ class ListenersHealth implements HealthIndicator {
   }
 
   /** Samples periodically, so that a health request runs no query. */
-  @Scheduled(fixedDelayString = "${notification.listener.look-every:10s}")
+  @Scheduled(fixedDelayString = "${notification.listener.check-interval:10s}")
   void sample() {
     if (sending.status().reason() != null) {
       held = clock.instant();

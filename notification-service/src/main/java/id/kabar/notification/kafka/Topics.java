@@ -43,7 +43,7 @@ public class Topics {
     this.otherEvents = new TopicMonitor(names.orderEvents(), admin, listener);
   }
 
-  @Scheduled(fixedDelayString = "${notification.listener.look-every:10s}")
+  @Scheduled(fixedDelayString = "${notification.listener.check-interval:10s}")
   void poll() {
     check(names.orderPaid(), () -> payments.poll(container(OrderEventListener.PAYMENTS)));
     check(names.deadLetters(), deadLetterTopic::createIfAbsent);

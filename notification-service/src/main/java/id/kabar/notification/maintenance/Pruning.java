@@ -107,8 +107,8 @@ public class Pruning {
   /** Removes first the customer data of closed dead letters, and later the dead letters. */
   public long pruneDeadLetters() {
     return prune(PAYLOADS, settings.addressRetention())
-        + prune(DEAD_LETTERS, settings.settledLetterRetention())
-        + prune(REPLAY_JOBS, settings.settledLetterRetention());
+        + prune(DEAD_LETTERS, settings.closedDeadLetterRetention())
+        + prune(REPLAY_JOBS, settings.closedDeadLetterRetention());
   }
 
   /**

@@ -22,8 +22,8 @@ public class Retention {
   }
 
   @Scheduled(
-      initialDelayString = "${notification.ledger.prune-every:10m}",
-      fixedDelayString = "${notification.ledger.prune-every:10m}")
+      initialDelayString = "${notification.ledger.prune-interval:10m}",
+      fixedDelayString = "${notification.ledger.prune-interval:10m}")
   public void prune() {
     long rows = pruning.pruneDeadLetters();
     try {

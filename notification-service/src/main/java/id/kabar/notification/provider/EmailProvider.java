@@ -46,7 +46,7 @@ public interface EmailProvider {
     return Integer.MAX_VALUE;
   }
 
-  /** When a call is interrupted; empty for {@code email.deadline}. Read once at startup. */
+  /** When a call is interrupted; empty for {@code email.timeout}. Read once at startup. */
   default Optional<Duration> maxCallTime() {
     return Optional.empty();
   }

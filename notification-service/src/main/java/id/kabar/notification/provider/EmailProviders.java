@@ -25,7 +25,8 @@ public class EmailProviders {
   private final Duration claimLifetime;
 
   EmailProviders(ListableBeanFactory beans, EmailSettings email, NotificationSettings settings) {
-    this.primary = select(beans, "email.provider", email.provider(), email.remembersKeys(), email);
+    this.primary =
+        select(beans, "email.provider", email.provider(), email.idempotencyKeys(), email);
     String second = email.fallbackProvider();
     this.fallback =
         second == null || second.isBlank()
@@ -66,8 +67,8 @@ public class EmailProviders {
     return new SelectedProvider(
         name,
         provider,
-        provider.maxCallTime().orElseGet(email::deadline),
-        keys ? email.keyWindow() : Duration.ZERO);
+        provider.maxCallTime().orElseGet(email::timeout),
+        keys ? email.idempotencyKeyTtl() : Duration.ZERO);
   }
 
   public SelectedProvider primary() {

@@ -68,7 +68,7 @@ public final class HttpApi {
       Environment environment) {
     this.timeoutWithoutKeys =
         Binder.get(environment)
-            .bind("email.deadline", Duration.class)
+            .bind("email.timeout", Duration.class)
             .orElseGet(() -> DEFAULT_TIMEOUT_WITHOUT_KEYS);
     this.http =
         http.requestFactory(

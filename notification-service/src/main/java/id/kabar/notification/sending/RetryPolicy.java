@@ -27,13 +27,13 @@ class RetryPolicy {
 
   private final Duration backoff;
   private final int redeliveries;
-  private final @Nullable Duration repeatUnknownAfter;
+  private final @Nullable Duration retryUnknownAfter;
   private final int maxUnknownAttempts;
 
   RetryPolicy(NotificationSettings settings, EmailSettings email, UnknownOutcomeSettings unknown) {
     this.backoff = settings.listener().backoff();
-    this.redeliveries = settings.listener().redeliveries();
-    this.repeatUnknownAfter = email.repeatUnknownAfter();
+    this.redeliveries = settings.listener().maxRetries();
+    this.retryUnknownAfter = email.retryUnknownAfter();
     this.maxUnknownAttempts = unknown.maxUnknownAttempts();
   }
 
@@ -55,9 +55,9 @@ class RetryPolicy {
     } else if (provider.supportsIdempotencyKeys()
         && unknown.ago().plus(claimLifetime).compareTo(provider.keyWindow()) < 0) {
       return Optional.empty();
-    } else if (repeatUnknownAfter != null && unknown.count() == 1) {
+    } else if (retryUnknownAfter != null && unknown.count() == 1) {
       // Not for a count of zero: after a restore, most of those emails have been sent.
-      Duration left = repeatUnknownAfter.minus(unknown.ago());
+      Duration left = retryUnknownAfter.minus(unknown.ago());
       return left.isPositive() ? Optional.of(notTried(email, left)) : Optional.empty();
     } else {
       obstacle =
@@ -149,8 +149,8 @@ class RetryPolicy {
       if (earlier + 1 < maxUnknownAttempts) {
         return retry(email, attempt, spendsAttempt, growingBackoff(earlier));
       }
-    } else if (repeatUnknownAfter != null && email.unknown() == null) {
-      return retry(email, attempt, false, repeatUnknownAfter);
+    } else if (retryUnknownAfter != null && email.unknown() == null) {
+      return retry(email, attempt, false, retryUnknownAfter);
     }
     String detail = attempt.detail() + "; it may have been accepted";
     return new Failed(
@@ -178,7 +178,7 @@ class RetryPolicy {
   Duration maxDelay() {
     return Durations.max(doubled(FIRST_DEFERRAL, redeliveries), ProviderTable.MAX_PAUSE)
         .plus(backoff)
-        .plus(Objects.requireNonNullElse(repeatUnknownAfter, Duration.ZERO));
+        .plus(Objects.requireNonNullElse(retryUnknownAfter, Duration.ZERO));
   }
 
   private Duration growingBackoff(int doublings) {

@@ -33,7 +33,7 @@ public class SendingState extends ProviderState {
     this.table = table;
     this.detector = new FailureDetector(breaker);
     this.pauses = new Pauses(breaker, new Random());
-    this.hold = settings.outage().hold();
+    this.hold = settings.outage().deadLetterAfter();
   }
 
   /** The state as last read, which the send loop does twice a second. */

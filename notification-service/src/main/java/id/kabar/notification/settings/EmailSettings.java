@@ -20,14 +20,14 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param url Base URL of the {@code http} provider.
  * @param from Sender, as {@code address} or {@code Name <address>}.
  * @param connectTimeout Maximum time to connect to the provider.
- * @param deadline Maximum time for one call, including the whole response. If unset, SES, Postmark
+ * @param timeout Maximum time for one call, including the whole response. If unset, SES, Postmark
  *     and SendGrid use 10s; for SMTP see {@code email.smtp.timeout}.
- * @param remembersKeys Whether the provider supports idempotency keys, so that a call with an
+ * @param idempotencyKeys Whether the provider supports idempotency keys, so that a call with an
  *     unknown outcome can be retried safely. If unset, it depends on the provider.
- * @param keyWindow Time for which the provider keeps an idempotency key. After it, a call with an
- *     unknown outcome is not retried.
- * @param repeatUnknownAfter Delay after which an email with an unknown outcome is sent once more,
- *     at the risk of a duplicate. If unset, an operator decides.
+ * @param idempotencyKeyTtl Time for which the provider keeps an idempotency key. After it, a call
+ *     with an unknown outcome is not retried.
+ * @param retryUnknownAfter Delay after which an email with an unknown outcome is sent once more, at
+ *     the risk of a duplicate. If unset, an operator decides.
  * @param rateLimit Maximum calls per second of all instances together, such as 0.5 for 30 per
  *     minute; at least 0.1, or 0 for no limit.
  * @param templates Folder with the shop's templates. If unset, the built-in templates are used.
@@ -41,10 +41,10 @@ public record EmailSettings(
     @DefaultValue("http://localhost:8089") URI url,
     @DefaultValue("no-reply@kabar.id") String from,
     @DefaultValue("2s") Duration connectTimeout,
-    @DefaultValue("3s") Duration deadline,
-    @Nullable Boolean remembersKeys,
-    @DefaultValue("24h") Duration keyWindow,
-    @Nullable Duration repeatUnknownAfter,
+    @DefaultValue("3s") Duration timeout,
+    @Nullable Boolean idempotencyKeys,
+    @DefaultValue("24h") Duration idempotencyKeyTtl,
+    @Nullable Duration retryUnknownAfter,
     @DefaultValue("0") double rateLimit,
     @DefaultValue Webhooks webhooks,
     @Nullable String templates,

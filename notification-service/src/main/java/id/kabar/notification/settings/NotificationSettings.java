@@ -27,10 +27,10 @@ public record NotificationSettings(
   /**
    * Provider outages.
    *
-   * @param hold Time from the start of an outage until waiting emails become dead letters, or
-   *     {@code forever}. They are still sent automatically when the provider recovers.
+   * @param deadLetterAfter Time from the start of an outage until waiting emails become dead
+   *     letters, or {@code forever}. They are still sent automatically when the provider recovers.
    */
-  public record Outage(@DefaultValue("60s") Hold hold) {}
+  public record Outage(@DefaultValue("60s") Hold deadLetterAfter) {}
 
   /** A duration, or {@code forever}. */
   public record Hold(@Nullable Duration atMost) {
@@ -72,20 +72,20 @@ public record NotificationSettings(
    *
    * @param group Kafka consumer group.
    * @param backoff Delay between two attempts at the same email.
-   * @param redeliveries Retries after the first attempt, before the email becomes a dead letter.
-   * @param progressBound Time without progress on due work after which the instance reports that it
+   * @param maxRetries Retries after the first attempt, before the email becomes a dead letter.
+   * @param stallTimeout Time without progress on due work after which the instance reports that it
    *     is not ready.
    * @param concurrency Consumer threads per instance. One thread stores thousands of events per
    *     second.
-   * @param lookEvery Interval between checks of the topics and consumers.
+   * @param checkInterval Interval between checks of the topics and consumers.
    */
   public record Listener(
       @DefaultValue("notification-service") String group,
       @DefaultValue("2s") Duration backoff,
-      @DefaultValue("4") int redeliveries,
-      @DefaultValue("3m") Duration progressBound,
+      @DefaultValue("4") int maxRetries,
+      @DefaultValue("3m") Duration stallTimeout,
       @DefaultValue("1") int concurrency,
-      @DefaultValue("10s") Duration lookEvery) {}
+      @DefaultValue("10s") Duration checkInterval) {}
 
   /**
    * Claims and retention in the database.
@@ -94,59 +94,59 @@ public record NotificationSettings(
    *     extended automatically to cover the provider's timeout.
    * @param retention Time for which a sent event is recorded, to detect duplicates. It must cover
    *     the retention of the event and dead-letter topics together.
-   * @param settledLetterRetention Retention of resolved and discarded dead letters.
+   * @param closedDeadLetterRetention Retention of resolved and discarded dead letters.
    * @param addressRetention Retention of customer data in resolved and discarded dead letters.
    * @param pruneBatch Maximum rows that one statement prunes.
-   * @param pruneEvery Interval between pruning runs.
+   * @param pruneInterval Interval between pruning runs.
    */
   public record Ledger(
       @DefaultValue("15s") Duration claimLifetime,
       @DefaultValue("45d") Duration retention,
-      @DefaultValue("90d") Duration settledLetterRetention,
+      @DefaultValue("90d") Duration closedDeadLetterRetention,
       @DefaultValue("30d") Duration addressRetention,
       @DefaultValue("1000") int pruneBatch,
-      @DefaultValue("10m") Duration pruneEvery) {}
+      @DefaultValue("10m") Duration pruneInterval) {}
 
   /**
    * Dead letters and manual replays.
    *
    * @param publishTimeout Maximum time for Kafka to acknowledge copies of dead letters.
-   * @param pause Delay before a failed copy is published again.
+   * @param publishBackoff Delay before a failed copy is published again.
    * @param maxReplays Replays of one dead letter after which a replay must be forced.
    * @param replaysPerSecond Default rate of a bulk replay, for all instances together.
-   * @param largestReplay Maximum dead letters that one request replays or discards.
+   * @param maxBulkSize Maximum dead letters that one request replays or discards.
    * @param group Kafka consumer group that reads the dead-letter topic.
-   * @param sampleEvery Interval between updates of the dead-letter metrics.
+   * @param sampleInterval Interval between updates of the dead-letter metrics.
    */
   public record DeadLetters(
       @DefaultValue("10s") Duration publishTimeout,
-      @DefaultValue("2s") Duration pause,
+      @DefaultValue("2s") Duration publishBackoff,
       @DefaultValue("5") int maxReplays,
       @DefaultValue("50") int replaysPerSecond,
-      @DefaultValue("10000") int largestReplay,
+      @DefaultValue("10000") int maxBulkSize,
       @DefaultValue("notification-service-dead-letters") String group,
-      @DefaultValue("15s") Duration sampleEvery) {}
+      @DefaultValue("15s") Duration sampleInterval) {}
 
   /**
    * Automatic replay after an outage.
    *
    * @param enabled Whether dead letters caused by an outage are replayed automatically.
    * @param rate Maximum dead letters per second, for all instances together.
-   * @param rounds Automatic replays that may fail while the provider works, before the dead letter
-   *     is left to an operator.
-   * @param pause Delay after the first failed automatic replay. It doubles with each failure.
-   * @param longestPause Maximum delay between automatic replays.
+   * @param maxAttempts Automatic replays that may fail while the provider works, before the dead
+   *     letter is left to an operator.
+   * @param backoff Delay after the first failed automatic replay. It doubles with each failure.
+   * @param maxBackoff Maximum delay between automatic replays.
    * @param batch Maximum dead letters in one automatic replay.
-   * @param lookEvery Interval between polls for dead letters to replay.
+   * @param pollInterval Interval between polls for dead letters to replay.
    */
   public record Redrive(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("500") int rate,
-      @DefaultValue("10") int rounds,
-      @DefaultValue("30s") Duration pause,
-      @DefaultValue("10m") Duration longestPause,
+      @DefaultValue("10") int maxAttempts,
+      @DefaultValue("30s") Duration backoff,
+      @DefaultValue("10m") Duration maxBackoff,
       @DefaultValue("10000") int batch,
-      @DefaultValue("2s") Duration lookEvery) {}
+      @DefaultValue("2s") Duration pollInterval) {}
 
   /**
    * Limits on resending by operators.

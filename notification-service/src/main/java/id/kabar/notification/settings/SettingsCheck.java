@@ -64,14 +64,14 @@ class SettingsCheck {
         "Set a URL that starts with https:// or http://.");
     boolean usesSmtpDefault =
         email.provider().equalsIgnoreCase("smtp")
-            && !explicit.bind("email.deadline", String.class).isBound();
+            && !explicit.bind("email.timeout", String.class).isBound();
     require(
-        usesSmtpDefault || email.connectTimeout().compareTo(email.deadline()) < 0,
+        usesSmtpDefault || email.connectTimeout().compareTo(email.timeout()) < 0,
         "email.connect-timeout",
         email.connectTimeout(),
         "It must be shorter than the "
-            + email.deadline().toMillis()
-            + " ms of a whole call: lower it, or raise email.timeout (email.deadline).");
+            + email.timeout().toMillis()
+            + " ms of a whole call: lower it, or raise email.timeout.");
   }
 
   private static void checkCounts(NotificationSettings settings) {

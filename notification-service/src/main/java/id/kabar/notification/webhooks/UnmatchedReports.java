@@ -23,7 +23,7 @@ class UnmatchedReports {
     this.reports = reports;
     this.enabled = readers.anyEnabled();
     // A lost response is recovered by a retry, at the latest when its idempotency key expires.
-    this.retention = email.keyWindow().plusHours(1);
+    this.retention = email.idempotencyKeyTtl().plusHours(1);
   }
 
   @Scheduled(fixedDelay = 5_000)

@@ -31,7 +31,7 @@ public final class ProviderContext {
             "email.sendgrid.url",
             "mailgun.url")
         .forEach(name -> TestPropertyValues.of(name + "=" + url).applyTo(context));
-    TestPropertyValues.of("email.connect-timeout=60s", "email.deadline=60s")
+    TestPropertyValues.of("email.connect-timeout=60s", "email.timeout=60s")
         .and(settings)
         .applyTo(context);
     context.registerBean(RestClient.Builder.class, () -> RestClient.builder());

@@ -226,7 +226,7 @@ public abstract class ProviderContract {
 
   @Test
   void allowsMoreTimeByDefaultWithoutIdempotencyKeys() {
-    try (var defaults = contextAt(url(), "email.deadline=")) {
+    try (var defaults = contextAt(url(), "email.timeout=")) {
       assertThat(providerOf(defaults).maxCallTime().orElse(null))
           .isEqualTo(provider.supportsIdempotencyKeys() ? null : Duration.ofSeconds(10));
     }

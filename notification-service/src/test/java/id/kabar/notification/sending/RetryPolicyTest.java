@@ -91,7 +91,7 @@ class RetryPolicyTest {
 
   @Test
   void neverRepeatsAnUnknownOutcomeAtAnotherProvider() {
-    policy = policy("repeat-unknown-after", "1s");
+    policy = policy("retry-unknown-after", "1s");
     assertThat(unknownOutcome(withhold(unknown("resend", 1, REPEAT), HTTP)))
         .contains("resend", "safely through http");
   }
@@ -115,13 +115,13 @@ class RetryPolicyTest {
 
   @Test
   void doesNotRepeatEmailsWhoseRecordsARestoreLost() {
-    policy = policy("repeat-unknown-after", "1s");
+    policy = policy("retry-unknown-after", "1s");
     unknownOutcome(withhold(unknown("smtp", 0, REPEAT), SMTP));
   }
 
   @Test
   void repeatsOnceAfterTheConfiguredTime() {
-    policy = policy("repeat-unknown-after", REPEAT.toString());
+    policy = policy("retry-unknown-after", REPEAT.toString());
     assertThat(((Retry) after(FailureKind.UNKNOWN, claimed(0, null), SMTP)).delay())
         .isEqualTo(REPEAT);
 

@@ -137,7 +137,7 @@ class SendingStateTest {
         new SendingState(
             table,
             CircuitBreakerRegistry.ofDefaults(),
-            GivenSettings.notification("outage.hold", hold));
+            GivenSettings.notification("outage.dead-letter-after", hold));
     sending.refresh();
     return sending;
   }

@@ -49,7 +49,7 @@ class SettingsCheckTest {
   @Test
   void acceptsTimeoutsWithoutAMatchingClaimLifetime() {
     service
-        .withPropertyValues("email.deadline=30s")
+        .withPropertyValues("email.timeout=30s")
         .run(context -> assertThat(context).hasNotFailed());
     service
         .withPropertyValues("email.provider=smtp", "email.connect-timeout=5s")
@@ -59,11 +59,11 @@ class SettingsCheckTest {
   @Test
   void rejectsAHoldWithoutAUnit() {
     service
-        .withPropertyValues("notification.outage.hold=60")
+        .withPropertyValues("notification.outage.dead-letter-after=60")
         .run(
             context ->
                 assertThat(context.getStartupFailure())
-                    .hasStackTraceContaining("notification.outage.hold")
+                    .hasStackTraceContaining("notification.outage.dead-letter-after")
                     .hasStackTraceContaining("as in 60s"));
   }
 

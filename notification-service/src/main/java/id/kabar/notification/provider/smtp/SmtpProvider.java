@@ -67,7 +67,7 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
     this.timeout =
         Objects.requireNonNullElseGet(
             settings.timeout(),
-            () -> explicit.bind("email.deadline", Duration.class).orElseGet(() -> DEFAULT_TIMEOUT));
+            () -> explicit.bind("email.timeout", Duration.class).orElseGet(() -> DEFAULT_TIMEOUT));
     Duration connectTimeout =
         Objects.requireNonNullElseGet(
             settings.connectTimeout(),

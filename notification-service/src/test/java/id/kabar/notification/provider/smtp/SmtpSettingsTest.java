@@ -42,7 +42,7 @@ class SmtpSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"email.provider=smtp, 60", "email.deadline=10s, 10", "email.smtp.timeout=20s, 20"})
+  @CsvSource({"email.provider=smtp, 60", "email.timeout=10s, 10", "email.smtp.timeout=20s, 20"})
   void hasItsOwnDefaultTimeout(String setting, int seconds) {
     assertThat(given.provider(server.port(), setting).maxCallTime())
         .contains(Duration.ofSeconds(seconds));
