@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,6 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   static final String OTHER_EVENTS = "order-events";
 
   private static final Logger log = LoggerFactory.getLogger(OrderEventListener.class);
-  private static final ThreadLocal<PollPacing> PACING = ThreadLocal.withInitial(PollPacing::new);
 
   private final Sender sender;
   private final NewEmails emails;
@@ -95,8 +93,7 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   }
 
   private void consume(String listener, List<ConsumerRecord<byte[], byte @Nullable []>> records) {
-    long start = System.nanoTime();
-    batchStarts.put(listener, start);
+    batchStarts.put(listener, System.nanoTime());
     try {
       Observation.createNotStarted(
               "spring.kafka.listener", observations) // Spring observes no batches
@@ -108,8 +105,6 @@ class OrderEventListener extends AbstractConsumerSeekAware {
           "Failed to store {} events; retrying: {}", records.size(), DatabaseErrors.describe(e));
       throw e;
     }
-    LockSupport.parkNanos(
-        PACING.get().pauseAfter(records.size(), start, System.nanoTime()).toNanos());
   }
 
   private void enqueue(List<ConsumerRecord<byte[], byte @Nullable []>> records) {
