@@ -3,8 +3,8 @@ package id.kabar.notification.kafka;
 import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.inbox.Batch;
-import id.kabar.notification.sending.Sender;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.sending.SendLoop;
 import id.kabar.notification.store.DatabaseErrors;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -39,7 +39,8 @@ class OrderEventListener extends AbstractConsumerSeekAware {
 
   private static final Logger log = LoggerFactory.getLogger(OrderEventListener.class);
 
-  private final Sender sender;
+  private final Inbox inbox;
+  private final SendLoop sendLoop;
   private final NewEmails emails;
   private final DeadLetters deadLetters;
   private final ObservationRegistry observations;
@@ -47,12 +48,14 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   private final Map<String, Long> batchStarts = new ConcurrentHashMap<>();
 
   OrderEventListener(
-      Sender sender,
+      Inbox inbox,
+      SendLoop sendLoop,
       NewEmails emails,
       DeadLetters deadLetters,
       ObservationRegistry observations,
       MeterRegistry meters) {
-    this.sender = sender;
+    this.inbox = inbox;
+    this.sendLoop = sendLoop;
     this.emails = emails;
     this.deadLetters = deadLetters;
     this.observations = observations;
@@ -116,8 +119,8 @@ class OrderEventListener extends AbstractConsumerSeekAware {
         deadLetters.addUnreadable(record, e.reason());
       }
     }
-    if (!batch.isEmpty()) {
-      sender.take(new Batch(batch));
+    if (!batch.isEmpty() && inbox.enqueue(batch) > 0) {
+      sendLoop.wakeUp();
     }
   }
 

@@ -17,14 +17,11 @@ class Dispatcher {
 
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
-  /** How long a result waits for others to share its statement. */
-  private static final Duration LINGER = Duration.ofMillis(50);
-
   private final Delivery delivery;
   private final Routes routes;
   private final ResultWriter writer;
 
-  /** Emails that are claimed, or about to be, and whose results are not written. */
+  /** Emails that are claimed and whose results are not written. */
   private final AtomicInteger held = new AtomicInteger();
 
   private final Semaphore wakeUps = new Semaphore(0);
@@ -36,14 +33,12 @@ class Dispatcher {
     this.writer = writer;
   }
 
-  /** Reserves capacity for a claim; returns how much was free. Pair with {@link #release}. */
-  int reserve(Route route, int wanted) {
-    int limit = running ? route.claimLimit() : 0;
-    int before = held.getAndUpdate(now -> now + Math.clamp(limit - now, 0, wanted));
-    return Math.clamp(limit - before, 0, wanted);
+  /** How many more emails this instance may claim for a route. */
+  int freeCapacity(Route route) {
+    return running ? Math.max(0, route.claimLimit() - held.get()) : 0;
   }
 
-  void release(int count) {
+  private void release(int count) {
     held.addAndGet(-count);
   }
 
@@ -98,14 +93,9 @@ class Dispatcher {
     }
   }
 
-  void writeResults() throws InterruptedException {
-    int pending = writer.pending();
-    if (pending > 0) {
-      if (pending < routes.primary().limit()) {
-        Thread.sleep(LINGER);
-      }
-      writer.flush(this::release);
-    }
+  /** Writes the results that have accumulated. */
+  void writeResults() {
+    writer.flush(this::release);
   }
 
   void wakeUp() {

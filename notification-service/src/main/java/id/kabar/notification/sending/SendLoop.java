@@ -14,7 +14,7 @@ import org.springframework.transaction.TransactionException;
 
 /** The one thread that writes results, claims due emails, and expires those past the hold. */
 @Component
-class SendLoop implements SmartLifecycle {
+public class SendLoop implements SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(SendLoop.class);
 
@@ -47,6 +47,12 @@ class SendLoop implements SmartLifecycle {
     this.expiry = expiry;
     this.providers = providers;
     this.health = health;
+  }
+
+  /** Makes the loop claim before its next poll. Call after new emails are committed. */
+  public void wakeUp() {
+    sender.onEnqueued();
+    dispatcher.wakeUp();
   }
 
   private void run() {

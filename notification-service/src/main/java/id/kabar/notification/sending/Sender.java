@@ -1,11 +1,8 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.inbox.Batch;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
-import id.kabar.notification.inbox.Enqueued;
-import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.provider.EmailProviders;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +13,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Claims emails as the sending state, the free capacity and the rate limit allow. */
 @Component
-public class Sender {
+class Sender {
 
   /** How far ahead of its rate limit slot an email is claimed: two polls. */
   private static final Duration MAX_SLOT_WAIT = Duration.ofSeconds(1);
 
-  private final Inbox inbox;
   private final Claims claims;
   private final Dispatcher dispatcher;
   private final SendingState sending;
@@ -34,7 +30,6 @@ public class Sender {
   private volatile boolean backlog;
 
   Sender(
-      Inbox inbox,
       Claims claims,
       Dispatcher dispatcher,
       SendingState sending,
@@ -42,7 +37,6 @@ public class Sender {
       RateLimit rateLimit,
       TransactionTemplate transaction,
       EmailProviders providers) {
-    this.inbox = inbox;
     this.claims = claims;
     this.dispatcher = dispatcher;
     this.sending = sending;
@@ -52,23 +46,8 @@ public class Sender {
     this.claimLifetime = providers.claimLifetime();
   }
 
-  /** Adds emails to the inbox. The same statement claims those that can be sent at once. */
-  public void take(Batch batch) {
-    int capacity =
-        backlog || rateLimit.isEnabled()
-            ? 0
-            : dispatcher.reserve(routes.primary(), batch.emails().size());
-    Enqueued enqueued;
-    try {
-      enqueued = inbox.enqueue(batch, request(capacity));
-      dispatcher.dispatch(enqueued.claimed());
-    } finally {
-      dispatcher.release(capacity);
-    }
-    if (enqueued.added() > enqueued.claimed().size()) {
-      backlog = true;
-      dispatcher.wakeUp();
-    }
+  void onEnqueued() {
+    backlog = true;
   }
 
   /** Picks up what time and other instances have changed. */
@@ -121,16 +100,12 @@ public class Sender {
   }
 
   private boolean withCapacity(Route route, Predicate<Integer> claim) {
-    int capacity = dispatcher.reserve(route, Integer.MAX_VALUE);
+    int capacity = dispatcher.freeCapacity(route);
     if (capacity == 0) {
       backlog = true; // the next result frees capacity
       return false;
     }
-    try {
-      return claim.test(capacity);
-    } finally {
-      dispatcher.release(capacity);
-    }
+    return claim.test(capacity);
   }
 
   private boolean dispatch(List<ClaimedEmail> emails, int limit) {

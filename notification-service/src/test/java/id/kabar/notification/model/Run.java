@@ -92,7 +92,7 @@ final class Run {
         queue();
         backup = world.database.backup();
       }
-      case RECEIVE -> receive(false);
+      case RECEIVE -> receive();
       case CLAIM -> claim();
       case SEND -> send(Response.ACCEPT);
       case SEND_AND_BE_REJECTED -> send(Response.REJECT);
@@ -183,20 +183,20 @@ final class Run {
 
   private void queue() {
     world.shop.pay();
-    receive(false);
+    receive();
   }
 
-  private void receive(boolean claim) {
+  private void receive() {
     NewEmails reader = world.service.beans().getBean(NewEmails.class);
     List<NewEmail> emails =
         world.kafka.poll().stream().flatMap(record -> reader.of(record).stream()).toList();
     if (!emails.isEmpty()) {
-      claimed.addAll(sending.enqueue(emails, claim));
+      sending.enqueue(emails);
     }
   }
 
   private void claim() {
-    receive(true);
+    receive();
     claimed.addAll(sending.claim());
   }
 

@@ -1,7 +1,6 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.inbox.Batch;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
@@ -22,17 +21,13 @@ public final class GivenSending {
     this.service = service;
   }
 
-  /** Enqueues emails, and returns those that the same statement has claimed. */
-  public List<ClaimedEmail> enqueue(List<NewEmail> emails, boolean claim) {
-    return service
-        .getBean(Inbox.class)
-        .enqueue(new Batch(emails), request(claim ? LIMIT : 0))
-        .claimed();
+  public void enqueue(List<NewEmail> emails) {
+    service.getBean(Inbox.class).enqueue(emails);
   }
 
   public List<ClaimedEmail> claim() {
     service.getBean(SendingState.class).refresh();
-    return service.getBean(Claims.class).claim(request(LIMIT));
+    return service.getBean(Claims.class).claim(request());
   }
 
   public void send(ClaimedEmail email) {
@@ -44,9 +39,9 @@ public final class GivenSending {
     }
   }
 
-  private ClaimRequest request(int limit) {
+  private ClaimRequest request() {
     return new ClaimRequest(
-        limit,
+        LIMIT,
         service.getBean(EmailProviders.class).claimLifetime(),
         service.getBean(Routes.class).markedAtClaim());
   }
