@@ -1,6 +1,5 @@
 package id.kabar.orders.order;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
@@ -15,18 +14,6 @@ import org.jspecify.annotations.Nullable;
 @Immutable
 class AddressCorrection {
 
-  /**
-   * A correction in an order's history.
-   *
-   * @param caller the subject of the request's token; null if the API is open
-   */
-  @Schema(name = "CorrectionView")
-  record View(
-      Instant correctedAt,
-      @Nullable String caller,
-      @Nullable String requestedBy,
-      @Nullable String reason) {}
-
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
   @Nullable Long id;
@@ -40,15 +27,27 @@ class AddressCorrection {
   @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
   protected AddressCorrection() {}
 
-  AddressCorrection(UUID orderId, CorrectAddress request, @Nullable String caller, Instant now) {
+  AddressCorrection(UUID orderId, NewCorrection correction, Instant now) {
     this.orderId = orderId;
     this.correctedAt = now;
-    this.caller = caller;
-    this.requestedBy = request.requestedBy();
-    this.reason = request.reason();
+    this.caller = correction.caller();
+    this.requestedBy = correction.requestedBy();
+    this.reason = correction.reason();
   }
 
-  View view() {
-    return new View(correctedAt, caller, requestedBy, reason);
+  Instant correctedAt() {
+    return correctedAt;
+  }
+
+  @Nullable String caller() {
+    return caller;
+  }
+
+  @Nullable String requestedBy() {
+    return requestedBy;
+  }
+
+  @Nullable String reason() {
+    return reason;
   }
 }

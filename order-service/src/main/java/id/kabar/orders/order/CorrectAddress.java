@@ -30,6 +30,10 @@ record CorrectAddress(
         @Nullable String requestedBy)
     implements CrossChecked {
 
+  NewCorrection toNewCorrection(@Nullable String caller) {
+    return new NewCorrection(customerEmail, caller, requestedBy, reason);
+  }
+
   @Override
   public void crossCheck(Fields fields) {
     fields.read("customerEmail", customerEmail, EmailAddress::asRecipient);

@@ -7,18 +7,11 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,9 +20,6 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "orders")
 @RestController
 class CorrectedOrderController {
-
-  /** Covers a change that commits late, and the clocks of other instances. */
-  private static final Duration OVERLAP = Duration.ofMinutes(2);
 
   @Schema(name = "CorrectedOrders")
   record CorrectedOrders(
@@ -40,12 +30,10 @@ class CorrectedOrderController {
       @Schema(description = "The `since` of the next request") Instant next,
       @Schema(description = "Whether `limit` ended the list early") boolean more) {}
 
-  private final JdbcClient jdbc;
-  private final Clock clock;
+  private final AddressChanges changes;
 
-  CorrectedOrderController(JdbcClient jdbc, Clock clock) {
-    this.jdbc = jdbc;
-    this.clock = clock;
+  CorrectedOrderController(AddressChanges changes) {
+    this.changes = changes;
   }
 
   @Operation(
@@ -63,29 +51,13 @@ class CorrectedOrderController {
     if (limit != null && limit < 1) {
       throw new InvalidRequest(List.of(new InvalidField("limit", "must be at least 1")));
     }
-    Instant now = clock.instant();
-    Instant from =
-        since == null || since.isBefore(Instant.EPOCH) || since.isAfter(now)
-            ? Instant.EPOCH
-            : since;
-    return jdbc.sql(OrderSql.CORRECTED_SINCE)
-        .param("since", from.atOffset(ZoneOffset.UTC))
-        .param("limit", limit == null ? 0 : limit)
-        .param("now", now.atOffset(ZoneOffset.UTC))
-        .param("overlap", OVERLAP.toSeconds())
-        .query(
-            (row, _) ->
-                new CorrectedOrders(
-                    ids(row, 1),
-                    ids(row, 2),
-                    ids(row, 3),
-                    ids(row, 4),
-                    row.getObject(5, OffsetDateTime.class).toInstant(),
-                    row.getBoolean(6)))
-        .single();
-  }
-
-  private static List<UUID> ids(ResultSet row, int column) throws SQLException {
-    return List.of((UUID[]) row.getArray(column).getArray());
+    AddressChanges.Page page = changes.since(since, limit);
+    return new CorrectedOrders(
+        page.orderIds(),
+        page.eventIds(),
+        page.erasedOrderIds(),
+        page.erasedEventIds(),
+        page.next(),
+        page.more());
   }
 }

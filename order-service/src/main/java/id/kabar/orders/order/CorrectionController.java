@@ -70,7 +70,8 @@ class CorrectionController {
   private ResponseEntity<OrderView> recordCorrection(
       @Nullable UUID id, CorrectAddress request, @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
-    Recorded<Order> order = corrections.correct(id, request, caller.name());
-    return ResponseEntity.status(order.status()).body(OrderView.of(order.value(), warnings));
+    var selector = new OrderSelector(id, request.orderNumber(), null);
+    Recorded<Order> order = corrections.correct(selector, request.toNewCorrection(caller.name()));
+    return RecordedResponse.of(order).body(OrderView.of(order.value(), warnings));
   }
 }

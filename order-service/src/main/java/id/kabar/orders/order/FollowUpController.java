@@ -96,15 +96,16 @@ class FollowUpController {
   private ResponseEntity<RefundView> recordRefund(
       @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
-    Recorded<OrderRefunded> refund = followUps.refund(id, request);
-    return ResponseEntity.status(refund.status()).body(RefundView.of(refund.value(), warnings));
+    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    Recorded<OrderRefunded> refund = followUps.refund(selector, request.toNewRefund());
+    return RecordedResponse.of(refund).body(RefundView.of(refund.value(), warnings));
   }
 
   private ResponseEntity<ShipmentView> recordShipment(
       @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
-    Recorded<? extends ParcelEvent> shipment = followUps.ship(id, request);
-    return ResponseEntity.status(shipment.status())
-        .body(ShipmentView.of(shipment.value(), warnings));
+    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    Recorded<? extends ParcelEvent> shipment = followUps.ship(selector, request.parcel());
+    return RecordedResponse.of(shipment).body(ShipmentView.of(shipment.value(), warnings));
   }
 }

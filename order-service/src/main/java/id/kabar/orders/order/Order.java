@@ -79,12 +79,12 @@ class Order implements Persistable<UUID> {
   @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
   protected Order() {}
 
-  Order(UUID id, PlaceOrder request, Clock clock) {
+  Order(UUID id, NewOrder request, Clock clock) {
     this.id = id;
     this.orderNumber = request.orderNumber();
     this.recipient = new Recipient(request.customerEmail().value(), null);
     this.totalAmount = request.totalAmount();
-    this.currency = request.currencyCode();
+    this.currency = request.currency();
     this.status = OrderStatus.PENDING;
     this.createdAt = now(clock);
     takeDetails(request);
@@ -109,16 +109,16 @@ class Order implements Persistable<UUID> {
   }
 
   /** Pays the order. Returns the event, unless the payment is silent. */
-  Optional<OrderPaid> pay(PayOrder payment, UUID namespace, Clock clock) {
+  Optional<OrderPaid> pay(Payment payment, UUID namespace, Clock clock) {
     requirePending(OrderStatus.PAID);
     Instant now = now(clock);
     UUID eventId = eventId(namespace, "payment");
     EventPosition position =
-        isPaidLater() && !payment.isSilent() ? advance(eventId, now) : EventPosition.FIRST;
+        isPaidLater() && !payment.silent() ? advance(eventId, now) : EventPosition.FIRST;
     status = OrderStatus.PAID;
     paidAt = requireNonNullElse(payment.paidAt(), now);
     paymentRecordedAt = payment.paidAt() == null ? null : now;
-    paymentSilent = payment.isSilent();
+    paymentSilent = payment.silent();
     paymentEventId = eventId;
     return paymentSilent
         ? Optional.empty()
@@ -137,7 +137,7 @@ class Order implements Persistable<UUID> {
   }
 
   /** Refunds part of a paid order, up to what has not been refunded yet. */
-  OrderRefunded refund(RefundOrder request, Clock clock) {
+  OrderRefunded refund(NewRefund request, Clock clock) {
     if (status != OrderStatus.PAID) {
       throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
     }
@@ -146,7 +146,7 @@ class Order implements Persistable<UUID> {
       throw new RefundTooLarge(request.amount(), refundable, totalAmount);
     }
     refundedAmount += request.amount();
-    UUID eventId = followUpEventId("refund", request.reference(), request.amount().toString());
+    UUID eventId = followUpEventId("refund", request.reference(), Long.toString(request.amount()));
     Instant now = now(clock);
     // A second erasure could not find an erased order by its address, so it takes no personal data.
     return new OrderRefunded(
@@ -200,13 +200,13 @@ class Order implements Persistable<UUID> {
   }
 
   /** Rejects a request that has this order's number but another customer or amount. */
-  void requireSameAs(PlaceOrder request, Mismatch.Subject subject) {
+  void requireSameAs(NewOrder request, Mismatch.Subject subject) {
     List<Difference> differences = new ArrayList<>(compareCustomer(request.customerEmail()));
     if (request.totalAmount() != totalAmount) {
       differences.add(Difference.of("totalAmount", request.totalAmount(), totalAmount));
     }
-    if (!request.currencyCode().equals(currency)) {
-      differences.add(Difference.of("currency", request.currencyCode(), currency));
+    if (!request.currency().equals(currency)) {
+      differences.add(Difference.of("currency", request.currency(), currency));
     }
     Mismatch.requireNone(subject, "Order " + id + " already has this orderNumber", differences);
   }
@@ -229,7 +229,7 @@ class Order implements Persistable<UUID> {
    * Takes the optional fields that the request supplies. Only a pending order that is not erased
    * changes.
    */
-  void takeDetails(PlaceOrder request) {
+  void takeDetails(NewOrder request) {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
@@ -336,7 +336,7 @@ class Order implements Persistable<UUID> {
   }
 
   /**
-   * An ordinary order has no event before its payment, whatever the clocks of two instances say.
+   * An ordinary order has no event before its payment, even if the clocks of two instances differ.
    */
   private boolean wasPaidAt(Instant time) {
     Instant recorded = paymentRecordedAt();

@@ -59,8 +59,11 @@ class OrderController {
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
     caller.requireWholeShop();
+    NewOrder order = request.toNewOrder();
     Recorded<Order> payment =
-        duplicates.run(requireNonNull(request.orderNumber()), () -> payments.placeAndPay(request));
+        duplicates.run(
+            requireNonNull(order.orderNumber()),
+            () -> payments.placeAndPay(order, request.payment()));
     return withLocation(payment, warnings);
   }
 
@@ -87,8 +90,10 @@ class OrderController {
     }
     if (request.isPaidLater()) {
       caller.requireWholeShop(); // the confirmation shows payment instructions from the request
+      return withLocation(
+          payments.placeToPayLater(request.toNewOrder(), request.payment().silent()), warnings);
     }
-    return withLocation(payments.place(request), warnings);
+    return withLocation(new Recorded<>(payments.place(request.toNewOrder()), true), warnings);
   }
 
   @Operation(summary = "Get an order")
@@ -119,7 +124,8 @@ class OrderController {
           @Nullable String customerEmail,
       @Parameter(description = "Only the order with this number") @RequestParam(required = false)
           @Nullable String orderNumber) {
-    return orders.list(OrderQuery.of(status, after, limit, customerEmail, orderNumber));
+    return OrderPage.of(
+        orders.list(OrderListParameters.parse(status, after, limit, customerEmail, orderNumber)));
   }
 
   @Operation(summary = "Pay an order", description = "The customer gets one receipt.")
@@ -132,7 +138,8 @@ class OrderController {
       @RequestBody @ValidBody(optional = true) PayOrder payment,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return OrderView.of(payments.pay(id, caller.isShop() ? payment : PayOrder.NOW), warnings);
+    Order paid = payments.pay(id, caller.isShop() ? payment.toPayment() : Payment.NOW);
+    return OrderView.of(paid, warnings);
   }
 
   @Operation(
@@ -148,7 +155,7 @@ class OrderController {
 
   private static ResponseEntity<OrderView> withLocation(
       Recorded<Order> order, @Nullable List<InvalidField> warnings) {
-    return ResponseEntity.status(order.status())
+    return RecordedResponse.of(order)
         .location(URI.create("/orders/" + order.value().id()))
         .body(OrderView.of(order.value(), warnings));
   }

@@ -1,8 +1,8 @@
 package id.kabar.orders.order;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
@@ -28,13 +28,19 @@ class OrderCorrections {
     this.clock = clock;
   }
 
-  Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, @Nullable String caller) {
-    Order order = orders.lock(id, request.orderNumber());
-    boolean changed = order.correctAddress(request.customerEmail());
+  Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
+    Order order = orders.lock(selector);
+    boolean changed = order.correctAddress(correction.address());
     if (changed) {
-      corrections.save(new AddressCorrection(order.id(), request, caller, clock.instant()));
+      corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
       log.info("Correcting the address of order {}", order.id());
     }
     return new Recorded<>(order, changed);
+  }
+
+  /** The corrections of an order, oldest first. */
+  @Transactional(readOnly = true)
+  List<AddressCorrection> of(UUID orderId) {
+    return corrections.findByOrderIdOrderById(orderId);
   }
 }

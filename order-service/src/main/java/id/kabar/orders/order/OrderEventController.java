@@ -65,10 +65,31 @@ class OrderEventController {
       @Nullable Instant until,
       @Schema(description = "The event, including its personal fields") JsonNode data) {}
 
+  /**
+   * A correction in an order's history.
+   *
+   * @param caller the subject of the request's token; null if the API is open
+   */
+  @Schema(name = "CorrectionView")
+  record CorrectionView(
+      Instant correctedAt,
+      @Nullable String caller,
+      @Nullable String requestedBy,
+      @Nullable String reason) {
+
+    static CorrectionView of(AddressCorrection correction) {
+      return new CorrectionView(
+          correction.correctedAt(),
+          correction.caller(),
+          correction.requestedBy(),
+          correction.reason());
+    }
+  }
+
   @Schema(name = "EventList")
   record EventList(
       List<EventView> events,
-      List<AddressCorrection.View> corrections,
+      List<CorrectionView> corrections,
       List<RejectedReport> rejectedReports) {}
 
   /** The address is in the form that mail servers accept. */
@@ -107,7 +128,7 @@ class OrderEventController {
   private final VisibleOrders orders;
   private final OrderEvents events;
   private final WaitingEvents waiting;
-  private final AddressCorrections corrections;
+  private final OrderCorrections corrections;
   private final RejectedReports rejected;
   private final Caller caller;
   private final JsonMapper json;
@@ -116,7 +137,7 @@ class OrderEventController {
       VisibleOrders orders,
       OrderEvents events,
       WaitingEvents waiting,
-      AddressCorrections corrections,
+      OrderCorrections corrections,
       RejectedReports rejected,
       Caller caller,
       JsonMapper json) {
@@ -181,7 +202,7 @@ class OrderEventController {
     List<WaitingEvents.Discarded> discarded = waiting.discarded(id);
     return new EventList(
         all.stream().map(event -> view(order, event, unpublished, discarded)).toList(),
-        corrections.findByOrderIdOrderById(id).stream().map(AddressCorrection::view).toList(),
+        corrections.of(id).stream().map(CorrectionView::of).toList(),
         rejected.ofOrder(id, order.orderNumber()));
   }
 
@@ -196,7 +217,7 @@ class OrderEventController {
             .filter(
                 it -> eventId == null ? it.type().equals(event.type()) : it.id().equals(eventId))
             .findFirst();
-    State settled =
+    State finalState =
         discarded.stream()
                 .anyMatch(
                     it ->
@@ -207,7 +228,7 @@ class OrderEventController {
         eventId,
         event.cloudEventType(),
         event.occurredAt(),
-        row.isPresent() ? State.WAITING : settled,
+        row.isPresent() ? State.WAITING : finalState,
         row.map(WaitingEvents.Event::waitsFor).orElse(null),
         row.map(WaitingEvents.Event::until).orElse(null),
         json.valueToTree(event));

@@ -6,16 +6,13 @@ import id.kabar.orders.event.Parcel;
 import id.kabar.orders.event.ParcelEvent;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
  * Records refunds and shipments, once per reference. The order's row lock serializes concurrent
- * requests. Transactions work as in {@link OrderPayments}. Without an id, the request's number
- * identifies the order.
+ * requests. Transactions work as in {@link OrderPayments}.
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
@@ -43,9 +40,8 @@ class OrderFollowUps {
     this.clock = clock;
   }
 
-  Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
-    Order order = orders.lock(id, request.orderNumber());
-    order.requireCustomer(request.customerEmail());
+  Recorded<OrderRefunded> refund(OrderSelector selector, NewRefund request) {
+    Order order = orders.lock(selector);
     Optional<Refund> earlier = refunds.findByOrderIdAndReference(order.id(), request.reference());
     if (earlier.isPresent()) {
       earlier.get().requireSameAs(request);
@@ -54,10 +50,8 @@ class OrderFollowUps {
     return publish(order, order.refund(request, clock));
   }
 
-  Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
-    Order order = orders.lock(id, request.orderNumber());
-    order.requireCustomer(request.customerEmail());
-    Parcel parcel = request.parcel();
+  Recorded<? extends ParcelEvent> ship(OrderSelector selector, Parcel parcel) {
+    Order order = orders.lock(selector);
     Shipment shipment =
         shipments.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
     if (shipment == null) {

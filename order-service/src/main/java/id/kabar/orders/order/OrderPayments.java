@@ -1,6 +1,5 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
 import java.time.Clock;
 import java.util.Optional;
@@ -46,13 +45,24 @@ class OrderPayments {
     this.clock = clock;
   }
 
-  /** With {@code payLater}, changes nothing if the order of that number is confirmed or paid. */
-  Recorded<Order> place(PlaceOrder request) {
+  /** Places a pending order, which has no event. Its number must be new. */
+  Order place(NewOrder request) {
+    if (findLocked(request.orderNumber()).isPresent()) {
+      throw Mismatch.numberTaken();
+    }
+    Order order = new Order(ids.get(), request, clock);
+    events.requirePublishable(order);
+    return save(order, Optional.empty());
+  }
+
+  /**
+   * Confirms the order of the request's number, creating it if necessary. Changes nothing if it is
+   * already confirmed or paid.
+   */
+  Recorded<Order> placeToPayLater(NewOrder request, boolean silent) {
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
       order = new Order(ids.get(), request, clock);
-    } else if (!request.isPaidLater()) {
-      throw Mismatch.numberTaken();
     } else {
       order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
       if (order.isPaidLater() || order.status() == OrderStatus.PAID) {
@@ -61,14 +71,10 @@ class OrderPayments {
       order.takeDetails(request);
     }
     events.requirePublishable(order);
-    Optional<OrderConfirmed> event =
-        request.isPaidLater()
-            ? order.confirm(request.payment().isSilent(), namespace(), clock)
-            : Optional.empty();
-    return new Recorded<>(save(order, event), true);
+    return new Recorded<>(save(order, order.confirm(silent, namespace(), clock)), true);
   }
 
-  Order pay(UUID id, PayOrder payment) {
+  Order pay(UUID id, Payment payment) {
     Order order = visible.lockToPayOrCancel(id);
     return save(order, order.pay(payment, namespace(), clock));
   }
@@ -77,7 +83,7 @@ class OrderPayments {
    * Pays the order of the request's number, creating it if necessary. Changes nothing if it is
    * already paid.
    */
-  Recorded<Order> placeAndPay(PlaceOrder request) {
+  Recorded<Order> placeAndPay(NewOrder request, Payment payment) {
     UUID installation = namespace();
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
@@ -90,7 +96,7 @@ class OrderPayments {
       order.takeDetails(request);
     }
     events.requirePublishable(order);
-    return new Recorded<>(save(order, order.pay(request.payment(), installation, clock)), true);
+    return new Recorded<>(save(order, order.pay(payment, installation, clock)), true);
   }
 
   Order cancel(UUID id) {

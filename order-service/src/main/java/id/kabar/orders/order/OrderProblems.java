@@ -1,7 +1,10 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.outbox.EventTooLarge;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.http.MediaType;
@@ -10,7 +13,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Maps this package's exceptions to problem responses, ahead of the general handler. */
+/** Maps the rejections of orders to problem responses, ahead of the general handler. */
 @RestControllerAdvice
 class OrderProblems implements Ordered {
 
@@ -34,6 +37,8 @@ class OrderProblems implements Ordered {
       case OrderNotFound _ -> Problem.ORDER_NOT_FOUND.detail(detail);
       case OrderNotPaid _ -> Problem.ORDER_NOT_PAID.detail(detail);
       case CustomerErased _ -> Problem.CUSTOMER_ERASED.detail(detail);
+      case WrongOrderNumber _ ->
+          new InvalidRequest(List.of(new InvalidField("orderNumber", detail))).getBody();
       case OrderNotPending it -> notPending(it, detail);
       case RefundTooLarge it ->
           with(Problem.REFUND_EXCEEDS_PAYMENT.detail(detail), "refundableAmount", it.refundable);

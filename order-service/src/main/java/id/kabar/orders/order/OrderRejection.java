@@ -5,7 +5,13 @@ package id.kabar.orders.order;
  * has no personal data, because it may be stored under an idempotency key.
  */
 abstract sealed class OrderRejection extends RuntimeException
-    permits OrderNotFound, OrderNotPending, OrderNotPaid, RefundTooLarge, CustomerErased, Mismatch {
+    permits OrderNotFound,
+        OrderNotPending,
+        OrderNotPaid,
+        RefundTooLarge,
+        CustomerErased,
+        Mismatch,
+        WrongOrderNumber {
 
   OrderRejection(String message) {
     super(message);

@@ -2,7 +2,7 @@ package id.kabar.orders.order;
 
 import id.kabar.orders.customer.CustomerSql;
 
-/** The native queries of {@link Orders} and {@link CorrectedOrderController}. */
+/** The native queries of {@link Orders} and {@link AddressChanges}. */
 final class OrderSql {
 
   // A unique violation would abort the transaction, which may still have to store its response.
@@ -37,22 +37,22 @@ final class OrderSql {
       """;
 
   /**
-   * A page ends only at a settled time, before which no change can still appear. The changes have
-   * the time of an instance or of the database, so the earlier clock counts.
+   * A page ends only before the horizon, the time before which no change can still appear. The
+   * changes have the time of an instance or of the database, so the earlier clock counts.
    */
   static final String CORRECTED_SINCE =
       """
       with clock as (
-        select least(:now, now()) - :overlap * interval '1 second' as settled
+        select least(:now, now()) - :overlap * interval '1 second' as horizon
       ), page as (
         select (
           select at
           from ((select corrected_at from address_correction where corrected_at >= :since order by 1 limit :limit)
                 union all
                 (select erased_at from erased_order where erased_at >= :since order by 1 limit :limit)) as change (at)
-          where :limit > 0 and at < settled
+          where :limit > 0 and at < horizon
           order by at
-          offset greatest(:limit - 1, 0) limit 1) + interval '1 microsecond' as until, settled
+          offset greatest(:limit - 1, 0) limit 1) + interval '1 microsecond' as until, horizon
         from clock
       ), corrected as (
         select distinct order_id
@@ -67,7 +67,7 @@ final class OrderSql {
              array(select unnest(order_event_ids(order_id)) from corrected),
              array(select order_id from erased),
              array(select unnest(event_ids) from erased),
-             coalesce(until, settled),
+             coalesce(until, horizon),
              until is not null
       from page
       """;

@@ -11,9 +11,7 @@ record PayOrder(
     @Schema(description = "False records the payment without a receipt") @JsonProperty("notify")
         @Nullable Boolean notifies) {
 
-  static final PayOrder NOW = new PayOrder(null, null);
-
-  boolean isSilent() {
-    return Boolean.FALSE.equals(notifies);
+  Payment toPayment() {
+    return new Payment(paidAt, Boolean.FALSE.equals(notifies));
   }
 }

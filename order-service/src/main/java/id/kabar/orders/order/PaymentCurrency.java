@@ -17,7 +17,7 @@ record PaymentCurrency(@JsonValue String code) {
   /** ISO 4217's code for no currency. */
   static final String UNKNOWN = "XXX";
 
-  // In force, though no country's first currency, by which the JDK tells those in force.
+  // In use, but no country's first currency, which is the only one that the JDK reports.
   private static final Set<String> BESIDE_ANOTHER =
       Set.of("BOV", "CHE", "CHW", "CLF", "COU", "MXV", "USN", "UYI", "VED", "XAD");
 

@@ -78,20 +78,23 @@ record PlaceOrder(
         @Nullable Boolean notifies)
     implements CrossChecked {
 
-  String currencyCode() {
-    return requireNonNull(currency).code();
+  NewOrder toNewOrder() {
+    return new NewOrder(
+        orderNumber,
+        customerEmail,
+        customerName,
+        customerLocale,
+        totalAmount,
+        requireNonNull(currency).code(),
+        receipt(new Fields()));
   }
 
   boolean isPaidLater() {
     return Boolean.TRUE.equals(payLater);
   }
 
-  PayOrder payment() {
-    return new PayOrder(paidAt, notifies);
-  }
-
-  Receipt receipt() {
-    return receipt(new Fields());
+  Payment payment() {
+    return new PayOrder(paidAt, notifies).toPayment();
   }
 
   private Receipt receipt(Fields fields) {
@@ -125,7 +128,7 @@ record PlaceOrder(
     if (paidAt != null) {
       fields.reject("paidAt", "belongs to the payment; send it to POST /payments");
     }
-    if (payment().isSilent() && !isPaidLater()) {
+    if (payment().silent() && !isPaidLater()) {
       fields.reject("notify", "has no effect without payLater; send it with the payment");
     }
     fields.requireValid();

@@ -35,7 +35,7 @@ class Refund extends FollowUp {
     this.details = event.details();
   }
 
-  void requireSameAs(RefundOrder request) {
+  void requireSameAs(NewRefund request) {
     if (request.amount() != amount) {
       requireSameReference(List.of(Mismatch.Difference.of("amount", request.amount(), amount)));
     }

@@ -51,8 +51,9 @@ record RefundOrder(
         @Nullable JsonNode data)
     implements CrossChecked {
 
-  @Nullable Details details() {
-    return Details.of(items, data, new Fields());
+  NewRefund toNewRefund() {
+    return new NewRefund(
+        reference, amount, reason, refundedAt, Details.of(items, data, new Fields()));
   }
 
   @Override

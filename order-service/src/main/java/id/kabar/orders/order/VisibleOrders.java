@@ -2,11 +2,8 @@ package id.kabar.orders.order;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.api.InvalidField;
-import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.security.Caller;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -43,8 +40,14 @@ class VisibleOrders {
     return order;
   }
 
-  /** Locks an order by its id, its number or both. */
-  Order lock(@Nullable UUID id, @Nullable String number) {
+  /** Locks the selected order. */
+  Order lock(OrderSelector selector) {
+    Order order = lock(selector.id(), selector.number());
+    order.requireCustomer(selector.customer());
+    return order;
+  }
+
+  private Order lock(@Nullable UUID id, @Nullable String number) {
     if (id == null) {
       return orders
           .findLockedByOrderNumber(requireNonNull(number))
@@ -53,13 +56,12 @@ class VisibleOrders {
     }
     Order order = lock(id);
     if (number != null && !number.equals(order.orderNumber())) {
-      throw new InvalidRequest(
-          List.of(new InvalidField("orderNumber", "is not the number of order " + id)));
+      throw new WrongOrderNumber(id);
     }
     return order;
   }
 
-  OrderPage list(OrderQuery query) {
+  OrderQuery.Page list(OrderQuery query) {
     EmailAddress requested = query.customer();
     if (requested != null) {
       caller.requireOwn(requested);

@@ -1,6 +1,6 @@
 package id.kabar.orders.api;
 
-import id.kabar.orders.order.GivenDefaults;
+import id.kabar.orders.order.GivenRequests;
 import jakarta.validation.Validation;
 import java.time.Clock;
 import java.time.Instant;
@@ -23,7 +23,7 @@ public final class Requests {
       new RequestReader(
           JSON,
           Validation.buildDefaultValidatorFactory().getValidator(),
-          List.of(GivenDefaults.currency("IDR")),
+          List.of(GivenRequests.currency("IDR")),
           Clock.fixed(NOW, ZoneOffset.UTC));
 
   private Requests() {}

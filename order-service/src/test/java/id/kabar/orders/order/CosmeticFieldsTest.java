@@ -164,7 +164,7 @@ class CosmeticFieldsTest {
   }
 
   private static Receipt receipt(String body) {
-    return Requests.read(body, PlaceOrder.class).receipt();
+    return Requests.read(body, PlaceOrder.class).toNewOrder().receipt();
   }
 
   private static Map<String, String> warnings(String body) {

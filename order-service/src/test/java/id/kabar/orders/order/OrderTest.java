@@ -6,7 +6,6 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import id.kabar.orders.api.Requests;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderConfirmed;
@@ -49,18 +48,15 @@ class OrderTest {
       BODY.replace("1, 'unitAmount': 100", "0.5, 'unitAmount': 200");
   private static final String DETAILS =
       "'items': [{'name': 'private', 'quantity': 0.5}], 'data': {'street': 'private'}}";
-  private static final RefundOrder REFUND =
-      Requests.read(
+  private static final NewRefund REFUND =
+      GivenRequests.refund(
           "{'reference': '1', 'amount': 40, 'reason': 'private', 'refundedAt': '2026-11-01T00:00:00Z', "
-              + DETAILS,
-          RefundOrder.class);
+              + DETAILS);
   private static final Parcel SHIPMENT =
-      Requests.read(
-              "{'reference': '1', 'carrier': 'private', 'trackingNumber': 'private', 'trackingUrl': 'https://example.com/private',"
-                  + " 'shippedAt': '2026-11-01T00:00:00Z', "
-                  + DETAILS,
-              ShipOrder.class)
-          .parcel();
+      GivenRequests.parcel(
+          "{'reference': '1', 'carrier': 'private', 'trackingNumber': 'private', 'trackingUrl': 'https://example.com/private',"
+              + " 'shippedAt': '2026-11-01T00:00:00Z', "
+              + DETAILS);
 
   /** Every type of event, of ordinary orders and of orders that are paid later. */
   static List<OrderEvent> events() {
@@ -77,7 +73,7 @@ class OrderTest {
         confirm(confirmed),
         confirm(paidLater),
         paidLater.ship(SHIPMENT, CLOCK),
-        paidLater.pay(new PayOrder(Instant.EPOCH, null), NAMESPACE, CLOCK).orElseThrow(),
+        paidLater.pay(new Payment(Instant.EPOCH, false), NAMESPACE, CLOCK).orElseThrow(),
         paidLater.refund(REFUND, CLOCK),
         confirm(rejected),
         rejected.cancel(false, NAMESPACE, CLOCK).orElseThrow());
@@ -140,7 +136,7 @@ class OrderTest {
   void shipmentAfterASilentPaymentWaitsForNoReceipt() {
     Order order = order(BODY);
 
-    assertThat(order.pay(new PayOrder(null, false), NAMESPACE, CLOCK)).isEmpty();
+    assertThat(order.pay(new Payment(null, true), NAMESPACE, CLOCK)).isEmpty();
 
     assertThat(order.ship(SHIPMENT, CLOCK).position()).isEqualTo(EventPosition.FIRST);
   }
@@ -151,7 +147,7 @@ class OrderTest {
     Order order = order(BODY);
     Instant earlier = CLOCK.instant().minus(Duration.ofDays(3));
 
-    OrderPaid paid = order.pay(new PayOrder(earlier, null), NAMESPACE, CLOCK).orElseThrow();
+    OrderPaid paid = order.pay(new Payment(earlier, false), NAMESPACE, CLOCK).orElseThrow();
 
     assertThat(paid.order().paidAt()).isEqualTo(earlier);
     assertThat(paid.toOutboxEvent(JSON, true).headers())
@@ -197,7 +193,7 @@ class OrderTest {
     assertThat(
             List.of(
                 pay(order(BODY)),
-                order(BODY).pay(PayOrder.NOW, UUID.randomUUID(), CLOCK).orElseThrow(),
+                order(BODY).pay(Payment.NOW, UUID.randomUUID(), CLOCK).orElseThrow(),
                 pay(order(BODY.replace("INV/1", "INV/2"))),
                 pay(order(BODY.replace("private@", "budi@")))))
         .extracting(OrderPaid::eventId)
@@ -205,11 +201,11 @@ class OrderTest {
   }
 
   private static Order order(String body) {
-    return new Order(UUID.randomUUID(), Requests.read(body, PlaceOrder.class), CLOCK);
+    return new Order(UUID.randomUUID(), GivenRequests.order(body), CLOCK);
   }
 
   private static OrderPaid pay(Order order) {
-    return order.pay(PayOrder.NOW, NAMESPACE, CLOCK).orElseThrow();
+    return order.pay(Payment.NOW, NAMESPACE, CLOCK).orElseThrow();
   }
 
   private static OrderConfirmed confirm(Order order) {

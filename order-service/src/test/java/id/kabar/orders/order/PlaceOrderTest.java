@@ -28,10 +28,10 @@ class PlaceOrderTest {
   void defaultsToRupiahAndAcceptsACustomerName() {
     PlaceOrder request = with("customerName", "\" Siti Nurhaliza\u00a0\"");
 
-    assertThat(request.currencyCode()).isEqualTo("IDR");
+    assertThat(request.toNewOrder().currency()).isEqualTo("IDR");
     assertThat(request.customerName()).isEqualTo(new CustomerName("Siti Nurhaliza"));
     assertThat(request.toString()).doesNotContain("Siti");
-    assertThat(with("currency", "null").currencyCode()).isEqualTo("IDR");
+    assertThat(with("currency", "null").toNewOrder().currency()).isEqualTo("IDR");
   }
 
   @ParameterizedTest
@@ -80,7 +80,7 @@ class PlaceOrderTest {
   @ParameterizedTest
   @CsvSource({"idr, IDR", "' Usd ', USD", "CHW, CHW", "VED, VED", "XOF, XOF", "KWD, KWD"})
   void takesACurrencyAsItIsTyped(String typed, String currency) {
-    assertThat(with("currency", '"' + typed + '"').currencyCode()).isEqualTo(currency);
+    assertThat(with("currency", '"' + typed + '"').toNewOrder().currency()).isEqualTo(currency);
   }
 
   @ParameterizedTest
@@ -108,9 +108,9 @@ class PlaceOrderTest {
 
   @Test
   void defaultCurrencyIsACurrentCodeOrNone() {
-    assertThat(GivenDefaults.currency("eur").value()).isEqualTo(new PaymentCurrency("EUR"));
-    assertThat(GivenDefaults.currency("none").value()).isNull();
-    assertThatThrownBy(() -> GivenDefaults.currency("euro"))
+    assertThat(GivenRequests.currency("eur").value()).isEqualTo(new PaymentCurrency("EUR"));
+    assertThat(GivenRequests.currency("none").value()).isNull();
+    assertThatThrownBy(() -> GivenRequests.currency("euro"))
         .hasMessageContaining("orders.default-currency");
   }
 

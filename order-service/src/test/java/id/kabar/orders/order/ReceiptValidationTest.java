@@ -17,7 +17,11 @@ class ReceiptValidationTest {
   @ParameterizedTest
   @CsvSource({"126, false", "115, true"})
   void infersWhetherTaxIsIncluded(long total, boolean included) {
-    assertThat(Requests.read(order(total, PARTS), PlaceOrder.class).receipt().taxIncluded())
+    assertThat(
+            Requests.read(order(total, PARTS), PlaceOrder.class)
+                .toNewOrder()
+                .receipt()
+                .taxIncluded())
         .isEqualTo(included);
     assertThat(errors(total, PARTS + ", 'taxIncluded': " + !included))
         .containsOnlyKeys("totalAmount");
@@ -93,7 +97,7 @@ class ReceiptValidationTest {
     PlaceOrder request =
         Requests.read(order(total, "'currency': '" + currency + "', " + parts), PlaceOrder.class);
 
-    assertThat(request.receipt().roundingAmount()).isEqualTo(rounding);
+    assertThat(request.toNewOrder().receipt().roundingAmount()).isEqualTo(rounding);
   }
 
   @ParameterizedTest

@@ -1,0 +1,29 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.customer.CustomerLocale;
+import id.kabar.orders.customer.CustomerName;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.receipt.Receipt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A valid order as the shop reports it.
+ *
+ * @param totalAmount in the currency's minor unit
+ * @param currency an ISO 4217 code
+ * @param receipt its parts add up to the total
+ */
+record NewOrder(
+    @Nullable String orderNumber,
+    EmailAddress customerEmail,
+    @Nullable CustomerName customerName,
+    @Nullable CustomerLocale customerLocale,
+    long totalAmount,
+    String currency,
+    Receipt receipt) {
+
+  @Override
+  public String toString() {
+    return "NewOrder[orderNumber=" + orderNumber + "]";
+  }
+}

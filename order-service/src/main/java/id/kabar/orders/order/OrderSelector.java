@@ -1,0 +1,8 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.customer.EmailAddress;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Identifies an order by its id, its number or both. Every value that is given must match. */
+record OrderSelector(@Nullable UUID id, @Nullable String number, @Nullable EmailAddress customer) {}
