@@ -38,7 +38,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "id.kabar.orders.order", "id.kabar.orders.api", "id.kabar.orders.idempotency");
+              "id.kabar.orders.order..", "id.kabar.orders.api", "id.kabar.orders.idempotency");
 
   @ArchTest
   static final ArchRule idempotencyKnowsNoOrders =
@@ -47,7 +47,20 @@ class ArchitectureTest {
           .resideInAPackage("id.kabar.orders.idempotency")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("id.kabar.orders.order", "id.kabar.orders.outbox");
+          .resideInAnyPackage("id.kabar.orders.order..", "id.kabar.orders.outbox");
+
+  @ArchTest
+  static final ArchRule ordersDoNotDependOnTheirApi =
+      noClasses()
+          .that()
+          .resideInAPackage("id.kabar.orders.order")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "id.kabar.orders.order.web",
+              "id.kabar.orders.api",
+              "org.springframework.http..",
+              "io.swagger..");
 
   @ArchTest
   static final ArchRule nothingKnowsKafka =
@@ -70,9 +83,13 @@ class ArchitectureTest {
                   DescribedPredicate.describe(
                       "be used by another package", ArchitectureTest::isUsedByAnotherPackage)));
 
+  /**
+   * ArchUnit does not see the patterns of a switch, so the cases of a sealed class count as used.
+   */
   private static boolean isUsedByAnotherPackage(JavaClass type) {
-    return type.getDirectDependenciesToSelf().stream()
-        .anyMatch(use -> !use.getOriginClass().getPackageName().equals(type.getPackageName()));
+    return type.getRawSuperclass().filter(parent -> parent.reflect().isSealed()).isPresent()
+        || type.getDirectDependenciesToSelf().stream()
+            .anyMatch(use -> !use.getOriginClass().getPackageName().equals(type.getPackageName()));
   }
 
   @Test

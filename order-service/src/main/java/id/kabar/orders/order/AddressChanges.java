@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds the orders whose address was corrected or erased, and their events. */
 @Component
-class AddressChanges {
+public class AddressChanges {
 
   /** Covers a change that commits late, and the clocks of other instances. */
   private static final Duration OVERLAP = Duration.ofMinutes(2);
@@ -26,7 +26,7 @@ class AddressChanges {
    * @param next the start of the next period
    * @param more whether the limit ended the period early
    */
-  record Page(
+  public record Page(
       List<UUID> orderIds,
       List<UUID> eventIds,
       List<UUID> erasedOrderIds,
@@ -43,7 +43,7 @@ class AddressChanges {
   }
 
   /** Starts at the beginning if the time is missing or impossible. The limit is approximate. */
-  Page since(@Nullable Instant since, @Nullable Integer limit) {
+  public Page since(@Nullable Instant since, @Nullable Integer limit) {
     Instant now = clock.instant();
     Instant from =
         since == null || since.isBefore(Instant.EPOCH) || since.isAfter(now)

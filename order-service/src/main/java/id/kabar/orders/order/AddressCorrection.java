@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The audit record of a corrected address. The addresses themselves are in the order. */
 @Entity
 @Immutable
-class AddressCorrection {
+public class AddressCorrection {
 
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -35,19 +35,19 @@ class AddressCorrection {
     this.reason = correction.reason();
   }
 
-  Instant correctedAt() {
+  public Instant correctedAt() {
     return correctedAt;
   }
 
-  @Nullable String caller() {
+  public @Nullable String caller() {
     return caller;
   }
 
-  @Nullable String requestedBy() {
+  public @Nullable String requestedBy() {
     return requestedBy;
   }
 
-  @Nullable String reason() {
+  public @Nullable String reason() {
     return reason;
   }
 }

@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import java.util.UUID;
 
 /** An erased order cannot get an address again. */
-final class CustomerErased extends OrderRejection {
+public final class CustomerErased extends OrderRejection {
 
   CustomerErased(UUID id) {
     super("The customer of order " + id + " was erased, so its address cannot be corrected.");

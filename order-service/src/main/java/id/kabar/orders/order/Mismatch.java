@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 
 /** A request names something that is already recorded, but with other values. */
-final class Mismatch extends OrderRejection {
+public final class Mismatch extends OrderRejection {
 
   /** What the request conflicts with. */
-  enum Subject {
+  public enum Subject {
     ORDER_NUMBER,
     PAYMENT,
     CUSTOMER,
@@ -16,15 +16,15 @@ final class Mismatch extends OrderRejection {
   }
 
   /** The message completes a sentence that starts with the field. */
-  record Difference(String field, String message) {
+  public record Difference(String field, String message) {
 
     static Difference of(String field, Object given, Object recorded) {
       return new Difference(field, "is " + given + ", but " + recorded + " is recorded");
     }
   }
 
-  final Subject subject;
-  final List<Difference> differences;
+  public final Subject subject;
+  public final List<Difference> differences;
 
   private Mismatch(Subject subject, String message, List<Difference> differences) {
     super(message);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caller the subject of the request's token; null if the API is open
  */
-record NewCorrection(
+public record NewCorrection(
     EmailAddress address,
     @Nullable String caller,
     @Nullable String requestedBy,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param currency an ISO 4217 code
  * @param receipt its parts add up to the total
  */
-record NewOrder(
+public record NewOrder(
     @Nullable String orderNumber,
     EmailAddress customerEmail,
     @Nullable CustomerName customerName,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param amount in the minor unit of the order's currency
  * @param refundedAt null for now
  */
-record NewRefund(
+public record NewRefund(
     String reference,
     long amount,
     @Nullable String reason,

@@ -47,7 +47,7 @@ import org.springframework.data.domain.Persistable;
 @Entity(name = "ShopOrder")
 @Table(name = "orders")
 @DynamicUpdate // a payment does not write the items again
-class Order implements Persistable<UUID> {
+public class Order implements Persistable<UUID> {
 
   @Id private UUID id;
 
@@ -313,7 +313,7 @@ class Order implements Persistable<UUID> {
     return clock.instant().truncatedTo(ChronoUnit.MICROS);
   }
 
-  OrderSnapshot snapshot() {
+  public OrderSnapshot snapshot() {
     return snapshotAt(Instant.MAX);
   }
 
@@ -356,12 +356,12 @@ class Order implements Persistable<UUID> {
     return recipient.isErased();
   }
 
-  boolean isPaidLater() {
+  public boolean isPaidLater() {
     return confirmationEventId != null;
   }
 
   /** Whether it is paid, and the payment has an event. */
-  boolean hasReceipt() {
+  public boolean hasReceipt() {
     return status == OrderStatus.PAID && !paymentSilent;
   }
 
@@ -382,31 +382,31 @@ class Order implements Persistable<UUID> {
     return id;
   }
 
-  UUID id() {
+  public UUID id() {
     return id;
   }
 
-  @Nullable String orderNumber() {
+  public @Nullable String orderNumber() {
     return orderNumber;
   }
 
-  EmailAddress customerEmail() {
+  public EmailAddress customerEmail() {
     return recipient.current();
   }
 
-  OrderStatus status() {
+  public OrderStatus status() {
     return status;
   }
 
-  Instant createdAt() {
+  public Instant createdAt() {
     return createdAt;
   }
 
-  long refundedAmount() {
+  public long refundedAmount() {
     return refundedAmount;
   }
 
-  @Nullable UUID paymentEventId() {
+  public @Nullable UUID paymentEventId() {
     return paymentEventId;
   }
 }

@@ -14,7 +14,7 @@ import org.springframework.web.ErrorResponseException;
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
-class OrderCorrections {
+public class OrderCorrections {
 
   private static final Logger log = LoggerFactory.getLogger(OrderCorrections.class);
 
@@ -28,7 +28,7 @@ class OrderCorrections {
     this.clock = clock;
   }
 
-  Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
+  public Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
     Order order = orders.lock(selector);
     boolean changed = order.correctAddress(correction.address());
     if (changed) {
@@ -40,7 +40,7 @@ class OrderCorrections {
 
   /** The corrections of an order, oldest first. */
   @Transactional(readOnly = true)
-  List<AddressCorrection> of(UUID orderId) {
+  public List<AddressCorrection> of(UUID orderId) {
     return corrections.findByOrderIdOrderById(orderId);
   }
 }

@@ -98,7 +98,7 @@ public class OrderEvents {
   }
 
   /** All events of an order, oldest first. A payment whose id was not stored gets a substitute. */
-  List<OrderEvent> of(Order order) {
+  public List<OrderEvent> of(Order order) {
     return of(order, EventIds.ofOrder(order.id(), "payment"));
   }
 

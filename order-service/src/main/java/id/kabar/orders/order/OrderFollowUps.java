@@ -16,7 +16,7 @@ import org.springframework.web.ErrorResponseException;
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
-class OrderFollowUps {
+public class OrderFollowUps {
 
   private final VisibleOrders orders;
   private final Refunds refunds;
@@ -40,7 +40,7 @@ class OrderFollowUps {
     this.clock = clock;
   }
 
-  Recorded<OrderRefunded> refund(OrderSelector selector, NewRefund request) {
+  public Recorded<OrderRefunded> refund(OrderSelector selector, NewRefund request) {
     Order order = orders.lock(selector);
     Optional<Refund> earlier = refunds.findByOrderIdAndReference(order.id(), request.reference());
     if (earlier.isPresent()) {
@@ -50,7 +50,7 @@ class OrderFollowUps {
     return publish(order, order.refund(request, clock));
   }
 
-  Recorded<? extends ParcelEvent> ship(OrderSelector selector, Parcel parcel) {
+  public Recorded<? extends ParcelEvent> ship(OrderSelector selector, Parcel parcel) {
     Order order = orders.lock(selector);
     Shipment shipment =
         shipments.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);

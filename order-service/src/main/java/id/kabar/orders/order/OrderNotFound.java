@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import java.util.UUID;
 
 /** No order has the id or the number, or the caller may not see it. */
-final class OrderNotFound extends OrderRejection {
+public final class OrderNotFound extends OrderRejection {
 
   OrderNotFound(UUID id) {
     super("There is no order " + id + ".");

@@ -3,7 +3,7 @@ package id.kabar.orders.order;
 import java.util.UUID;
 
 /** The order cannot be refunded or shipped, because it is not paid. */
-final class OrderNotPaid extends OrderRejection {
+public final class OrderNotPaid extends OrderRejection {
 
   OrderNotPaid(UUID id, OrderStatus status, String allowed) {
     super("Order %s is %s; %s.".formatted(id, status, allowed));

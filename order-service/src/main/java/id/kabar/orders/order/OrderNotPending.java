@@ -5,12 +5,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The order cannot be paid or cancelled any more. */
-final class OrderNotPending extends OrderRejection {
+public final class OrderNotPending extends OrderRejection {
 
   /** Whether an earlier request, perhaps one whose response was lost, had the wanted effect. */
-  final boolean repeated;
+  public final boolean repeated;
 
-  final @Nullable Instant paidAt;
+  public final @Nullable Instant paidAt;
 
   OrderNotPending(UUID id, OrderStatus status, OrderStatus wanted, @Nullable Instant paidAt) {
     super(describe(id, status, wanted, paidAt));

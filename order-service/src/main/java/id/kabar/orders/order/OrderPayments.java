@@ -19,7 +19,7 @@ import org.springframework.web.ErrorResponseException;
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
-class OrderPayments {
+public class OrderPayments {
 
   private final Orders orders;
   private final VisibleOrders visible;
@@ -46,7 +46,7 @@ class OrderPayments {
   }
 
   /** Places a pending order, which has no event. Its number must be new. */
-  Order place(NewOrder request) {
+  public Order place(NewOrder request) {
     if (findLocked(request.orderNumber()).isPresent()) {
       throw Mismatch.numberTaken();
     }
@@ -59,7 +59,7 @@ class OrderPayments {
    * Confirms the order of the request's number, creating it if necessary. Changes nothing if it is
    * already confirmed or paid.
    */
-  Recorded<Order> placeToPayLater(NewOrder request, boolean silent) {
+  public Recorded<Order> placeToPayLater(NewOrder request, boolean silent) {
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
       order = new Order(ids.get(), request, clock);
@@ -74,7 +74,7 @@ class OrderPayments {
     return new Recorded<>(save(order, order.confirm(silent, namespace(), clock)), true);
   }
 
-  Order pay(UUID id, Payment payment) {
+  public Order pay(UUID id, Payment payment) {
     Order order = visible.lockToPayOrCancel(id);
     return save(order, order.pay(payment, namespace(), clock));
   }
@@ -83,7 +83,7 @@ class OrderPayments {
    * Pays the order of the request's number, creating it if necessary. Changes nothing if it is
    * already paid.
    */
-  Recorded<Order> placeAndPay(NewOrder request, Payment payment) {
+  public Recorded<Order> placeAndPay(NewOrder request, Payment payment) {
     UUID installation = namespace();
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
@@ -99,7 +99,7 @@ class OrderPayments {
     return new Recorded<>(save(order, order.pay(payment, installation, clock)), true);
   }
 
-  Order cancel(UUID id) {
+  public Order cancel(UUID id) {
     Order order = visible.lockToPayOrCancel(id);
     return save(order, order.cancel(!settings.cancellations(), namespace(), clock));
   }

@@ -1,6 +1,5 @@
 package id.kabar.orders.order;
 
-
 import id.kabar.orders.customer.EmailAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 
 /** The filters and the page of a request to list orders. */
-record OrderQuery(
+public record OrderQuery(
     @Nullable OrderStatus status,
     UUID before,
     int limit,
@@ -21,7 +20,7 @@ record OrderQuery(
    *
    * @param next the {@code before} of the next page; null on the last page
    */
-  record Page(List<Order> orders, @Nullable UUID next) {}
+  public record Page(List<Order> orders, @Nullable UUID next) {}
 
   private static final int ROWS_PER_QUERY = 20;
 

@@ -4,7 +4,7 @@ package id.kabar.orders.order;
  * A request that the state of an order does not allow. It is thrown before any change. Its message
  * has no personal data, because it may be stored under an idempotency key.
  */
-abstract sealed class OrderRejection extends RuntimeException
+public abstract sealed class OrderRejection extends RuntimeException
     permits OrderNotFound,
         OrderNotPending,
         OrderNotPaid,

@@ -5,4 +5,5 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies an order by its id, its number or both. Every value that is given must match. */
-record OrderSelector(@Nullable UUID id, @Nullable String number, @Nullable EmailAddress customer) {}
+public record OrderSelector(
+    @Nullable UUID id, @Nullable String number, @Nullable EmailAddress customer) {}

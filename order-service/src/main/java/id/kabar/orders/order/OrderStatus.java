@@ -1,6 +1,6 @@
 package id.kabar.orders.order;
 
-enum OrderStatus {
+public enum OrderStatus {
   PENDING,
   PAID,
   CANCELLED

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param paidAt when the customer paid; null for now
  * @param silent whether it is recorded without an event, and so without a receipt
  */
-record Payment(@Nullable Instant paidAt, boolean silent) {
+public record Payment(@Nullable Instant paidAt, boolean silent) {
 
-  static final Payment NOW = new Payment(null, false);
+  public static final Payment NOW = new Payment(null, false);
 }

@@ -1,9 +1,9 @@
 package id.kabar.orders.order;
 
 /** The order's refunds would exceed its payment. */
-final class RefundTooLarge extends OrderRejection {
+public final class RefundTooLarge extends OrderRejection {
 
-  final long refundable;
+  public final long refundable;
 
   RefundTooLarge(long amount, long refundable, long paid) {
     super(

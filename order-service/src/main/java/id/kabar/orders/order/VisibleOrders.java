@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads orders for the caller. To a customer, the orders of others do not exist. */
 @Component
-class VisibleOrders {
+public class VisibleOrders {
 
   private final Orders orders;
   private final Caller caller;
@@ -20,7 +20,7 @@ class VisibleOrders {
     this.caller = caller;
   }
 
-  Order find(UUID id) {
+  public Order find(UUID id) {
     return orders.findById(id).filter(this::isVisible).orElseThrow(() -> new OrderNotFound(id));
   }
 
@@ -61,7 +61,7 @@ class VisibleOrders {
     return order;
   }
 
-  OrderQuery.Page list(OrderQuery query) {
+  public OrderQuery.Page list(OrderQuery query) {
     EmailAddress requested = query.customer();
     if (requested != null) {
       caller.requireOwn(requested);

@@ -1,6 +1,6 @@
 package id.kabar.orders.api;
 
-import id.kabar.orders.order.GivenRequests;
+import id.kabar.orders.order.web.GivenRequests;
 import jakarta.validation.Validation;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,0 +1,64 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.order.AddressChanges;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lists the orders whose earlier events have an address that must no longer be used. */
+@Tag(name = "orders")
+@RestController
+class CorrectedOrderController {
+
+  @Schema(name = "CorrectedOrders")
+  record CorrectedOrders(
+      @Schema(description = "Orders whose address was corrected") List<UUID> orderIds,
+      @Schema(description = "Their events") List<UUID> eventIds,
+      @Schema(description = "Orders whose customer was erased") List<UUID> erasedOrderIds,
+      @Schema(description = "Their events before the erasure") List<UUID> erasedEventIds,
+      @Schema(description = "The `since` of the next request") Instant next,
+      @Schema(description = "Whether `limit` ended the list early") boolean more) {}
+
+  private final AddressChanges changes;
+
+  CorrectedOrderController(AddressChanges changes) {
+    this.changes = changes;
+  }
+
+  @Operation(
+      summary = "List the orders whose address was corrected or erased",
+      description = "An order can be listed more than once.")
+  @ApiResponse(responseCode = "200", description = "The ids of the orders and their events")
+  @GetMapping(path = "/corrected-orders", produces = MediaType.APPLICATION_JSON_VALUE)
+  CorrectedOrders listCorrectedOrders(
+      @RequestParam(required = false) @Nullable Instant since,
+      @Parameter(
+              description =
+                  "Ends the list after about this many changes. Those of the last two minutes are not split.")
+          @RequestParam(required = false)
+          @Nullable Integer limit) {
+    if (limit != null && limit < 1) {
+      throw new InvalidRequest(List.of(new InvalidField("limit", "must be at least 1")));
+    }
+    AddressChanges.Page page = changes.since(since, limit);
+    return new CorrectedOrders(
+        page.orderIds(),
+        page.eventIds(),
+        page.erasedOrderIds(),
+        page.erasedEventIds(),
+        page.next(),
+        page.more());
+  }
+}

@@ -1,0 +1,81 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderCorrections;
+import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.security.Caller;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Corrects addresses. */
+@Tag(name = "orders")
+@RestController
+@RequestMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+class CorrectionController {
+
+  @Target(ElementType.METHOD)
+  @Retention(RetentionPolicy.RUNTIME)
+  @ApiResponse(
+      responseCode = "201",
+      description = "Corrected; unsent and later emails go to this address")
+  @ApiResponse(responseCode = "200", description = "The order already had this address")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @ApiResponse(responseCode = "409", description = "The customer was erased")
+  @interface CorrectionResponses {}
+
+  private final OrderCorrections corrections;
+  private final Caller caller;
+
+  CorrectionController(OrderCorrections corrections, Caller caller) {
+    this.corrections = corrections;
+    this.caller = caller;
+  }
+
+  @Operation(summary = "Correct an order's address")
+  @CorrectionResponses
+  @PostMapping(path = "/orders/{id}/corrections", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<OrderView> correct(
+      @PathVariable UUID id,
+      @RequestBody(required = true) @ValidBody CorrectAddress request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordCorrection(id, request, warnings);
+  }
+
+  @Operation(summary = "Correct an order's address by order number")
+  @CorrectionResponses
+  @PostMapping(path = "/corrections", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<OrderView> correctByNumber(
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") CorrectAddress request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordCorrection(null, request, warnings);
+  }
+
+  private ResponseEntity<OrderView> recordCorrection(
+      @Nullable UUID id, CorrectAddress request, @Nullable List<InvalidField> warnings) {
+    caller.requireWholeShop();
+    var selector = new OrderSelector(id, request.orderNumber(), null);
+    Recorded<Order> order = corrections.correct(selector, request.toNewCorrection(caller.name()));
+    return RecordedResponse.of(order).body(OrderView.of(order.value(), warnings));
+  }
+}

@@ -1,0 +1,30 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.FieldDefault;
+import id.kabar.orders.api.InvalidValue;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+
+/**
+ * The currency of orders.
+ *
+ * @param defaultCurrency ISO 4217 code of the currency of an order that names none. With {@code
+ *     none}, every order must name its currency.
+ */
+@ConfigurationProperties("orders")
+record CurrencySettings(@DefaultValue("IDR") String defaultCurrency) {
+
+  FieldDefault asFieldDefault() {
+    try {
+      return new FieldDefault(
+          PaymentCurrency.class,
+          defaultCurrency.equalsIgnoreCase("none") ? null : PaymentCurrency.read(defaultCurrency));
+    } catch (InvalidValue e) {
+      throw new InvalidConfigurationPropertyValueException(
+          "orders.default-currency",
+          defaultCurrency,
+          "It " + e.getMessage() + ", or none to require the field.");
+    }
+  }
+}

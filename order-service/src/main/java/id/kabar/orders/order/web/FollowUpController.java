@@ -1,0 +1,114 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.event.OrderRefunded;
+import id.kabar.orders.event.ParcelEvent;
+import id.kabar.orders.order.OrderFollowUps;
+import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.security.Caller;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Records refunds and shipments, by order id or by order number. */
+@Tag(name = "orders")
+@RestController
+@RequestMapping(
+    consumes = MediaType.APPLICATION_JSON_VALUE,
+    produces = MediaType.APPLICATION_JSON_VALUE)
+class FollowUpController {
+
+  @Target(ElementType.METHOD)
+  @Retention(RetentionPolicy.RUNTIME)
+  @ApiResponse(responseCode = "201", description = "Recorded; the customer gets one email")
+  @ApiResponse(responseCode = "200", description = "This reference was already recorded")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @ApiResponse(
+      responseCode = "409",
+      description =
+          "The order is not paid or has another customer, the reference was used with other values, or refunds would exceed the payment")
+  @interface IdempotentResponses {}
+
+  private final OrderFollowUps followUps;
+  private final Caller caller;
+
+  FollowUpController(OrderFollowUps followUps, Caller caller) {
+    this.followUps = followUps;
+    this.caller = caller;
+  }
+
+  @Operation(summary = "Report a refund")
+  @IdempotentResponses
+  @PostMapping("/orders/{id}/refunds")
+  ResponseEntity<RefundView> refund(
+      @PathVariable UUID id,
+      @RequestBody(required = true) @ValidBody RefundOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordRefund(id, request, warnings);
+  }
+
+  @Operation(summary = "Report a refund by order number")
+  @IdempotentResponses
+  @PostMapping("/refunds")
+  ResponseEntity<RefundView> refundByNumber(
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") RefundOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordRefund(null, request, warnings);
+  }
+
+  @Operation(summary = "Report a shipment")
+  @IdempotentResponses
+  @PostMapping("/orders/{id}/shipments")
+  ResponseEntity<ShipmentView> ship(
+      @PathVariable UUID id,
+      @RequestBody(required = true) @ValidBody ShipOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordShipment(id, request, warnings);
+  }
+
+  @Operation(summary = "Report a shipment by order number")
+  @IdempotentResponses
+  @PostMapping("/shipments")
+  ResponseEntity<ShipmentView> shipByNumber(
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") ShipOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return recordShipment(null, request, warnings);
+  }
+
+  private ResponseEntity<RefundView> recordRefund(
+      @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
+    caller.requireWholeShop();
+    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    Recorded<OrderRefunded> refund = followUps.refund(selector, request.toNewRefund());
+    return RecordedResponse.of(refund).body(RefundView.of(refund.value(), warnings));
+  }
+
+  private ResponseEntity<ShipmentView> recordShipment(
+      @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
+    caller.requireWholeShop();
+    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    Recorded<? extends ParcelEvent> shipment = followUps.ship(selector, request.parcel());
+    return RecordedResponse.of(shipment).body(ShipmentView.of(shipment.value(), warnings));
+  }
+}

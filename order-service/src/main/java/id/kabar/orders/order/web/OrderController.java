@@ -1,0 +1,169 @@
+package id.kabar.orders.order.web;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.order.NewOrder;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderPayments;
+import id.kabar.orders.order.OrderStatus;
+import id.kabar.orders.order.Payment;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.security.Caller;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Places, pays, cancels and lists orders. */
+@Tag(name = "orders")
+@RestController
+@RequestMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+class OrderController {
+
+  private final VisibleOrders orders;
+  private final OrderPayments payments;
+  private final Caller caller;
+  private final DuplicateQueue duplicates = new DuplicateQueue(Duration.ofSeconds(10));
+
+  OrderController(VisibleOrders orders, OrderPayments payments, Caller caller) {
+    this.orders = orders;
+    this.payments = payments;
+    this.caller = caller;
+  }
+
+  @Operation(
+      summary = "Report a payment",
+      description =
+          "Creates and pays an order, or pays the pending order of that number. Idempotent by orderNumber: the customer gets one receipt.")
+  @ApiResponse(responseCode = "201", description = "This request recorded the payment")
+  @ApiResponse(responseCode = "200", description = "The payment was already recorded")
+  @ApiResponse(
+      responseCode = "409",
+      description = "The order of this number has another customer or amount, or is cancelled")
+  @PostMapping(path = "/payments", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<OrderView> reportPayment(
+      @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    caller.requireWholeShop();
+    NewOrder order = request.toNewOrder();
+    Recorded<Order> payment =
+        duplicates.run(
+            requireNonNull(order.orderNumber()),
+            () -> payments.placeAndPay(order, request.payment()));
+    return withLocation(payment, warnings);
+  }
+
+  @Operation(
+      summary = "Place an order",
+      description =
+          "With payLater, the customer gets one order confirmation, and the request is idempotent by orderNumber.")
+  @ApiResponse(
+      responseCode = "200",
+      description = "With payLater: the order was already confirmed or paid")
+  @ApiResponse(responseCode = "201", description = "The PENDING order; Location is its URL")
+  @ApiResponse(responseCode = "409", description = "Another order has this number")
+  @PostMapping(path = "/orders", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<OrderView> place(
+      @RequestBody(required = true) @ValidBody PlaceOrder request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    request.requireNoPayment();
+    caller.requireOwn(request.customerEmail());
+    if (request.orderNumber() != null && caller.customer() != null) {
+      // A customer who took a future number would block the payment of that order.
+      throw Problem.NOT_ALLOWED.exception(
+          "A customer token cannot set orderNumber. Omit it, or use the shop's token.");
+    }
+    if (request.isPaidLater()) {
+      caller.requireWholeShop(); // the confirmation shows payment instructions from the request
+      return withLocation(
+          payments.placeToPayLater(request.toNewOrder(), request.payment().silent()), warnings);
+    }
+    return withLocation(new Recorded<>(payments.place(request.toNewOrder()), true), warnings);
+  }
+
+  @Operation(summary = "Get an order")
+  @ApiResponse(responseCode = "200", description = "The order")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @GetMapping("/orders/{id}")
+  OrderView show(@PathVariable UUID id) {
+    return OrderView.of(orders.find(id));
+  }
+
+  @Operation(summary = "List orders, newest first")
+  @ApiResponse(responseCode = "200", description = "A page of orders")
+  @GetMapping("/orders")
+  OrderPage list(
+      @Parameter(schema = @Schema(implementation = OrderStatus.class))
+          @RequestParam(required = false)
+          @Nullable String status,
+      @Parameter(description = "The `next` of the previous page") @RequestParam(required = false)
+          @Nullable String after,
+      @Parameter(
+              description = "The maximum page size; a page of very large orders has fewer",
+              schema =
+                  @Schema(type = "integer", minimum = "1", maximum = "100", defaultValue = "20"))
+          @RequestParam(required = false)
+          @Nullable String limit,
+      @Parameter(description = "Only the orders of this mailbox", example = "ani@example.com")
+          @RequestParam(required = false)
+          @Nullable String customerEmail,
+      @Parameter(description = "Only the order with this number") @RequestParam(required = false)
+          @Nullable String orderNumber) {
+    return OrderPage.of(
+        orders.list(OrderListParameters.parse(status, after, limit, customerEmail, orderNumber)));
+  }
+
+  @Operation(summary = "Pay an order", description = "The customer gets one receipt.")
+  @ApiResponse(responseCode = "200", description = "The PAID order")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @ApiResponse(responseCode = "409", description = "The order is already paid, or cancelled")
+  @PostMapping("/orders/{id}/pay")
+  OrderView pay(
+      @PathVariable UUID id,
+      @RequestBody @ValidBody(optional = true) PayOrder payment,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    Order paid = payments.pay(id, caller.isShop() ? payment.toPayment() : Payment.NOW);
+    return OrderView.of(paid, warnings);
+  }
+
+  @Operation(
+      summary = "Cancel an order",
+      description = "Sends an email only if orders.events.cancellations is true.")
+  @ApiResponse(responseCode = "200", description = "The CANCELLED order")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @ApiResponse(responseCode = "409", description = "The order is already cancelled, or paid")
+  @PostMapping("/orders/{id}/cancel")
+  OrderView cancel(@PathVariable UUID id) {
+    return OrderView.of(payments.cancel(id));
+  }
+
+  private static ResponseEntity<OrderView> withLocation(
+      Recorded<Order> order, @Nullable List<InvalidField> warnings) {
+    return RecordedResponse.of(order)
+        .location(URI.create("/orders/" + order.value().id()))
+        .body(OrderView.of(order.value(), warnings));
+  }
+}

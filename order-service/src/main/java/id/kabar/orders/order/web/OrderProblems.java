@@ -1,0 +1,99 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.order.CustomerErased;
+import id.kabar.orders.order.Mismatch;
+import id.kabar.orders.order.OrderNotFound;
+import id.kabar.orders.order.OrderNotPaid;
+import id.kabar.orders.order.OrderNotPending;
+import id.kabar.orders.order.OrderRejection;
+import id.kabar.orders.order.RefundTooLarge;
+import id.kabar.orders.order.WrongOrderNumber;
+import id.kabar.orders.outbox.EventTooLarge;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Maps the rejections of orders to problem responses, ahead of the general handler. */
+@RestControllerAdvice
+class OrderProblems implements Ordered {
+
+  private final CompatibilitySettings compatibility;
+
+  OrderProblems(CompatibilitySettings compatibility) {
+    this.compatibility = compatibility;
+  }
+
+  /** The content type is set, because a client's Accept header may not allow any other. */
+  @ExceptionHandler
+  ResponseEntity<ProblemDetail> rejected(OrderRejection rejection) {
+    ProblemDetail problem = problemOf(rejection, String.valueOf(rejection.getMessage()));
+    return ResponseEntity.status(problem.getStatus())
+        .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+        .body(problem);
+  }
+
+  private ProblemDetail problemOf(OrderRejection rejection, String detail) {
+    return switch (rejection) {
+      case OrderNotFound _ -> Problem.ORDER_NOT_FOUND.detail(detail);
+      case OrderNotPaid _ -> Problem.ORDER_NOT_PAID.detail(detail);
+      case CustomerErased _ -> Problem.CUSTOMER_ERASED.detail(detail);
+      case WrongOrderNumber _ ->
+          new InvalidRequest(List.of(new InvalidField("orderNumber", detail))).getBody();
+      case OrderNotPending it -> notPending(it, detail);
+      case RefundTooLarge it ->
+          with(Problem.REFUND_EXCEEDS_PAYMENT.detail(detail), "refundableAmount", it.refundable);
+      case Mismatch it ->
+          with(
+              typeOf(it.subject).detail(detail),
+              "errors",
+              it.differences.isEmpty() ? null : it.differences);
+    };
+  }
+
+  private ProblemDetail notPending(OrderNotPending rejection, String detail) {
+    if (!rejection.repeated) {
+      return Problem.ORDER_NOT_PENDING.detail(detail);
+    }
+    Problem type =
+        rejection.paidAt == null ? Problem.ORDER_ALREADY_CANCELLED : Problem.ORDER_ALREADY_PAID;
+    ProblemDetail problem = with(type.detail(detail), "paidAt", rejection.paidAt);
+    if (compatibility.orderNotPending()) {
+      problem.setType(Problem.ORDER_NOT_PENDING.type());
+    }
+    return problem;
+  }
+
+  private static Problem typeOf(Mismatch.Subject subject) {
+    return switch (subject) {
+      case ORDER_NUMBER -> Problem.ORDER_NUMBER_TAKEN;
+      case PAYMENT -> Problem.PAYMENT_MISMATCH;
+      case CUSTOMER -> Problem.CUSTOMER_MISMATCH;
+      case REFERENCE -> Problem.REFERENCE_REUSED;
+    };
+  }
+
+  private static ProblemDetail with(ProblemDetail problem, String name, @Nullable Object value) {
+    if (value != null) {
+      problem.setProperty(name, value);
+    }
+    return problem;
+  }
+
+  @ExceptionHandler
+  ProblemDetail eventTooLarge(EventTooLarge rejection) {
+    return Problem.EVENT_TOO_LARGE.detail(String.valueOf(rejection.getMessage()));
+  }
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+}

@@ -1,0 +1,18 @@
+package id.kabar.orders.order.web;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.orders.order.Payment;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The optional body of {@code POST /orders/{id}/pay}. */
+record PayOrder(
+    @Schema(description = "When the customer paid; now if omitted") @Nullable Instant paidAt,
+    @Schema(description = "False records the payment without a receipt") @JsonProperty("notify")
+        @Nullable Boolean notifies) {
+
+  Payment toPayment() {
+    return new Payment(paidAt, Boolean.FALSE.equals(notifies));
+  }
+}

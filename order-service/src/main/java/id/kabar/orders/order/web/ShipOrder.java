@@ -1,0 +1,66 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.Cosmetic;
+import id.kabar.orders.api.CrossChecked;
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.PlainText;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.receipt.Details;
+import id.kabar.orders.receipt.Item;
+import id.kabar.orders.receipt.Receipt;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The body of a shipment request. */
+record ShipOrder(
+    @Schema(
+            description = "Identifies the order when the path has no id",
+            example = "INV/2026/0042",
+            maxLength = 100)
+        @PlainText(max = 100)
+        @Nullable String orderNumber,
+    @Schema(
+            description =
+                "The shop's id for this shipment, unique within the order; shown in the email",
+            example = "PKG-1",
+            maxLength = 100)
+        @NotNull
+        @PlainText(max = 100)
+        String reference,
+    @Schema(example = "JNE") @Cosmetic(max = 100) @Nullable String carrier,
+    @Schema(example = "JP1234567890") @Cosmetic(max = 100) @Nullable String trackingNumber,
+    @Schema(example = "https://tracking.example/JP1234567890")
+        @Cosmetic(max = 2000, form = Cosmetic.Form.URL)
+        @Nullable String trackingUrl,
+    @Schema(description = "When it was shipped; now if omitted") @Nullable Instant shippedAt,
+    @Schema(type = "string", description = "Must be the order's address, or one that was corrected")
+        @Nullable EmailAddress customerEmail,
+    @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
+    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+        @Nullable JsonNode data)
+    implements CrossChecked {
+
+  Parcel parcel() {
+    return new Parcel(
+        reference,
+        carrier,
+        trackingNumber,
+        trackingUrl,
+        shippedAt,
+        Details.of(items, data, new Fields()));
+  }
+
+  @Override
+  public void crossCheck(Fields fields) {
+    if (fields.areValid("items")) {
+      Details.of(items, data, fields);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.api.FieldDefault;
+import id.kabar.orders.api.Requests;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.order.NewOrder;
+import id.kabar.orders.order.NewRefund;
+
+/** Request defaults and converted request bodies, without a Spring context. */
+public final class GivenRequests {
+
+  private GivenRequests() {}
+
+  public static FieldDefault currency(String setting) {
+    return new CurrencySettings(setting).asFieldDefault();
+  }
+
+  public static NewOrder order(String body) {
+    return Requests.read(body, PlaceOrder.class).toNewOrder();
+  }
+
+  public static NewRefund refund(String body) {
+    return Requests.read(body, RefundOrder.class).toNewRefund();
+  }
+
+  public static Parcel parcel(String body) {
+    return Requests.read(body, ShipOrder.class).parcel();
+  }
+}
