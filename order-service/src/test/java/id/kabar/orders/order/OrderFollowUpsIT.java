@@ -110,6 +110,18 @@ class OrderFollowUpsIT {
   }
 
   @Test
+  void reportWithTheIdOfOneOrderAndAnotherNumberIsInvalid() {
+    Response rejected =
+        post("/orders/" + id + "/shipments", "{'orderNumber': 'other', 'reference': '1'}");
+
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.type()).isEqualTo("invalid-request");
+    assertThat(rejected.fieldsAtFault()).containsExactly("orderNumber");
+    assertThat(rejected.body()).contains("is not the number of order " + id);
+    assertThat(shop.eventsOf(id)).isOne();
+  }
+
+  @Test
   void requiresAPaidOrder() {
     id = shop.placeOrder();
 
