@@ -90,16 +90,7 @@ public record Receipt(
     if (data == null || earlier.data == null) {
       return this;
     }
-    JsonNode merged = earlier.data.asObject().deepCopy().setAll(data.asObject());
-    return new Receipt(
-        items,
-        shippingAmount,
-        taxAmount,
-        taxIncluded,
-        discountAmount,
-        adjustments,
-        roundingAmount,
-        merged);
+    return withData(earlier.data.asObject().deepCopy().setAll(data.asObject()));
   }
 
   /**
@@ -111,16 +102,7 @@ public record Receipt(
         Stream.of(later.shippingAmount, later.taxAmount, later.discountAmount, later.adjustments)
             .anyMatch(Objects::nonNull);
     Receipt parts = later.items != null || (items == null && hasCharges) ? later : this;
-    return new Receipt(
-            parts.items,
-            parts.shippingAmount,
-            parts.taxAmount,
-            parts.taxIncluded,
-            parts.discountAmount,
-            parts.adjustments,
-            parts.roundingAmount,
-            later.data == null ? data : later.data)
-        .shortened(new Fields());
+    return parts.withData(later.data == null ? data : later.data).shortened(new Fields());
   }
 
   private Receipt shortened(Fields fields) {
@@ -137,6 +119,18 @@ public record Receipt(
         adjustments,
         roundingAmount,
         data);
+  }
+
+  private Receipt withData(@Nullable JsonNode other) {
+    return new Receipt(
+        items,
+        shippingAmount,
+        taxAmount,
+        taxIncluded,
+        discountAmount,
+        adjustments,
+        roundingAmount,
+        other);
   }
 
   @Override
