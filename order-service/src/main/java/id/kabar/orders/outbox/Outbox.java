@@ -56,7 +56,7 @@ public class Outbox {
 
   private final JdbcClient jdbc;
   private final JsonMapper json;
-  private final Doorbell doorbell;
+  private final WakeUpNotifier wakeUps;
   private final Tracer tracer;
   private final Propagator propagator;
   private final MeterRegistry metrics;
@@ -65,14 +65,14 @@ public class Outbox {
   Outbox(
       JdbcClient jdbc,
       JsonMapper json,
-      Doorbell doorbell,
+      WakeUpNotifier wakeUps,
       Tracer tracer,
       Propagator propagator,
       MeterRegistry metrics,
       OutboxSettings settings) {
     this.jdbc = jdbc;
     this.json = json;
-    this.doorbell = doorbell;
+    this.wakeUps = wakeUps;
     this.tracer = tracer;
     this.propagator = propagator;
     this.metrics = metrics;
@@ -103,9 +103,9 @@ public class Outbox {
           @Override
           public void afterCompletion(int status) {
             if (status == STATUS_COMMITTED) {
-              doorbell.ring();
+              wakeUps.ring();
             }
-            doorbell.over();
+            wakeUps.over();
           }
 
           @Override
@@ -114,7 +114,7 @@ public class Outbox {
             log.debug("Committed {}", event);
           }
         });
-    doorbell.expect();
+    wakeUps.expect();
   }
 
   /** Throws {@link EventTooLarge} if an event of this size, with its headers, would be rejected. */

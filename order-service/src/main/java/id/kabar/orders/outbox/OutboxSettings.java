@@ -10,11 +10,11 @@ import org.springframework.util.unit.DataSize;
  *
  * @param maxPayload the largest payload with its headers; keep it below the topic's
  *     max.message.bytes, 1 MB by default
- * @param doorbell how the relay is told that there is work
+ * @param wakeUp how the relay is told that there is work
  */
 @ConfigurationProperties("outbox")
 record OutboxSettings(
-    @DefaultValue("900KB") DataSize maxPayload, @DefaultValue DoorbellSettings doorbell) {
+    @DefaultValue("900KB") DataSize maxPayload, @DefaultValue WakeUpSettings wakeUp) {
 
   OutboxSettings {
     if (maxPayload.toKilobytes() < 1) { // a payment's event has half of that
@@ -26,25 +26,25 @@ record OutboxSettings(
    * Wake-up notifications for the relays. Without them, the next poll finds the events.
    *
    * @param enabled Whether to notify the relays after a commit.
-   * @param pause How long after a notification the next one waits for transactions that are about
+   * @param maxDelay How long after a notification the next one waits for transactions that are about
    *     to commit.
    * @param maxInterval Maximum time between notifications under load. Longer intervals make larger
    *     batches; 0s gives the lowest latency. A lone payment never waits.
-   * @param firstRetry Initial delay before reconnecting; doubles after each failure.
-   * @param lastRetry Maximum delay before reconnecting.
+   * @param backoff Initial delay before reconnecting; doubles after each failure.
+   * @param maxBackoff Maximum delay before reconnecting.
    */
-  record DoorbellSettings(
+  record WakeUpSettings(
       @DefaultValue("true") boolean enabled,
-      @DefaultValue("4ms") Duration pause,
+      @DefaultValue("4ms") Duration maxDelay,
       @DefaultValue("100ms") Duration maxInterval,
-      @DefaultValue("100ms") Duration firstRetry,
-      @DefaultValue("5s") Duration lastRetry) {
+      @DefaultValue("100ms") Duration backoff,
+      @DefaultValue("5s") Duration maxBackoff) {
 
-    DoorbellSettings {
-      if (pause.isNegative()
+    WakeUpSettings {
+      if (maxDelay.isNegative()
           || maxInterval.isNegative()
-          || !firstRetry.isPositive()
-          || lastRetry.compareTo(firstRetry) < 0) {
+          || !backoff.isPositive()
+          || maxBackoff.compareTo(backoff) < 0) {
         throw new IllegalArgumentException(
             "outbox.wake-up: max-delay and max-interval must not be negative, and backoff must be positive and at most max-backoff");
       }

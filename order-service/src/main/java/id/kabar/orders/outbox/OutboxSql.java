@@ -11,7 +11,7 @@ final class OutboxSql {
       """;
 
   /** Nobody waits for the disk: a transaction that only notifies is committed asynchronously. */
-  static final String RING =
+  static final String NOTIFY =
       """
       notify outbox
       """;

@@ -3,7 +3,7 @@ package id.kabar.orders.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
-import id.kabar.orders.outbox.OutboxSettings.DoorbellSettings;
+import id.kabar.orders.outbox.OutboxSettings.WakeUpSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.util.unit.DataSize;
 
 @Timeout(20)
-class DoorbellTest {
+class WakeUpTimingTest {
 
   private static final Duration FOR_EVER = Duration.ofDays(1);
 
-  private final Doorbell doorbell = doorbell(FOR_EVER);
+  private final WakeUpNotifier doorbell = doorbell(FOR_EVER);
 
   @Test
   void paymentThatIsAloneIsToldOfAtOnce() throws InterruptedException {
@@ -55,7 +55,7 @@ class DoorbellTest {
 
   @Test
   void waitsForOthersNoLongerThanThePause() throws InterruptedException {
-    Doorbell impatient = doorbell(Duration.ofMillis(20));
+    WakeUpNotifier impatient = doorbell(Duration.ofMillis(20));
     impatient.expect();
     for (int payment = 0; payment < 3; payment++) {
       impatient.expect();
@@ -80,7 +80,7 @@ class DoorbellTest {
 
   @Test
   void collectsPaymentsOnlyAfterSeveralArrivedTogether() throws InterruptedException {
-    Doorbell batching = doorbell(Duration.ZERO, FOR_EVER);
+    WakeUpNotifier batching = doorbell(Duration.ZERO, FOR_EVER);
     for (int payments : new int[] {1, 1, 2}) {
       for (int i = 0; i < payments; i++) {
         batching.ring();
@@ -96,17 +96,17 @@ class DoorbellTest {
   }
 
   /** Which rings for nobody, as nobody has opened it. */
-  private static Doorbell doorbell(Duration pause) {
+  private static WakeUpNotifier doorbell(Duration pause) {
     return doorbell(pause, Duration.ZERO);
   }
 
-  private static Doorbell doorbell(Duration pause, Duration maxInterval) {
+  private static WakeUpNotifier doorbell(Duration pause, Duration maxInterval) {
     Duration second = Duration.ofSeconds(1);
-    return new Doorbell(
+    return new WakeUpNotifier(
         mock(),
         new OutboxSettings(
             DataSize.ofKilobytes(900),
-            new DoorbellSettings(true, pause, maxInterval, second, second)),
+            new WakeUpSettings(true, pause, maxInterval, second, second)),
         new SimpleMeterRegistry());
   }
 
@@ -117,7 +117,7 @@ class DoorbellTest {
   }
 
   /** Returns when the ringer waits. */
-  private static FutureTask<Boolean> await(Doorbell doorbell) {
+  private static FutureTask<Boolean> await(WakeUpNotifier doorbell) {
     FutureTask<Boolean> ring =
         new FutureTask<>(
             () -> {

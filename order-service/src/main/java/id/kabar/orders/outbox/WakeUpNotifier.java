@@ -1,6 +1,6 @@
 package id.kabar.orders.outbox;
 
-import id.kabar.orders.outbox.OutboxSettings.DoorbellSettings;
+import id.kabar.orders.outbox.OutboxSettings.WakeUpSettings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PostConstruct;
@@ -27,13 +27,13 @@ import org.springframework.stereotype.Component;
  * its transaction ends, which would serialize the payments' commits.
  */
 @Component
-class Doorbell {
+class WakeUpNotifier {
 
-  private static final Logger log = LoggerFactory.getLogger(Doorbell.class);
+  private static final Logger log = LoggerFactory.getLogger(WakeUpNotifier.class);
   private static final int STEPS = 4;
 
   private final JdbcConnectionDetails database;
-  private final DoorbellSettings settings;
+  private final WakeUpSettings settings;
   private final Counter rings;
   private final Counter losses;
 
@@ -57,10 +57,10 @@ class Doorbell {
   private @Nullable Connection connection;
   private boolean working = true;
 
-  Doorbell(JdbcConnectionDetails database, OutboxSettings settings, MeterRegistry metrics) {
+  WakeUpNotifier(JdbcConnectionDetails database, OutboxSettings settings, MeterRegistry metrics) {
     this.database = database;
-    this.settings = settings.doorbell();
-    this.lastRing = System.nanoTime() - this.settings.pause().toNanos();
+    this.settings = settings.wakeUp();
+    this.lastRing = System.nanoTime() - this.settings.maxDelay().toNanos();
     this.rings = metrics.counter("outbox.doorbell.rings");
     this.losses = metrics.counter("outbox.doorbell.losses");
   }
@@ -99,7 +99,7 @@ class Doorbell {
   }
 
   private long nanosLeft() {
-    long forOthers = underway > 0 ? settings.pause().toNanos() : 0;
+    long forOthers = underway > 0 ? settings.maxDelay().toNanos() : 0;
     return lastRing + Math.max(forOthers, intervalAfter(announced).toNanos()) - System.nanoTime();
   }
 
@@ -145,15 +145,15 @@ class Doorbell {
 
   private Duration longer(Duration wait) {
     Duration doubled = wait.multipliedBy(2);
-    if (doubled.compareTo(settings.firstRetry()) < 0) {
-      return settings.firstRetry();
+    if (doubled.compareTo(settings.backoff()) < 0) {
+      return settings.backoff();
     }
-    return doubled.compareTo(settings.lastRetry()) < 0 ? doubled : settings.lastRetry();
+    return doubled.compareTo(settings.maxBackoff()) < 0 ? doubled : settings.maxBackoff();
   }
 
   private boolean send() {
     try (Statement statement = connected().createStatement()) {
-      statement.execute(OutboxSql.RING);
+      statement.execute(OutboxSql.NOTIFY);
       rings.increment();
       if (!working) {
         log.info("Wake-up notifications work again");

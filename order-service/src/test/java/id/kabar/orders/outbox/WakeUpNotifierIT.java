@@ -3,7 +3,7 @@ package id.kabar.orders.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.orders.outbox.OutboxSettings.DoorbellSettings;
+import id.kabar.orders.outbox.OutboxSettings.WakeUpSettings;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,13 +21,13 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.springframework.util.unit.DataSize;
 
-class DoorbellIT {
+class WakeUpNotifierIT {
 
   private static final Duration PAUSE = Duration.ofMillis(5);
   private static Database database;
 
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-  private final List<Doorbell> bells = new ArrayList<>();
+  private final List<WakeUpNotifier> bells = new ArrayList<>();
 
   @BeforeAll
   static void aDatabase() {
@@ -36,14 +36,14 @@ class DoorbellIT {
 
   @AfterEach
   void closeBells() throws InterruptedException {
-    for (Doorbell bell : bells) {
+    for (WakeUpNotifier bell : bells) {
       bell.close();
     }
   }
 
   @Test
   void theLastRingIsNotForgotten() throws SQLException {
-    Doorbell bell = bell(true, Duration.ofMillis(50));
+    WakeUpNotifier bell = bell(true, Duration.ofMillis(50));
     bell.expect(); // and is not over soon
     try (Listener listener = new Listener()) {
       ring(bell);
@@ -57,7 +57,7 @@ class DoorbellIT {
 
   @Test
   void survivesTheEndOfItsConnection() throws SQLException {
-    Doorbell bell = bell(true, PAUSE);
+    WakeUpNotifier bell = bell(true, PAUSE);
     try (Listener listener = new Listener()) {
       ring(bell);
       await().untilAsserted(() -> assertThat(listener.heard()).isEqualTo(1));
@@ -83,7 +83,7 @@ class DoorbellIT {
   @Test
   void neverHoldsUpWhoRingsItWhileNobodyAnswers() {
     Database nobody = new Database("jdbc:postgresql://localhost:1/nowhere", "", "");
-    Doorbell bell = bell(nobody, settings(true, PAUSE), metrics);
+    WakeUpNotifier bell = bell(nobody, settings(true, PAUSE), metrics);
     long start = System.nanoTime();
 
     for (int n = 0; n < 100_000; n++) {
@@ -99,9 +99,9 @@ class DoorbellIT {
 
   @Test
   void disabledItStaysSilent() throws SQLException {
-    Doorbell silent = bell(false, PAUSE);
+    WakeUpNotifier silent = bell(false, PAUSE);
     SimpleMeterRegistry others = new SimpleMeterRegistry();
-    Doorbell other = bell(database, settings(true, PAUSE), others);
+    WakeUpNotifier other = bell(database, settings(true, PAUSE), others);
     try (Listener listener = new Listener()) {
       ring(silent);
       ring(other);
@@ -111,19 +111,19 @@ class DoorbellIT {
     }
   }
 
-  private Doorbell bell(boolean enabled, Duration pause) {
+  private WakeUpNotifier bell(boolean enabled, Duration pause) {
     return bell(database, settings(enabled, pause), metrics);
   }
 
-  private Doorbell bell(Database database, OutboxSettings settings, MeterRegistry metrics) {
-    Doorbell bell = new Doorbell(database, settings, metrics);
+  private WakeUpNotifier bell(Database database, OutboxSettings settings, MeterRegistry metrics) {
+    WakeUpNotifier bell = new WakeUpNotifier(database, settings, metrics);
     bells.add(bell);
     bell.open();
     return bell;
   }
 
   /** A transaction, from its event to its end. */
-  private static void ring(Doorbell bell) {
+  private static void ring(WakeUpNotifier bell) {
     bell.expect();
     bell.ring();
     bell.over();
@@ -140,7 +140,7 @@ class DoorbellIT {
   private static OutboxSettings settings(boolean enabled, Duration pause) {
     return new OutboxSettings(
         DataSize.ofKilobytes(900),
-        new DoorbellSettings(
+        new WakeUpSettings(
             enabled, pause, Duration.ZERO, Duration.ofMillis(20), Duration.ofMillis(100)));
   }
 
