@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>benchmarks</artifactId>
-	<description>Measures Kabar and its rivals in one run on one machine; ./kabar bench starts it, the build only compiles it.</description>
+	<description>Measures Kabar and its baselines in one run on one machine; ./kabar bench starts it, the build only compiles it.</description>
 
 	<dependencies>
 		<dependency>

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures the chosen loads and arms in one run, and writes one report of it. */
+/** Measures the chosen loads and variants in one run, and writes one report of it. */
 @Command(
     name = "bench",
     description = "Benchmark Kabar and its baselines on this machine, and write a report.",
@@ -47,7 +47,7 @@ final class Benchmarks implements Callable<Integer> {
           new ColdStart(),
           new Size());
 
-  /** What a run measures that was not told what. */
+  /** The default workloads. */
   private static final List<String> QUICK = List.of("burn-down", "steady-500");
 
   @Spec private CommandSpec spec;
@@ -69,7 +69,7 @@ final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description = "Run only these variants.")
-  private List<String> arms = List.of();
+  private List<String> variants = List.of();
 
   @Option(
       names = "--repeats",
@@ -103,16 +103,16 @@ final class Benchmarks implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (list) {
-      ALL.forEach(w -> System.out.printf("%-20s %s%n", w.name(), String.join(" | ", w.arms())));
+      ALL.forEach(w -> System.out.printf("%-20s %s%n", w.name(), String.join(" | ", w.variants())));
       return CommandLine.ExitCode.OK;
     }
     Path checkout = Checkout.find().sources();
     Map<Workload, List<String>> chosen = chosen();
-    int rounds = repeats != null ? repeats : full ? 3 : 1;
+    int runs = repeats != null ? repeats : full ? 3 : 1;
     Workload.Plan plan =
         new Workload.Plan(
             full, Duration.ofSeconds(steadySeconds != null ? steadySeconds : full ? 60 : 10));
-    announce(chosen, plan, rounds);
+    announce(chosen, plan, runs);
     String now =
         LocalDateTime.now(ZoneOffset.UTC).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
     Path target = checkout.resolve("tools/benchmarks/target");
@@ -124,18 +124,18 @@ final class Benchmarks implements Callable<Integer> {
       Report report =
           new Report(
               folder,
-              Circumstances.of(checkout, rounds, plan, servers),
+              Circumstances.of(checkout, runs, plan, servers),
               ALL.stream()
-                  .map(w -> new Report.Section(w.name(), w.description(), w.arms()))
+                  .map(w -> new Report.Section(w.name(), w.description(), w.variants()))
                   .toList());
       for (Map.Entry<Workload, List<String>> load : chosen.entrySet()) {
-        for (int repeat = 1; repeat <= rounds; repeat++) {
-          // Whoever goes first in one round goes last in the next: a machine changes.
+        for (int repeat = 1; repeat <= runs; repeat++) {
+          // The order rotates, because the machine's speed changes over time.
           List<String> inTurn = new ArrayList<>(load.getValue());
           Collections.rotate(inTurn, 1 - repeat);
           Bench bench = new Bench(servers, checkout, plan, repeat);
-          for (String arm : inTurn) {
-            proven &= measure(load.getKey(), arm, bench, report);
+          for (String variant : inTurn) {
+            proven &= measure(load.getKey(), variant, bench, report);
           }
         }
         load.getKey().finish();
@@ -145,24 +145,24 @@ final class Benchmarks implements Callable<Integer> {
     return proven ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
   }
 
-  /** Returns whether the sample proves something. */
-  private static boolean measure(Workload load, String arm, Bench bench, Report report)
+  /** Returns whether the sample is valid. */
+  private static boolean measure(Workload load, String variant, Bench bench, Report report)
       throws Exception {
-    Sample sample = Sample.of(() -> load.run(arm, bench));
+    Sample sample = Sample.of(() -> load.run(variant, bench));
     bench.servers().dropDatabases();
-    report.add(load.name(), arm, bench.repeat(), sample);
+    report.add(load.name(), variant, bench.repeat(), sample);
     System.out.printf(
         "%tT %-16s %-18s #%s %s %s%n",
         LocalDateTime.now(ZoneOffset.UTC),
         load.name(),
-        arm,
+        variant,
         bench.repeat(),
         sample.figures(),
-        sample.refusals().isEmpty() ? "" : "REJECTED " + sample.refusals());
-    return sample.refusals().isEmpty();
+        sample.rejections().isEmpty() ? "" : "REJECTED " + sample.rejections());
+    return sample.rejections().isEmpty();
   }
 
-  /** The loads to be measured, each with its arms. */
+  /** The loads to be measured, each with its variants. */
   private Map<Workload, List<String>> chosen() {
     List<String> unknown = new ArrayList<>(workloads);
     unknown.removeAll(ALL.stream().map(Workload::name).toList());
@@ -171,11 +171,11 @@ final class Benchmarks implements Callable<Integer> {
           spec.commandLine(), "Unknown workload '%s'. See --list.".formatted(unknown.getFirst()));
     }
     List<String> wanted =
-        full || !workloads.isEmpty() || !arms.isEmpty() ? workloads : QUICK; // empty for all
+        full || !workloads.isEmpty() || !variants.isEmpty() ? workloads : QUICK; // empty for all
     Map<Workload, List<String>> chosen = new LinkedHashMap<>();
     for (Workload load : ALL) {
       List<String> some =
-          load.arms().stream().filter(arm -> arms.isEmpty() || arms.contains(arm)).toList();
+          load.variants().stream().filter(variant -> variants.isEmpty() || variants.contains(variant)).toList();
       if (!some.isEmpty() && (wanted.isEmpty() || wanted.contains(load.name()))) {
         chosen.put(load, some);
       }
@@ -183,10 +183,10 @@ final class Benchmarks implements Callable<Integer> {
     return chosen;
   }
 
-  private static void announce(Map<Workload, List<String>> chosen, Workload.Plan plan, int rounds) {
+  private static void announce(Map<Workload, List<String>> chosen, Workload.Plan plan, int runs) {
     int seconds = 15;
     for (Map.Entry<Workload, List<String>> load : chosen.entrySet()) {
-      seconds += rounds * load.getValue().size() * load.getKey().seconds(plan);
+      seconds += runs * load.getValue().size() * load.getKey().seconds(plan);
     }
     System.out.printf(
         "Measuring %s, about %s min. Nothing else should run on this machine.%n",

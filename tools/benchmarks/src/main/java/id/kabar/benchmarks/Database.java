@@ -11,7 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A database with an outbox, and what it can tell. */
+/** A database with an outbox. */
 public final class Database {
 
   /** Of the tables; its password is the same. */
@@ -41,7 +41,7 @@ public final class Database {
     return database;
   }
 
-  /** Whoever is connected to it. */
+  /** Ends its sessions too. */
   void drop() throws SQLException {
     try (Connection superuser = server.connect("postgres");
         Statement statement = superuser.createStatement()) {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.TopicConfig;
  */
 public final class Servers implements AutoCloseable {
 
-  /** Beside fsync and synchronous_commit, which are on; the same for every arm. */
+  /** Beside fsync and synchronous_commit, which are on; the same for every variant. */
   public static final Map<String, String> SETTINGS =
       Map.of(
           "shared_buffers", "2GB",
@@ -122,7 +122,7 @@ public final class Servers implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new IllegalStateException("topic %s was not deleted".formatted(name), e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // whoever waits next ends
+      Thread.currentThread().interrupt(); // the next wait ends the run
     }
   }
 

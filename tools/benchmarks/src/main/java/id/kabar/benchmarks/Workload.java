@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A load whose arms are measured one after the other: the product, and what it is compared with.
+ * A load whose variants are measured one after the other: the product, and what it is compared with.
  */
 public interface Workload {
 
@@ -17,7 +17,7 @@ public interface Workload {
   String description();
 
   /** In the order of the report. */
-  List<String> arms();
+  List<String> variants();
 
   /**
    * What is to be run.
@@ -27,11 +27,11 @@ public interface Workload {
    */
   record Plan(boolean whole, Duration steady) {}
 
-  /** About how long one run of one arm takes. */
+  /** About how long one run of one variant takes. */
   int seconds(Plan plan);
 
-  /** Measures the arm once; databases that it takes from the servers are dropped afterwards. */
-  Sample run(String arm, Bench bench) throws Exception;
+  /** Measures the variant once; databases that it takes from the servers are dropped afterwards. */
+  Sample run(String variant, Bench bench) throws Exception;
 
   /** Stops whatever was kept running between the runs. */
   default void finish() throws IOException {}

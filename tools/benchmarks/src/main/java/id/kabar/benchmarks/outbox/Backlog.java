@@ -12,7 +12,7 @@ import java.util.List;
  */
 record Backlog(int first, int events, long start, Usage usage) {
 
-  /** The medians of several: one that is over within seconds tells little. */
+  /** The medians of several, because a single one takes only seconds. */
   static Sample medians(List<Backlog> backlogs, Delivery delivery) {
     return Sample.medians(
         backlogs.stream()

@@ -27,8 +27,8 @@ public final class BurnDown implements Workload {
   }
 
   @Override
-  public List<String> arms() {
-    return Arrays.stream(Arm.values()).map(Arm::label).toList();
+  public List<String> variants() {
+    return Arrays.stream(RelayVariant.values()).map(RelayVariant::label).toList();
   }
 
   @Override
@@ -38,12 +38,12 @@ public final class BurnDown implements Workload {
 
   @Override
   public Sample run(String label, Bench bench) throws Exception {
-    Arm arm = Arm.named(label);
-    try (RelayRun run = new RelayRun(arm, bench)) {
+    RelayVariant variant = RelayVariant.named(label);
+    try (RelayRun run = new RelayRun(variant, bench)) {
       run.warmUp(1);
       List<Backlog> backlogs = new ArrayList<>();
       for (int i = 0; i < bench.full(5, 3); i++) {
-        backlogs.add(run.publish(arm.backlog(EVENTS / bench.full(1, 2))));
+        backlogs.add(run.publish(variant.backlog(EVENTS / bench.full(1, 2))));
       }
       Delivery delivery = run.delivery();
       return delivery.judge(Backlog.medians(backlogs, delivery));

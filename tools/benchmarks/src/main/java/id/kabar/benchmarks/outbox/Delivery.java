@@ -18,9 +18,9 @@ final class Delivery {
 
   private final long[] appended;
   private final int[] lastOfKey = new int[Events.KEYS];
-  private int repeats;
+  private int duplicates;
   private int inversions;
-  private int strangers;
+  private int unexpected;
 
   /**
    * @param events how many were written, from 0
@@ -57,11 +57,11 @@ final class Delivery {
    */
   void add(int event, long time) {
     if (event < 0 || event >= appended.length) {
-      strangers++;
+      unexpected++;
       return;
     }
     if (appended[event] != 0) {
-      repeats++;
+      duplicates++;
       return;
     }
     appended[event] = time;
@@ -82,18 +82,18 @@ final class Delivery {
     return Arrays.stream(appended, first, first + count).max().orElse(0);
   }
 
-  /** Tells how many records were repeats; refuses the sample if an event was lost or overtaken. */
+  /** Adds the number of duplicates; rejects the sample if an event was lost or overtaken. */
   Sample judge(Sample sample) {
     long lost = Arrays.stream(appended).filter(time -> time == 0).count();
     if (lost > 0) {
-      sample.refuse("%s of %s events did not arrive".formatted(lost, appended.length));
+      sample.reject("%s of %s events did not arrive".formatted(lost, appended.length));
     }
-    if (strangers > 0) {
-      sample.refuse("%s unexpected records".formatted(strangers));
+    if (unexpected > 0) {
+      sample.reject("%s unexpected records".formatted(unexpected));
     }
     if (inversions > 0) {
-      sample.refuse("%s events out of order within their key".formatted(inversions));
+      sample.reject("%s events out of order within their key".formatted(inversions));
     }
-    return sample.put("repeats", repeats);
+    return sample.put("duplicates", duplicates);
   }
 }

@@ -5,7 +5,7 @@ import java.util.Random;
 
 /**
  * What all events look like: 300 bytes each, of 10,000 aggregates in turn. Event {@code n} has an
- * id and a key that follow from {@code n}, so that its fate can be told from the topic alone.
+ * id and a key that follow from {@code n}, so that the topic alone shows its delivery.
  */
 final class Events {
 

@@ -32,8 +32,8 @@ public final class HeldSnapshot implements Workload {
   }
 
   @Override
-  public List<String> arms() {
-    return List.of(Arm.KABAR.label());
+  public List<String> variants() {
+    return List.of(RelayVariant.KABAR.label());
   }
 
   @Override
@@ -54,7 +54,7 @@ public final class HeldSnapshot implements Workload {
     }
 
     /**
-     * @param from the share of the steady load's events after which it tells
+     * @param from the share of the steady load's events that is not counted
      */
     Sample into(Sample sample, String when, Delivery delivery, double from) {
       return sample
@@ -65,8 +65,8 @@ public final class HeldSnapshot implements Workload {
   }
 
   @Override
-  public Sample run(String arm, Bench bench) throws Exception {
-    try (RelayRun run = new RelayRun(Arm.KABAR, bench)) {
+  public Sample run(String variant, Bench bench) throws Exception {
+    try (RelayRun run = new RelayRun(RelayVariant.KABAR, bench)) {
       run.warmUp(1);
       Phase held;
       try (Connection elsewhere = run.database().superuser();

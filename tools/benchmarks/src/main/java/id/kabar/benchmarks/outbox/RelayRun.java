@@ -25,29 +25,29 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class RelayRun implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final int CHUNK = 250_000; // the table does not grow beyond what is measured
 
   private final Bench bench;
-  private final Arm arm;
+  private final RelayVariant variant;
   private final Database database;
   private final String topic;
   private final ServerProcess relay;
   private final Admin admin;
   private int written;
 
-  RelayRun(Arm arm, Bench bench) throws SQLException, IOException, InterruptedException {
+  RelayRun(RelayVariant variant, Bench bench) throws SQLException, IOException, InterruptedException {
     this.bench = bench;
-    this.arm = arm;
-    this.database = arm.database(bench);
+    this.variant = variant;
+    this.database = variant.database(bench);
     this.topic = bench.servers().newTopic();
     this.admin = bench.servers().admin();
-    this.relay = arm.relay(bench, database, topic);
+    this.relay = variant.relay(bench, database, topic);
     relay.start();
   }
 
-  Arm arm() {
-    return arm;
+  RelayVariant variant() {
+    return variant;
   }
 
   Database database() {
@@ -60,15 +60,15 @@ final class RelayRun implements AutoCloseable {
    * @param share of these events, for those who go on warming up in another way
    */
   void warmUp(double share) throws SQLException, InterruptedException {
-    for (int left = (int) (share * arm.warmUp() / bench.full(1, 3)); left > 0; left -= CHUNK) {
+    for (int left = (int) (share * variant.warmUp() / bench.full(1, 3)); left > 0; left -= CHUNK) {
       fill(Math.min(left, CHUNK));
-      ring();
+      wakeUp();
       awaitAll();
     }
     tidy();
   }
 
-  /** Numbers of events that somebody is about to write; returns the first. */
+  /** Reserves numbers for events that the caller will write; returns the first. */
   int reserve(int events) {
     written += events;
     return written - events;
@@ -76,13 +76,13 @@ final class RelayRun implements AutoCloseable {
 
   private int fill(int events) throws SQLException {
     int first = reserve(events);
-    arm.table().fill(database, first, first + events - 1);
+    variant.table().fill(database, first, first + events - 1);
     return first;
   }
 
   /** As a writer would after its commit. */
-  private void ring() throws SQLException {
-    if (arm == Arm.KABAR) {
+  private void wakeUp() throws SQLException {
+    if (variant == RelayVariant.KABAR) {
       database.execute("notify outbox");
     }
   }
@@ -104,7 +104,7 @@ final class RelayRun implements AutoCloseable {
     Usage before = usage();
     long start = System.currentTimeMillis();
     relay.thaw();
-    ring();
+    wakeUp();
     awaitAll();
     return new Backlog(first, events, start, usage().since(before));
   }
@@ -130,11 +130,11 @@ final class RelayRun implements AutoCloseable {
         CpuTime.of(List.of(relay)), CpuTime.of(List.of(database.server())), database.walBytes());
   }
 
-  /** Returns once all that was written is in the topic, and settled in the table. */
+  /** Returns once all that was written is in the topic, and marked published. */
   void awaitAll() throws SQLException, InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    // Debezium leaves its rows where they are. What is missing in the end, the delivery will tell.
-    while ((records() < written || (arm != Arm.DEBEZIUM && arm.table().waiting(database) > 0))
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    // Debezium leaves its rows where they are. Delivery reports missing events.
+    while ((records() < written || (variant != RelayVariant.DEBEZIUM && variant.table().waiting(database) > 0))
         && System.nanoTime() < deadline) {
       TimeUnit.MILLISECONDS.sleep(50);
     }

@@ -26,8 +26,8 @@ public record Steady(int perSecond) implements Workload {
   }
 
   @Override
-  public List<String> arms() {
-    return List.of(Arm.KABAR.label(), Arm.DEBEZIUM.label());
+  public List<String> variants() {
+    return List.of(RelayVariant.KABAR.label(), RelayVariant.DEBEZIUM.label());
   }
 
   @Override
@@ -35,15 +35,15 @@ public record Steady(int perSecond) implements Workload {
     return (int) plan.steady().plus(runIn(plan.whole())).toSeconds() + 30;
   }
 
-  /** With the load itself: it has small rounds, and many of them. */
+  /** With the load itself: it has small batches, and many of them. */
   private static Duration runIn(boolean whole) {
     return Duration.ofSeconds(whole ? 30 : 5);
   }
 
   @Override
   public Sample run(String label, Bench bench) throws Exception {
-    Arm arm = Arm.named(label);
-    try (RelayRun run = new RelayRun(arm, bench)) {
+    RelayVariant variant = RelayVariant.named(label);
+    try (RelayRun run = new RelayRun(variant, bench)) {
       run.warmUp(0.2);
       Writers.write(run, perSecond, runIn(bench.plan().whole()));
       Usage before = run.usage();

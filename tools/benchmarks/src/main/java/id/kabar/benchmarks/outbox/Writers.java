@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * Writes events to {@code outbox_event} at a fixed rate, one per transaction, whether or not
- * anybody keeps up.
+ * the relay keeps up.
  */
 final class Writers {
 
@@ -43,13 +43,13 @@ final class Writers {
   /** Returns when all are written. */
   static Writers write(RelayRun run, double perSecond, Duration length) throws Exception {
     Writers writers = new Writers(run, perSecond, length);
-    try (Doorbell bell = new Doorbell(run.database(), run.arm() == Arm.KABAR);
+    try (WakeUpNotifier wakeUps = new WakeUpNotifier(run.database(), run.variant() == RelayVariant.KABAR);
         ExecutorService pool = Executors.newFixedThreadPool(WRITERS)) {
       long start = System.nanoTime();
       List<Future<?>> all = new ArrayList<>();
       for (int writer = 0; writer < WRITERS; writer++) {
         int number = writer;
-        all.add(pool.submit(() -> writers.write(number, start, bell)));
+        all.add(pool.submit(() -> writers.write(number, start, wakeUps)));
       }
       for (Future<?> one : all) {
         one.get();
@@ -60,7 +60,7 @@ final class Writers {
   }
 
   /** Each key has one writer, so that its events are committed in order. */
-  private boolean write(int writer, long start, Doorbell bell) throws SQLException {
+  private boolean write(int writer, long start, WakeUpNotifier wakeUps) throws SQLException {
     try (Connection connection = run.database().connect();
         PreparedStatement insertion = connection.prepareStatement(INSERT)) {
       for (int i = 0; i < committed.length; i++) {
@@ -71,13 +71,13 @@ final class Writers {
         for (long now = System.nanoTime(); now < due; now = System.nanoTime()) {
           LockSupport.parkNanos(due - now);
         }
-        bell.expect();
+        wakeUps.expect();
         insertion.setString(1, Events.id(first + i));
         insertion.setString(2, Events.key(first + i));
         insertion.setString(3, Events.payload(first + i));
         insertion.executeUpdate();
         committed[i] = Instant.now();
-        bell.ring();
+        wakeUps.ring();
       }
       return true;
     }

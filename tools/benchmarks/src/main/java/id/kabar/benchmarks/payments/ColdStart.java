@@ -37,7 +37,7 @@ public final class ColdStart implements Workload {
   }
 
   @Override
-  public List<String> arms() {
+  public List<String> variants() {
     return Stream.of(Mode.values()).map(Mode::label).toList();
   }
 
@@ -47,12 +47,12 @@ public final class ColdStart implements Workload {
   }
 
   @Override
-  public Sample run(String arm, Bench bench) throws Exception {
+  public Sample run(String variant, Bench bench) throws Exception {
     Sample sample = new Sample();
     if (!Load.isAvailable()) {
-      return sample.refuse(Load.UNAVAILABLE);
+      return sample.reject(Load.UNAVAILABLE);
     }
-    AotTraining training = trained(Mode.named(arm), bench);
+    AotTraining training = trained(Mode.named(variant), bench);
     Function<String, List<String>> services =
         service ->
             List.of(

@@ -44,7 +44,7 @@ public final class Pipeline implements Workload {
   }
 
   @Override
-  public List<String> arms() {
+  public List<String> variants() {
     return Stream.of(Variant.values())
         .filter(variant -> variant != Variant.BEFORE || BEFORE != null)
         .map(Variant::label)
@@ -57,12 +57,12 @@ public final class Pipeline implements Workload {
   }
 
   @Override
-  public Sample run(String arm, Bench bench) throws Exception {
+  public Sample run(String variant, Bench bench) throws Exception {
     Sample sample = new Sample();
     if (!Load.isAvailable()) {
-      return sample.refuse(Load.UNAVAILABLE);
+      return sample.reject(Load.UNAVAILABLE);
     }
-    Shop shop = warm(Variant.named(arm), bench);
+    Shop shop = warm(Variant.named(variant), bench);
     shop.delayProvider(0);
     Sample twoCalls = throughput(bench, shop, 2, "two-calls");
     sample.include("two calls", twoCalls);
@@ -155,7 +155,7 @@ public final class Pipeline implements Workload {
 
   private static Sample sample(Load.Result client, Shop.Mailed mailed) {
     Sample sample = new Sample().put("orders/s", mailed.perSecond());
-    return client.failed() == 0 ? sample : sample.refuse(client.failed() + " requests failed");
+    return client.failed() == 0 ? sample : sample.reject(client.failed() + " requests failed");
   }
 
   /** Of all instances in each role, without shared memory and mapped files. */

@@ -22,7 +22,7 @@ public final class Size implements Workload {
 
   private static final int USUAL = 1_000_000;
   private static final int CALLS = 200;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   // Ten orders per customer. Half have a sent email, a tenth waits for one until tomorrow.
   private static final String ORDERS =
@@ -63,7 +63,7 @@ public final class Size implements Workload {
   }
 
   @Override
-  public List<String> arms() {
+  public List<String> variants() {
     return List.of("usual", "ten-times");
   }
 
@@ -73,11 +73,11 @@ public final class Size implements Workload {
   }
 
   @Override
-  public Sample run(String arm, Bench bench) throws Exception {
-    int orders = bench.full(USUAL, USUAL / 10) * (arm.equals("usual") ? 1 : 10);
+  public Sample run(String variant, Bench bench) throws Exception {
+    int orders = bench.full(USUAL, USUAL / 10) * (variant.equals("usual") ? 1 : 10);
     LocalStack stack =
         LocalStack.onFreePorts(
-            bench.servers().folder().resolve("size-%s-%d".formatted(arm, bench.repeat())));
+            bench.servers().folder().resolve("size-%s-%d".formatted(variant, bench.repeat())));
     stack.start();
     try {
       fill(stack, "orders", "order_service", orders, ORDERS);
@@ -152,7 +152,7 @@ public final class Size implements Workload {
   private static void awaitEmail(LocalStack stack, String address)
       throws InterruptedException, IOException {
     ServiceClient stub = ServiceClient.of(stack.emailStub());
-    Instant deadline = Instant.now().plus(PATIENCE);
+    Instant deadline = Instant.now().plus(TIMEOUT);
     while (stub.get("/__admin/inbox?address=" + address).toString().indexOf(address) < 0) {
       if (Instant.now().isAfter(deadline)) {
         throw new IOException("no email for " + address);

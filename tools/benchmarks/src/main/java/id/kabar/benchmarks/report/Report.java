@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 
 /**
  * What a run has measured: {@code report.md} with a table for each load, and {@code results.csv}
- * with every single value. What was refused is said in the place of its figures.
+ * with every single value. A rejected run has a reason instead of figures.
  */
 public final class Report {
 
-  /** What the report says of a load. */
-  public record Section(String workload, String description, List<String> arms) {}
+  /** The heading and columns of a workload. */
+  public record Section(String workload, String description, List<String> variants) {}
 
-  private record Entry(String workload, String arm, int repeat, Sample sample) {}
+  private record Entry(String workload, String variant, int repeat, Sample sample) {}
 
   private final Path folder;
   private final Map<String, String> circumstances;
@@ -39,13 +39,13 @@ public final class Report {
   }
 
   /**
-   * Notes one run of one arm, and writes all that is known so far: a report survives a run cut
+   * Records one run of one variant, and writes all that is known so far: a report survives a run cut
    * short.
    *
    * @param repeat from 1
    */
-  public void add(String workload, String arm, int repeat, Sample sample) throws IOException {
-    entries.add(new Entry(workload, arm, repeat, sample));
+  public void add(String workload, String variant, int repeat, Sample sample) throws IOException {
+    entries.add(new Entry(workload, variant, repeat, sample));
     StringBuilder text = new StringBuilder("# Benchmarks\n\n");
     text.append(
         """
@@ -72,25 +72,25 @@ public final class Report {
     if (of(section).findAny().isEmpty()) {
       return text.append("Not measured in this run.\n").toString();
     }
-    text.append("| | ").append(String.join(" | ", section.arms())).append(" |\n|---|");
-    text.append("---|".repeat(section.arms().size())).append('\n');
+    text.append("| | ").append(String.join(" | ", section.variants())).append(" |\n|---|");
+    text.append("---|".repeat(section.variants().size())).append('\n');
     for (String figure : figures) {
       text.append("| ").append(figure).append(" |");
-      for (String arm : section.arms()) {
-        text.append(' ').append(spread(section, arm, figure)).append(" |");
+      for (String variant : section.variants()) {
+        text.append(' ').append(spread(section, variant, figure)).append(" |");
       }
       text.append('\n');
     }
     of(section)
-        .filter(entry -> !entry.sample().refusals().isEmpty())
+        .filter(entry -> !entry.sample().rejections().isEmpty())
         .forEach(
             entry ->
                 text.append(
                     "\nRejected: %s, repeat %s: %s.\n"
                         .formatted(
-                            entry.arm(),
+                            entry.variant(),
                             entry.repeat(),
-                            String.join("; ", entry.sample().refusals()))));
+                            String.join("; ", entry.sample().rejections()))));
     return text.toString();
   }
 
@@ -98,11 +98,11 @@ public final class Report {
     return entries.stream().filter(entry -> entry.workload().equals(section.workload()));
   }
 
-  /** Median, least and most over the repeats that were not refused. */
-  private String spread(Section section, String arm, String figure) {
+  /** Median, least and most over the repeats that were not rejected. */
+  private String spread(Section section, String variant, String figure) {
     double[] values =
         of(section)
-            .filter(entry -> entry.arm().equals(arm) && entry.sample().refusals().isEmpty())
+            .filter(entry -> entry.variant().equals(variant) && entry.sample().rejections().isEmpty())
             .mapToDouble(entry -> entry.sample().figure(figure))
             .filter(value -> !Double.isNaN(value))
             .sorted()
@@ -125,9 +125,9 @@ public final class Report {
   }
 
   private String csv() {
-    StringBuilder csv = new StringBuilder("workload,arm,repeat,figure,value,refused\n");
+    StringBuilder csv = new StringBuilder("workload,variant,repeat,figure,value,rejected\n");
     for (Entry entry : entries) {
-      String refused = String.join("; ", entry.sample().refusals()).replace("\"", "'");
+      String rejected = String.join("; ", entry.sample().rejections()).replace("\"", "'");
       entry
           .sample()
           .figures()
@@ -138,11 +138,11 @@ public final class Report {
                           Locale.ROOT,
                           "%s,%s,%d,\"%s\",%s,\"%s\"%n",
                           entry.workload(),
-                          entry.arm(),
+                          entry.variant(),
                           entry.repeat(),
                           figure,
                           value,
-                          refused)));
+                          rejected)));
     }
     return csv.toString();
   }

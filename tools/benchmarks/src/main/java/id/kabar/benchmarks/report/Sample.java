@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * What one run of one arm has measured. A figure's name holds its unit: {@code events/s}, {@code
+ * What one run of one variant has measured. A figure's name holds its unit: {@code events/s}, {@code
  * p50 ms}.
  */
 public final class Sample {
 
   private final Map<String, Double> figures = new LinkedHashMap<>();
-  private final List<String> refusals = new ArrayList<>();
+  private final List<String> rejections = new ArrayList<>();
 
   /**
-   * Refused when measuring fails: an arm that cannot do it must not cost the others their figures.
+   * Rejected when measuring fails: a variant that cannot do it must not cost the others their figures.
    */
   public static Sample of(Callable<Sample> measurement) throws InterruptedException {
     try {
@@ -26,7 +26,7 @@ public final class Sample {
       throw e;
     } catch (Exception e) {
       e.printStackTrace(System.err);
-      return new Sample().refuse("failed with " + e);
+      return new Sample().reject("failed with " + e);
     }
   }
 
@@ -37,7 +37,7 @@ public final class Sample {
       medians.put(
           figure, median(samples.stream().mapToDouble(one -> one.figure(figure)).toArray()));
     }
-    samples.forEach(one -> medians.refusals.addAll(one.refusals));
+    samples.forEach(one -> medians.rejections.addAll(one.rejections));
     return medians;
   }
 
@@ -49,7 +49,7 @@ public final class Sample {
   /** Adds the figures and rejections of a part of the run, prefixed with its name. */
   public Sample include(String name, Sample part) {
     part.figures.forEach((figure, value) -> put(name + ": " + figure, value));
-    part.refusals.forEach(reason -> refuse(name + ": " + reason));
+    part.rejections.forEach(reason -> reject(name + ": " + reason));
     return this;
   }
 
@@ -58,9 +58,9 @@ public final class Sample {
     return figures.getOrDefault(name, Double.NaN);
   }
 
-  /** The run proves nothing about the arm: an event was lost, say. No figure of it is reported. */
-  public Sample refuse(String reason) {
-    refusals.add(reason);
+  /** Invalidates the run, for example after a lost event. No figure of it is reported. */
+  public Sample reject(String reason) {
+    rejections.add(reason);
     return this;
   }
 
@@ -69,8 +69,8 @@ public final class Sample {
     return figures;
   }
 
-  public List<String> refusals() {
-    return refusals;
+  public List<String> rejections() {
+    return rejections;
   }
 
   /** Of at least one value, in any order. */

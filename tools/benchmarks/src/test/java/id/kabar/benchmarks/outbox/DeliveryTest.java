@@ -27,7 +27,7 @@ class DeliveryTest {
   @Test
   void repeatIsCountedAndNoFault() {
     assertThat(judge(IntStream.concat(IntStream.of(inOrder), IntStream.of(7, 8)))).isEmpty();
-    assertThat(delivery.judge(new Sample()).figure("repeats")).isEqualTo(2);
+    assertThat(delivery.judge(new Sample()).figure("duplicates")).isEqualTo(2);
   }
 
   @Test
@@ -69,6 +69,6 @@ class DeliveryTest {
     for (int i = 0; i < records.length; i++) {
       delivery.add(records[i], i + 1);
     }
-    return delivery.judge(new Sample()).refusals();
+    return delivery.judge(new Sample()).rejections();
   }
 }

@@ -22,7 +22,7 @@ class ReportTest {
         new Report(
             folder,
             Map.of("machine", "any"),
-            List.of(new Report.Section("load", "Something is done.", List.of("kabar", "rival"))));
+            List.of(new Report.Section("load", "Something is done.", List.of("kabar", "baseline"))));
   }
 
   @Test
@@ -33,16 +33,16 @@ class ReportTest {
 
     assertThat(folder.resolve("report.md"))
         .content()
-        .contains("| machine | any |", "| | kabar | rival |", "| events/s | 200 [101–300] | – |");
+        .contains("| machine | any |", "| | kabar | baseline |", "| events/s | 200 [101–300] | – |");
     assertThat(folder.resolve("results.csv"))
         .content()
         .contains("load,kabar,1,\"events/s\",300.0,", "load,kabar,2,\"events/s\",100.5,");
   }
 
   @Test
-  void refusedRepeatHasNoFigureButAReason() throws IOException {
+  void rejectedRepeatHasNoFigureButAReason() throws IOException {
     report.add("load", "kabar", 1, sample(300));
-    report.add("load", "kabar", 2, sample(9_999).refuse("7 of 10 did not arrive"));
+    report.add("load", "kabar", 2, sample(9_999).reject("7 of 10 did not arrive"));
 
     assertThat(Files.readString(folder.resolve("report.md")))
         .contains("| events/s | 300 |", "Rejected: kabar, repeat 2: 7 of 10 did not arrive.")
@@ -52,10 +52,10 @@ class ReportTest {
   @Test
   void sampleOfSeveralHasTheirMediansAndAllTheirRefusals() {
     Sample several =
-        Sample.medians(List.of(sample(300), sample(100).refuse("lost one"), sample(110)));
+        Sample.medians(List.of(sample(300), sample(100).reject("lost one"), sample(110)));
 
     assertThat(several.figures()).containsExactly(Map.entry("events/s", 110.0));
-    assertThat(several.refusals()).containsExactly("lost one");
+    assertThat(several.rejections()).containsExactly("lost one");
   }
 
   private static Sample sample(double value) {

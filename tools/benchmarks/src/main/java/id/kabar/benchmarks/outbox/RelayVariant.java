@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The relays that are compared: each one process with a heap of 512 MB, on the same Java with the
  * same flags.
  */
-enum Arm {
+enum RelayVariant {
   /** The product as it ships: its defaults, but for where everything is. */
   KABAR(Table.OUTBOX_EVENT, 1_500_000, 1),
   /** Its engine, with the event router, on the product's own table; see docs/outgrow. */
@@ -28,7 +28,7 @@ enum Arm {
    * On its own table, with a handler that sends each record and waits, as its Kafka module does.
    */
   NAMASTACK(Table.OUTBOX_RECORD, 75_000, 8),
-  /** The articles' relay, in an application that is asked for nothing else. */
+  /** The articles' relay, in an application that receives no requests. */
   NAIVE(Table.OUTBOX_MESSAGE, 200, 333);
 
   private static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xshare:auto", "-Xmx512m");
@@ -41,7 +41,7 @@ enum Arm {
    * @param warmUp how many events it has to move, some 15 s long, before it is as fast as it gets
    * @param fewer its backlogs are so many times smaller, or would take too long
    */
-  Arm(Table table, int warmUp, int fewer) {
+  RelayVariant(Table table, int warmUp, int fewer) {
     this.table = table;
     this.warmUp = warmUp;
     this.fewer = fewer;
@@ -52,7 +52,7 @@ enum Arm {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  static Arm named(String label) {
+  static RelayVariant named(String label) {
     return valueOf(label.toUpperCase(Locale.ROOT));
   }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Tells the relay of commits as order-service does: on a connection of its own, at once when nobody
  * else is about to commit, and else after a pause since it last rang.
  */
-final class Doorbell implements AutoCloseable {
+final class WakeUpNotifier implements AutoCloseable {
 
   /** The product's default. */
   private static final Duration PAUSE = Duration.ofMillis(4);
@@ -33,7 +33,7 @@ final class Doorbell implements AutoCloseable {
   /**
    * @param heard whether the relay listens; otherwise it stays silent
    */
-  Doorbell(Database database, boolean heard) throws SQLException {
+  WakeUpNotifier(Database database, boolean heard) throws SQLException {
     this.connection = database.connect();
     this.ringing = thread.submit(() -> !heard || ringUntilClosed());
   }
