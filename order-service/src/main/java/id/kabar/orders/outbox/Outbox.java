@@ -82,7 +82,7 @@ public class Outbox {
   /**
    * Appends the event, with the trace that is going on.
    *
-   * @throws EventTooLarge if its topic would refuse it
+   * @throws EventTooLarge if its topic would reject it
    * @throws org.springframework.transaction.IllegalTransactionStateException without a transaction:
    *     there would be nothing the event is committed with
    */
@@ -101,20 +101,12 @@ public class Outbox {
     TransactionSynchronizationManager.registerSynchronization(
         new TransactionSynchronization() {
           @Override
-          public void afterCompletion(int status) {
-            if (status == STATUS_COMMITTED) {
-              wakeUps.ring();
-            }
-            wakeUps.over();
-          }
-
-          @Override
           public void afterCommit() {
+            wakeUps.committed();
             metrics.counter("outbox.appended", "type", event.type()).increment();
             log.debug("Committed {}", event);
           }
         });
-    wakeUps.expect();
   }
 
   /** Throws {@link EventTooLarge} if an event of this size, with its headers, would be rejected. */

@@ -10,7 +10,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param maxPayload the largest payload with its headers; keep it below the topic's
  *     max.message.bytes, 1 MB by default
- * @param wakeUp how the relay is told that there is work
+ * @param wakeUp how the relays are notified of new events
  */
 @ConfigurationProperties("outbox")
 record OutboxSettings(
@@ -26,27 +26,22 @@ record OutboxSettings(
    * Wake-up notifications for the relays. Without them, the next poll finds the events.
    *
    * @param enabled Whether to notify the relays after a commit.
-   * @param maxDelay How long after a notification the next one waits for transactions that are about
-   *     to commit.
-   * @param maxInterval Maximum time between notifications under load. Longer intervals make larger
-   *     batches; 0s gives the lowest latency. A lone payment never waits.
+   * @param maxInterval Time between notifications while half of the database connections are busy
+   *     on average; at a lower load they are sent at once. Longer intervals make larger batches; 0s
+   *     never waits.
    * @param backoff Initial delay before reconnecting; doubles after each failure.
    * @param maxBackoff Maximum delay before reconnecting.
    */
   record WakeUpSettings(
       @DefaultValue("true") boolean enabled,
-      @DefaultValue("4ms") Duration maxDelay,
       @DefaultValue("100ms") Duration maxInterval,
       @DefaultValue("100ms") Duration backoff,
       @DefaultValue("5s") Duration maxBackoff) {
 
     WakeUpSettings {
-      if (maxDelay.isNegative()
-          || maxInterval.isNegative()
-          || !backoff.isPositive()
-          || maxBackoff.compareTo(backoff) < 0) {
+      if (maxInterval.isNegative() || !backoff.isPositive() || maxBackoff.compareTo(backoff) < 0) {
         throw new IllegalArgumentException(
-            "outbox.wake-up: max-delay and max-interval must not be negative, and backoff must be positive and at most max-backoff");
+            "outbox.wake-up: max-interval must not be negative, and backoff must be positive and at most max-backoff");
       }
     }
   }

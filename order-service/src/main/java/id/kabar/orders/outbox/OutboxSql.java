@@ -10,7 +10,7 @@ final class OutboxSql {
       values (:id, :aggregateType, :aggregateId, :type, :payload::json, :headers::json)
       """;
 
-  /** Nobody waits for the disk: a transaction that only notifies is committed asynchronously. */
+  /** A transaction that only notifies does not wait for the disk. */
   static final String NOTIFY =
       """
       notify outbox

@@ -1,5 +1,7 @@
 package id.kabar.orders.outbox;
 
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import id.kabar.orders.outbox.OutboxSettings.WakeUpSettings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,18 +12,20 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
  * Sends the relays a wake-up notification after events are committed. A lost notification only
- * delays them until the next poll. A lone payment is announced at once; under load, one
- * notification covers many payments, so that the relays and consumers work in batches.
+ * delays them until the next poll. {@link WakeUpTiming} decides when to send one.
  *
  * <p>It uses a separate connection after the commit, because NOTIFY holds a cluster-wide lock until
  * its transaction ends, which would serialize the payments' commits.
@@ -30,107 +34,71 @@ import org.springframework.stereotype.Component;
 class WakeUpNotifier {
 
   private static final Logger log = LoggerFactory.getLogger(WakeUpNotifier.class);
-  private static final int STEPS = 4;
 
   private final JdbcConnectionDetails database;
   private final WakeUpSettings settings;
-  private final Counter rings;
-  private final Counter losses;
+  private final WakeUpTiming timing;
+  private final Counter sent;
+  private final Counter failed;
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("wake-up").unstarted(this::notifyUntilClosed);
 
-  private final Thread ringer =
-      Thread.ofPlatform().daemon().name("doorbell").unstarted(this::ringUntilClosed);
-
-  /** Transactions with an event that are not over. */
-  private int underway;
-
-  /** Transactions that have committed an event since the last notification. */
-  private int committed;
-
-  /** How many transactions the last notification announced. */
-  private int announced;
-
-  /** Whether the next ring is decided, and waits for others that are about to commit. */
-  private boolean gathering;
-
-  // The ringer's own.
-  private long lastRing;
+  // Accessed by that thread only.
   private @Nullable Connection connection;
   private boolean working = true;
 
-  WakeUpNotifier(JdbcConnectionDetails database, OutboxSettings settings, MeterRegistry metrics) {
+  WakeUpNotifier(
+      JdbcConnectionDetails database,
+      DataSource dataSource,
+      OutboxSettings settings,
+      MeterRegistry metrics,
+      Environment environment)
+      throws SQLException {
+    HikariDataSource pool = dataSource.unwrap(HikariDataSource.class);
     this.database = database;
     this.settings = settings.wakeUp();
-    this.lastRing = System.nanoTime() - this.settings.maxDelay().toNanos();
-    this.rings = metrics.counter("outbox.doorbell.rings");
-    this.losses = metrics.counter("outbox.doorbell.losses");
-  }
-
-  /** A transaction with an event is under way, until it is {@link #over()}. */
-  synchronized void expect() {
-    underway++;
-  }
-
-  /** It has committed: the bell rings when it is over, or soon after, for others too. */
-  synchronized void ring() {
-    committed++;
-  }
-
-  /** It is over, committed or not. */
-  synchronized void over() {
-    underway--;
-    if (committed > 0 && (underway == 0 || !gathering)) {
-      notifyAll();
+    this.timing = new WakeUpTiming(this.settings.maxInterval(), () -> usageByOthers(pool));
+    this.sent = metrics.counter("outbox.doorbell.rings");
+    this.failed = metrics.counter("outbox.doorbell.losses");
+    for (String obsolete : List.of("outbox.wake-up.max-delay", "outbox.doorbell.pause")) {
+      if (Binder.get(environment).bind(obsolete, String.class).isBound()) {
+        log.warn(
+            "Ignoring obsolete setting {}: only outbox.wake-up.max-interval delays a notification",
+            obsolete);
+      }
     }
   }
 
-  /** Waits until it is time to ring. */
-  synchronized void awaitEvents() throws InterruptedException {
-    while (committed == 0) {
-      wait();
-    }
-    gathering = true;
-    for (long left = nanosLeft(); left > 0; left = nanosLeft()) {
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-    }
-    gathering = false;
-    announced = committed;
-    committed = 0;
-    lastRing = System.nanoTime();
+  /** Call it after an event's commit, while the transaction still holds its connection. */
+  void committed() {
+    timing.committed();
   }
 
-  private long nanosLeft() {
-    long forOthers = underway > 0 ? settings.maxDelay().toNanos() : 0;
-    return lastRing + Math.max(forOthers, intervalAfter(announced).toNanos()) - System.nanoTime();
-  }
-
-  /**
-   * Zero after a lone payment. A longer interval collects more payments, so it grows to its maximum
-   * while they arrive faster than one per step, and otherwise shrinks back to zero.
-   */
-  Duration intervalAfter(int payments) {
-    return settings.maxInterval().multipliedBy(Math.clamp(payments - 1, 0, STEPS)).dividedBy(STEPS);
+  private static double usageByOthers(HikariDataSource pool) {
+    HikariPoolMXBean started = pool.getHikariPoolMXBean();
+    return started == null ? 0 : (started.getActiveConnections() - 1.0) / pool.getMaximumPoolSize();
   }
 
   @PostConstruct
   void open() {
     if (settings.enabled()) {
-      ringer.start();
+      thread.start();
     }
   }
 
   @PreDestroy
   void close() throws InterruptedException {
     if (settings.enabled()) {
-      ringer.interrupt();
-      ringer.join(Duration.ofSeconds(2));
+      thread.interrupt();
+      thread.join(Duration.ofSeconds(2));
     }
   }
 
-  private void ringUntilClosed() {
+  private void notifyUntilClosed() {
     Duration wait = Duration.ZERO;
     try {
       while (true) {
-        awaitEvents();
+        timing.awaitDue();
         if (send()) {
           wait = Duration.ZERO;
         } else {
@@ -154,7 +122,7 @@ class WakeUpNotifier {
   private boolean send() {
     try (Statement statement = connected().createStatement()) {
       statement.execute(OutboxSql.NOTIFY);
-      rings.increment();
+      sent.increment();
       if (!working) {
         log.info("Wake-up notifications work again");
       }
@@ -167,7 +135,7 @@ class WakeUpNotifier {
             lost.getMessage());
       }
       working = false;
-      losses.increment();
+      failed.increment();
       disconnect();
       return false;
     }
@@ -179,7 +147,7 @@ class WakeUpNotifier {
       Properties properties = new Properties();
       properties.setProperty("user", String.valueOf(database.getUsername()));
       properties.setProperty("password", String.valueOf(database.getPassword()));
-      properties.setProperty("ApplicationName", "order-service doorbell");
+      properties.setProperty("ApplicationName", "order-service wake-up");
       properties.setProperty("connectTimeout", "2");
       properties.setProperty("loginTimeout", "2");
       properties.setProperty("socketTimeout", "2");

@@ -1,135 +1,119 @@
 package id.kabar.orders.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
+import static org.awaitility.Awaitility.await;
 
-import id.kabar.orders.outbox.OutboxSettings.WakeUpSettings;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.util.unit.DataSize;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(20)
 class WakeUpTimingTest {
 
-  private static final Duration FOR_EVER = Duration.ofDays(1);
+  private final List<Thread> threads = new ArrayList<>();
+  private double poolUsage;
+  private WakeUpTiming timing = new WakeUpTiming(Duration.ofDays(1), () -> poolUsage);
 
-  private final WakeUpNotifier doorbell = doorbell(FOR_EVER);
+  @AfterEach
+  void endThreads() {
+    threads.forEach(Thread::interrupt);
+  }
 
-  @Test
-  void paymentThatIsAloneIsToldOfAtOnce() throws InterruptedException {
-    pay();
-    doorbell.awaitEvents();
+  @ParameterizedTest
+  @CsvSource(
+      useHeadersInDisplayName = true,
+      textBlock =
+          """
+          commits, pool usage, due at once
+          1,       0,          true
+          1000,    0.4,        true
+          20,      0.9,        true
+          100,     0.9,        false
+          1000,    0.6,        false
+          """)
+  void waitsOnlyWhileHalfOfThePoolIsBusyOnAverage(int commits, double usage, boolean dueAtOnce)
+      throws InterruptedException {
+    commit(1, 0);
+    timing.awaitDue();
 
-    pay();
+    commit(commits, usage);
 
-    doorbell.awaitEvents(); // though the pause is not over
+    assertThat(nextNotification().isDone()).isEqualTo(dueAtOnce);
   }
 
   @Test
-  void oneRingTellsOfAllThatWereAboutToCommit() throws Exception {
-    pay();
-    doorbell.awaitEvents();
-    doorbell.expect();
-    pay();
-    FutureTask<Boolean> ring = await(doorbell);
-    pay();
-    assertThat(ring.isDone()).isFalse();
+  void firstCommitOfAnIntervalIsDueAtOnceEvenUnderLoad() {
+    commit(1_000, 0.9);
 
-    doorbell.over(); // without an event, as after a rollback
-
-    assertThat(ring.get()).isTrue();
-    assertThat(await(doorbell).isDone()).as("nothing is left to tell").isFalse();
+    assertThat(nextNotification().isDone()).isTrue();
   }
 
   @Test
-  void firstRingWaitsForNobody() throws InterruptedException {
-    doorbell.expect();
-    pay();
+  void oneNotificationCoversAllCommitsSoFar() throws Exception {
+    commit(3, 0);
+    timing.awaitDue();
+    FutureTask<Boolean> next = nextNotification();
+    assertThat(next.isDone()).isFalse();
 
-    doorbell.awaitEvents();
+    commit(1, 0);
+
+    assertThat(next.get()).isTrue();
   }
 
   @Test
-  void waitsForOthersNoLongerThanThePause() throws InterruptedException {
-    WakeUpNotifier impatient = doorbell(Duration.ofMillis(20));
-    impatient.expect();
-    for (int payment = 0; payment < 3; payment++) {
-      impatient.expect();
-      impatient.ring();
-      impatient.over();
+  void stopsWaitingWhenTheLoadFalls() throws Exception {
+    commit(1_000, 0.9);
+    timing.awaitDue();
+    commit(1, 0.9);
+    FutureTask<Boolean> next = nextNotification();
+    assertThat(next.isDone()).isFalse();
 
-      impatient.awaitEvents();
+    commit(100, 0.1);
+
+    assertThat(next.get()).isTrue();
+  }
+
+  @Test
+  void waitsNoLongerThanTheInterval() throws Exception {
+    timing = new WakeUpTiming(Duration.ofMillis(20), () -> poolUsage);
+    commit(1_000, 0.9);
+    timing.awaitDue();
+
+    commit(1, 0.9);
+
+    assertThat(nextNotification().get()).isTrue();
+  }
+
+  private void commit(int times, double usage) {
+    poolUsage = usage;
+    for (int i = 0; i < times; i++) {
+      timing.committed();
     }
   }
 
-  @Test
-  void transactionsWithoutAnEventRingForNothing() throws Exception {
-    FutureTask<Boolean> ring = await(doorbell);
-    doorbell.expect();
-    doorbell.over();
-    assertThat(ring.isDone()).isFalse();
-
-    pay();
-
-    assertThat(ring.get()).isTrue();
-  }
-
-  @Test
-  void collectsPaymentsOnlyAfterSeveralArrivedTogether() throws InterruptedException {
-    WakeUpNotifier batching = doorbell(Duration.ZERO, FOR_EVER);
-    for (int payments : new int[] {1, 1, 2}) {
-      for (int i = 0; i < payments; i++) {
-        batching.ring();
-      }
-      batching.awaitEvents();
-    }
-
-    batching.ring();
-
-    assertThat(await(batching).isDone()).isFalse();
-    assertThat(batching.intervalAfter(2)).isLessThan(FOR_EVER);
-    assertThat(batching.intervalAfter(1_000)).isEqualTo(FOR_EVER);
-  }
-
-  /** Which rings for nobody, as nobody has opened it. */
-  private static WakeUpNotifier doorbell(Duration pause) {
-    return doorbell(pause, Duration.ZERO);
-  }
-
-  private static WakeUpNotifier doorbell(Duration pause, Duration maxInterval) {
-    Duration second = Duration.ofSeconds(1);
-    return new WakeUpNotifier(
-        mock(),
-        new OutboxSettings(
-            DataSize.ofKilobytes(900),
-            new WakeUpSettings(true, pause, maxInterval, second, second)),
-        new SimpleMeterRegistry());
-  }
-
-  private void pay() {
-    doorbell.expect();
-    doorbell.ring();
-    doorbell.over();
-  }
-
-  /** Returns when the ringer waits. */
-  private static FutureTask<Boolean> await(WakeUpNotifier doorbell) {
-    FutureTask<Boolean> ring =
+  /** Returns when the notification is due or its thread waits. */
+  private FutureTask<Boolean> nextNotification() {
+    FutureTask<Boolean> due =
         new FutureTask<>(
             () -> {
-              doorbell.awaitEvents();
+              timing.awaitDue();
               return true;
             });
-    Thread ringer = Thread.ofPlatform().daemon().start(ring);
-    Awaitility.await()
+    Thread thread = Thread.ofPlatform().daemon().start(due);
+    threads.add(thread);
+    await()
+        .pollInterval(Duration.ofMillis(2))
         .until(
             () ->
-                ringer.getState() == Thread.State.WAITING
-                    || ringer.getState() == Thread.State.TIMED_WAITING);
-    return ring;
+                due.isDone()
+                    || thread.getState() == Thread.State.WAITING
+                    || thread.getState() == Thread.State.TIMED_WAITING);
+    return due;
   }
 }
