@@ -4,6 +4,7 @@ import id.kabar.benchmarks.outbox.BurnDown;
 import id.kabar.benchmarks.outbox.HeldSnapshot;
 import id.kabar.benchmarks.outbox.Steady;
 import id.kabar.benchmarks.payments.ColdStart;
+import id.kabar.benchmarks.payments.EmailBacklog;
 import id.kabar.benchmarks.payments.Pipeline;
 import id.kabar.benchmarks.payments.Size;
 import id.kabar.benchmarks.report.Report;
@@ -16,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ final class Benchmarks implements Callable<Integer> {
           new Steady(2_000),
           new HeldSnapshot(),
           new Pipeline(),
+          new EmailBacklog(),
           new ColdStart(),
           new Size());
 
@@ -84,6 +87,12 @@ final class Benchmarks implements Callable<Integer> {
   private @Nullable Integer steadySeconds;
 
   @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      description = "Warm-up of each pipeline variant (default: until its rate stops growing).")
+  private @Nullable Integer warmUpSeconds;
+
+  @Option(
       names = "--out",
       paramLabel = "FOLDER",
       description = "Report folder (default: tools/benchmarks/target/run-TIME).")
@@ -111,7 +120,9 @@ final class Benchmarks implements Callable<Integer> {
     int runs = repeats != null ? repeats : full ? 3 : 1;
     Workload.Plan plan =
         new Workload.Plan(
-            full, Duration.ofSeconds(steadySeconds != null ? steadySeconds : full ? 60 : 10));
+            full,
+            Duration.ofSeconds(steadySeconds != null ? steadySeconds : full ? 60 : 10),
+            warmUpSeconds == null ? null : Duration.ofSeconds(warmUpSeconds));
     announce(chosen, plan, runs);
     String now =
         LocalDateTime.now(ZoneOffset.UTC).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
@@ -129,20 +140,33 @@ final class Benchmarks implements Callable<Integer> {
                   .map(w -> new Report.Section(w.name(), w.description(), w.variants()))
                   .toList());
       for (Map.Entry<Workload, List<String>> load : chosen.entrySet()) {
-        for (int repeat = 1; repeat <= runs; repeat++) {
-          // The order rotates, because the machine's speed changes over time.
-          List<String> inTurn = new ArrayList<>(load.getValue());
-          Collections.rotate(inTurn, 1 - repeat);
-          Bench bench = new Bench(servers, checkout, plan, repeat);
-          for (String variant : inTurn) {
-            proven &= measure(load.getKey(), variant, bench, report);
-          }
+        for (Turn turn : turns(load.getValue(), runs, load.getKey().alternates())) {
+          Bench bench = new Bench(servers, checkout, plan, turn.repeat());
+          proven &= measure(load.getKey(), turn.variant(), bench, report);
         }
         load.getKey().finish();
       }
     }
     System.out.printf("Report: %s, logs: %s%n", folder.resolve("report.md"), logs);
     return proven ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private record Turn(String variant, int repeat) {}
+
+  private static List<Turn> turns(List<String> variants, int runs, boolean alternate) {
+    List<Turn> turns = new ArrayList<>();
+    for (int repeat = 1; repeat <= runs; repeat++) {
+      // The order rotates, because the machine's speed changes over time.
+      List<String> rotated = new ArrayList<>(variants);
+      Collections.rotate(rotated, 1 - repeat);
+      for (String variant : rotated) {
+        turns.add(new Turn(variant, repeat));
+      }
+    }
+    if (!alternate) {
+      turns.sort(Comparator.comparingInt(turn -> variants.indexOf(turn.variant())));
+    }
+    return turns;
   }
 
   /** Returns whether the sample is valid. */
@@ -175,7 +199,9 @@ final class Benchmarks implements Callable<Integer> {
     Map<Workload, List<String>> chosen = new LinkedHashMap<>();
     for (Workload load : ALL) {
       List<String> some =
-          load.variants().stream().filter(variant -> variants.isEmpty() || variants.contains(variant)).toList();
+          load.variants().stream()
+              .filter(variant -> variants.isEmpty() || variants.contains(variant))
+              .toList();
       if (!some.isEmpty() && (wanted.isEmpty() || wanted.contains(load.name()))) {
         chosen.put(load, some);
       }

@@ -50,6 +50,9 @@ final class Circumstances {
         "%s, one broker, -Xmx256m, its defaults; topics of %s partitions, LogAppendTime"
             .formatted(AppInfoParser.getVersion(), Servers.PARTITIONS));
     all.put("repeats", "%s, steady loads for %s s".formatted(repeats, plan.steady().toSeconds()));
+    if (plan.warmUp() != null) {
+      all.put("warm-up", "%s s for each pipeline variant".formatted(plan.warmUp().toSeconds()));
+    }
     return all;
   }
 

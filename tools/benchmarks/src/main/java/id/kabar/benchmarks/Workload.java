@@ -4,9 +4,11 @@ import id.kabar.benchmarks.report.Sample;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A load whose variants are measured one after the other: the product, and what it is compared with.
+ * A load whose variants are measured one after the other: the product, and what it is compared
+ * with.
  */
 public interface Workload {
 
@@ -24,8 +26,14 @@ public interface Workload {
    *
    * @param whole all of the load, not only enough of it to see that it works
    * @param steady how long a steady load is kept up
+   * @param warmUp of each variant of the pipeline; null to continue until its rate stops growing
    */
-  record Plan(boolean whole, Duration steady) {}
+  record Plan(boolean whole, Duration steady, @Nullable Duration warmUp) {}
+
+  /** Whether the variants take turns; otherwise all runs of a variant follow each other. */
+  default boolean alternates() {
+    return true;
+  }
 
   /** About how long one run of one variant takes. */
   int seconds(Plan plan);

@@ -36,7 +36,8 @@ final class RelayRun implements AutoCloseable {
   private final Admin admin;
   private int written;
 
-  RelayRun(RelayVariant variant, Bench bench) throws SQLException, IOException, InterruptedException {
+  RelayRun(RelayVariant variant, Bench bench)
+      throws SQLException, IOException, InterruptedException {
     this.bench = bench;
     this.variant = variant;
     this.database = variant.database(bench);
@@ -134,7 +135,8 @@ final class RelayRun implements AutoCloseable {
   void awaitAll() throws SQLException, InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     // Debezium leaves its rows where they are. Delivery reports missing events.
-    while ((records() < written || (variant != RelayVariant.DEBEZIUM && variant.table().waiting(database) > 0))
+    while ((records() < written
+            || (variant != RelayVariant.DEBEZIUM && variant.table().waiting(database) > 0))
         && System.nanoTime() < deadline) {
       TimeUnit.MILLISECONDS.sleep(50);
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Writes events to {@code outbox_event} at a fixed rate, one per transaction, whether or not
- * the relay keeps up.
+ * Writes events to {@code outbox_event} at a fixed rate, one per transaction, whether or not the
+ * relay keeps up.
  */
 final class Writers {
 
@@ -43,7 +43,8 @@ final class Writers {
   /** Returns when all are written. */
   static Writers write(RelayRun run, double perSecond, Duration length) throws Exception {
     Writers writers = new Writers(run, perSecond, length);
-    try (WakeUpNotifier wakeUps = new WakeUpNotifier(run.database(), run.variant() == RelayVariant.KABAR);
+    try (WakeUpNotifier wakeUps =
+            new WakeUpNotifier(run.database(), run.variant() == RelayVariant.KABAR);
         ExecutorService pool = Executors.newFixedThreadPool(WRITERS)) {
       long start = System.nanoTime();
       List<Future<?>> all = new ArrayList<>();
@@ -71,13 +72,12 @@ final class Writers {
         for (long now = System.nanoTime(); now < due; now = System.nanoTime()) {
           LockSupport.parkNanos(due - now);
         }
-        wakeUps.expect();
         insertion.setString(1, Events.id(first + i));
         insertion.setString(2, Events.key(first + i));
         insertion.setString(3, Events.payload(first + i));
         insertion.executeUpdate();
         committed[i] = Instant.now();
-        wakeUps.ring();
+        wakeUps.committed();
       }
       return true;
     }

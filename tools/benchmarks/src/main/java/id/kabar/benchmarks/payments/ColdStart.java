@@ -61,7 +61,7 @@ public final class ColdStart implements Workload {
                 "-jar",
                 training.jar(service).toString());
     Instant start = Instant.now();
-    try (Shop shop = new ShopLauncher(bench, Variant.KABAR, services).start()) {
+    try (Shop shop = new ShopLauncher(bench, Variant.KABAR, name(), services).start()) {
       sample.put("start s", Duration.between(start, Instant.now()).toMillis() / 1e3);
       Duration length = Duration.ofSeconds(bench.full(60, 10));
       sample.put("orders/s", Pipeline.rate(bench, shop, Load.saturating(2), length));

@@ -3,7 +3,6 @@ package id.kabar.benchmarks.payments;
 import id.kabar.benchmarks.Bench;
 import id.kabar.benchmarks.Workload;
 import id.kabar.benchmarks.report.Sample;
-import id.kabar.localstack.Checkout;
 import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.ServerProcess;
 import java.io.IOException;
@@ -23,7 +22,7 @@ public final class Pipeline implements Workload {
   /** A checkout of another version, with its services built. */
   private static final @Nullable String BEFORE = System.getenv("KABAR_BENCH_BEFORE");
 
-  private static final Duration WARM_UP_STEP = Duration.ofSeconds(20);
+  private static final Duration WARM_UP_STEP = Duration.ofSeconds(30);
   private static final int SLOW_PROVIDER_MILLIS = 100;
 
   private final Map<Variant, Shop> shops = new EnumMap<>(Variant.class);
@@ -83,14 +82,7 @@ public final class Pipeline implements Workload {
     if (shop == null) {
       Path checkout =
           variant == Variant.BEFORE && BEFORE != null ? Path.of(BEFORE) : bench.checkout();
-      shop =
-          new ShopLauncher(
-                  bench,
-                  variant,
-                  service ->
-                      List.of(
-                          "-jar", Checkout.copyOf(ShopLauncher.jar(checkout, service)).toString()))
-              .start();
+      shop = ShopLauncher.ofJars(bench, variant, checkout, "pipeline-" + variant.label()).start();
       shops.put(variant, shop);
       warmUp(bench, shop);
     }
@@ -99,11 +91,16 @@ public final class Pipeline implements Workload {
 
   private static void warmUp(Bench bench, Shop shop) {
     WarmUp warmUp = new WarmUp();
-    for (int step = 0; step < bench.full(20, 1) && !warmUp.isSteady(); step++) {
+    Duration fixed = bench.plan().warmUp();
+    long steps = fixed == null ? bench.full(20, 1) : fixed.dividedBy(WARM_UP_STEP);
+    for (int step = 0; step < steps && (fixed != null || !warmUp.isSteady()); step++) {
       if (shop.hasPaymentsRoute()) {
-        rate(bench, shop, Load.saturating(1), WARM_UP_STEP.dividedBy(4));
+        rate(bench, shop, Load.saturating(1), WARM_UP_STEP.dividedBy(6));
       }
-      warmUp.add(rate(bench, shop, Load.saturating(2), WARM_UP_STEP));
+      double rate = rate(bench, shop, Load.saturating(2), WARM_UP_STEP.dividedBy(2));
+      warmUp.add(rate);
+      // Small batches take other paths, and the JIT compilers get the spare CPU time.
+      rate(bench, shop, Load.at(rate / 2), WARM_UP_STEP.dividedBy(3));
     }
     System.out.printf(
         "Warm-up of %s in orders/s, %s: %s%n",
@@ -130,10 +127,9 @@ public final class Pipeline implements Workload {
     shop.awaitEmails(client.paid());
     shop.awaitReconciled();
 
-    Map<String, Double> cpu = shop.cpuSeconds();
-    before.forEach((role, seconds) -> cpu.merge(role, -seconds, Double::sum));
+    Map<String, Double> cpu = shop.cpuSecondsSince(before);
     cpu.put("client", client.cpuSeconds());
-    cpu.put("total", cpu.values().stream().mapToDouble(Double::doubleValue).sum());
+    cpu.merge("total", client.cpuSeconds(), Double::sum);
     Shop.Mailed mailed = shop.awaitMailedSince(start);
     Sample sample = sample(client, mailed);
     cpu.forEach(

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +40,8 @@ record Shop(
     implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final String SENT =
+      "select order_id, sent_at from processed_event where sent_at >= ?";
 
   /** The orders that were paid in a period, all of them mailed. */
   record Mailed(int orders, double perSecond, Latencies latencies) {}
@@ -83,6 +86,30 @@ record Shop(
     return seconds;
   }
 
+  /** By role, and in total. */
+  Map<String, Double> cpuSecondsSince(Map<String, Double> before) {
+    Map<String, Double> seconds = cpuSeconds();
+    before.forEach((role, earlier) -> seconds.merge(role, -earlier, Double::sum));
+    seconds.put("total", seconds.values().stream().mapToDouble(Double::doubleValue).sum());
+    return seconds;
+  }
+
+  /** Returns when the provider accepted each of so many emails; fails if it accepted more. */
+  Collection<Instant> awaitAcceptedSince(Instant start, int count) {
+    awaitEmails(count);
+    Map<String, Instant> sent = new HashMap<>();
+    await(
+        count + " results",
+        () -> {
+          sent.putAll(times("notifications", SENT, start));
+          return sent.size() >= count;
+        });
+    if (emails() != count) {
+      throw new IllegalStateException("%s emails for %s events".formatted(emails(), count));
+    }
+    return sent.values();
+  }
+
   /** Scans whole tables, so call it outside the measured period. */
   Mailed awaitMailedSince(Instant start) {
     Map<String, Instant> paid = new HashMap<>();
@@ -91,11 +118,7 @@ record Shop(
         "exactly one email per payment",
         () -> {
           paid.putAll(times("orders", "select id, paid_at from orders where paid_at >= ?", start));
-          sent.putAll(
-              times(
-                  variant == Variant.SIMPLE ? "orders" : "notifications",
-                  "select order_id, sent_at from processed_event where sent_at >= ?",
-                  start));
+          sent.putAll(times(variant == Variant.SIMPLE ? "orders" : "notifications", SENT, start));
           return sent.keySet().containsAll(paid.keySet()) && emails() == sent.size();
         });
     Duration took = Duration.between(start, Collections.max(sent.values()));

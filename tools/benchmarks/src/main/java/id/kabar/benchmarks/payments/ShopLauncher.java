@@ -2,6 +2,7 @@ package id.kabar.benchmarks.payments;
 
 import id.kabar.benchmarks.Bench;
 import id.kabar.benchmarks.Servers;
+import id.kabar.localstack.Checkout;
 import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.Ports;
@@ -23,7 +24,10 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** Starts one variant with its own PostgreSQL, Kafka and provider. */
+/**
+ * Starts one variant with its own PostgreSQL, Kafka and provider. Kabar's services get addresses
+ * and no tuning, as in the production overlay.
+ */
 final class ShopLauncher {
 
   /** The options of the images, in a container of 512 MB. */
@@ -38,7 +42,7 @@ final class ShopLauncher {
           "-XX:-AOTAdapterCaching",
           "-XX:ArchiveRelocationMode=0");
 
-  private static final String TOPIC = "order.paid";
+  static final String TOPIC = "order.paid";
 
   private final Bench bench;
   private final Variant variant;
@@ -48,16 +52,18 @@ final class ShopLauncher {
   private final KafkaServer kafka;
   private final URI orders = URI.create("http://127.0.0.1:" + Ports.free());
   private final URI provider = URI.create("http://127.0.0.1:" + Ports.free());
+  private final int smtpPort = Ports.free();
   private final List<ServerProcess> processes = new ArrayList<>();
 
   /**
+   * @param name of the folder for its logs
    * @param services returns the Java arguments that start an instance of the named service
    */
-  ShopLauncher(Bench bench, Variant variant, Function<String, List<String>> services) {
+  ShopLauncher(Bench bench, Variant variant, String name, Function<String, List<String>> services) {
     this.bench = bench;
     this.variant = variant;
     this.services = services;
-    folder = bench.servers().folder().resolve("pipeline-" + variant.label());
+    folder = bench.servers().folder().resolve(name);
     Map<String, String> settings = new HashMap<>(Servers.SETTINGS);
     settings.putAll(StatementCounts.SETTINGS);
     settings.put("wal_level", variant == Variant.DEBEZIUM ? "logical" : "replica");
@@ -73,18 +79,49 @@ final class ShopLauncher {
     kafka.useOptimizingCompiler();
   }
 
+  /** Starts the services from the jars of this checkout. */
+  static ShopLauncher ofJars(Bench bench, Variant variant, Path checkout, String name) {
+    return new ShopLauncher(
+        bench,
+        variant,
+        name,
+        service -> List.of("-jar", Checkout.copyOf(jar(checkout, service)).toString()));
+  }
+
   static Path jar(Path checkout, String service) {
     return checkout.resolve(service, "target", service + ".jar");
   }
 
   Shop start() throws Exception {
+    return start(
+        Map.of(),
+        () -> {
+          switch (variant) {
+            case KABAR, BEFORE -> launchKabar();
+            case DEBEZIUM -> launchDebezium();
+            case SIMPLE -> launchSimple();
+          }
+        });
+  }
+
+  /** Without relays and a consumer, and with a provider that ignores idempotency keys. */
+  Shop startForBacklog() throws Exception {
+    return start(
+        Map.of("EMAIL_STUB_IGNORE_KEYS", true, "EMAIL_STUB_SMTP_PORT", smtpPort),
+        () -> {
+          startOrderService(Map.of());
+          createTopic();
+        });
+  }
+
+  private interface Services {
+    void launch() throws Exception;
+  }
+
+  private Shop start(Map<String, Object> providerSettings, Services services) throws Exception {
     try {
-      startServers();
-      switch (variant) {
-        case KABAR, BEFORE -> launchKabar();
-        case DEBEZIUM -> launchDebezium();
-        case SIMPLE -> launchSimple();
-      }
+      startServers(providerSettings);
+      services.launch();
       awaitReady();
       return new Shop(variant, orders, ServiceClient.of(provider), postgres, processes, folder);
     } catch (Exception e) {
@@ -93,13 +130,34 @@ final class ShopLauncher {
     }
   }
 
-  private void startServers() throws SQLException {
+  /** Stops notification-service if it runs, and starts one with these further settings. */
+  void replaceConsumer(Map<String, Object> settings) {
+    List<ServerProcess> old =
+        processes.stream().filter(each -> each.name().equals("consumer")).toList();
+    ServerProcess.stopAll(old);
+    processes.removeAll(old);
+    Map<String, Object> mailServer =
+        Map.of(
+            "SPRING_MAIL_HOST", "localhost",
+            "SPRING_MAIL_PORT", smtpPort,
+            "SPRING_MAIL_USERNAME", "kabar",
+            "SPRING_MAIL_PASSWORD", "kabar",
+            "SPRING_MAIL_PROPERTIES_MAIL_SMTP_SSL_TRUST", "localhost");
+    launchNotificationService(merged(mailServer, settings));
+    awaitReady();
+  }
+
+  String bootstrapServers() {
+    return kafka.bootstrapServers();
+  }
+
+  private void startServers(Map<String, Object> providerSettings) throws SQLException {
     launch(postgres);
     launch(kafka);
     launchJava(
         "provider",
         "email-stub accepts emails",
-        Map.of("EMAIL_STUB_PORT", provider.getPort()),
+        merged(Map.of("EMAIL_STUB_PORT", provider.getPort()), providerSettings),
         "-jar",
         jar(bench.checkout(), "email-stub").toString());
     awaitReady();
@@ -110,7 +168,7 @@ final class ShopLauncher {
   }
 
   private void launchKabar() {
-    startOrderService(true);
+    startOrderService(Map.of());
     for (int replica = 0; replica < 2; replica++) {
       launchJava(
           "relay",
@@ -118,25 +176,32 @@ final class ShopLauncher {
           Map.of("SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders")),
           programOf("outbox-relay"));
     }
-    launchJava(
-        "consumer",
-        "Started NotificationServiceApplication",
+    launchNotificationService(Map.of());
+  }
+
+  private void launchNotificationService(Map<String, Object> settings) {
+    Map<String, Object> addresses =
         Map.of(
             "SPRING_DATASOURCE_URL",
             postgres.jdbcUrl("notifications"),
+            "NOTIFICATION_ORDERS_URL",
+            orders,
+            "EMAIL_URL",
+            provider,
+            // The defaults, so that the caller's environment cannot select a real provider.
             "EMAIL_PROVIDER",
             "http",
             "EMAIL_FALLBACK_PROVIDER",
-            "",
-            "EMAIL_URL",
-            provider,
-            "NOTIFICATION_ORDERS_URL",
-            orders),
+            "");
+    launchJava(
+        "consumer",
+        "Started NotificationServiceApplication",
+        merged(addresses, settings),
         programOf("notification-service"));
   }
 
   private void launchDebezium() throws SQLException, ExecutionException, InterruptedException {
-    startOrderService(false);
+    startOrderService(Map.of("OUTBOX_WAKE_UP_ENABLED", false));
     createTopic();
     // This baseline does not reconcile, so it does not pay for the event feed.
     execute("orders", "alter table outbox_event disable trigger order_event_appended");
@@ -194,23 +259,25 @@ final class ShopLauncher {
         "id.kabar.benchmarks." + mainClass);
   }
 
-  private void startOrderService(boolean wakeUps) {
+  private void startOrderService(Map<String, Object> settings) {
+    Map<String, Object> addresses =
+        Map.of(
+            "SERVER_PORT", orders.getPort(),
+            "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1",
+            "MANAGEMENT_SERVER_PORT", Ports.free(),
+            "SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders"));
     launchJava(
         "order-service",
         "Started OrderServiceApplication",
-        Map.of(
-            "SERVER_PORT",
-            orders.getPort(),
-            "MANAGEMENT_SERVER_ADDRESS",
-            "127.0.0.1",
-            "MANAGEMENT_SERVER_PORT",
-            Ports.free(),
-            "OUTBOX_DOORBELL_ENABLED",
-            wakeUps,
-            "SPRING_DATASOURCE_URL",
-            postgres.jdbcUrl("orders") + "?prepareThreshold=5"),
+        merged(addresses, settings),
         programOf("order-service"));
     awaitReady();
+  }
+
+  private static Map<String, Object> merged(Map<String, Object> first, Map<String, Object> second) {
+    Map<String, Object> both = new HashMap<>(first);
+    both.putAll(second);
+    return both;
   }
 
   private String[] programOf(String service) {

@@ -59,13 +59,19 @@ final class StatementCounts {
   void report(int orders, Sample sample, Path profile) throws SQLException, IOException {
     try (Connection connection = postgres.connect("postgres");
         Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(TOTALS);
-        Writer file = Files.newBufferedWriter(profile)) {
+        ResultSet row = statement.executeQuery(TOTALS)) {
       row.next();
       for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
         sample.put(
             row.getMetaData().getColumnLabel(column) + "/order", row.getDouble(column) / orders);
       }
+    }
+    writeProfile(profile);
+  }
+
+  void writeProfile(Path profile) throws SQLException, IOException {
+    try (Connection connection = postgres.connect("postgres");
+        Writer file = Files.newBufferedWriter(profile)) {
       connection.unwrap(PGConnection.class).getCopyAPI().copyOut(PROFILE, file);
     }
   }

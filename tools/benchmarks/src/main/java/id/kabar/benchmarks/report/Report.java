@@ -39,8 +39,8 @@ public final class Report {
   }
 
   /**
-   * Records one run of one variant, and writes all that is known so far: a report survives a run cut
-   * short.
+   * Records one run of one variant, and writes all that is known so far: a report survives a run
+   * cut short.
    *
    * @param repeat from 1
    */
@@ -102,7 +102,8 @@ public final class Report {
   private String spread(Section section, String variant, String figure) {
     double[] values =
         of(section)
-            .filter(entry -> entry.variant().equals(variant) && entry.sample().rejections().isEmpty())
+            .filter(
+                entry -> entry.variant().equals(variant) && entry.sample().rejections().isEmpty())
             .mapToDouble(entry -> entry.sample().figure(figure))
             .filter(value -> !Double.isNaN(value))
             .sorted()

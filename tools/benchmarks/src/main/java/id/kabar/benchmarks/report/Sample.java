@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * What one run of one variant has measured. A figure's name holds its unit: {@code events/s}, {@code
- * p50 ms}.
+ * What one run of one variant has measured. A figure's name holds its unit: {@code events/s},
+ * {@code p50 ms}.
  */
 public final class Sample {
 
@@ -17,7 +17,8 @@ public final class Sample {
   private final List<String> rejections = new ArrayList<>();
 
   /**
-   * Rejected when measuring fails: a variant that cannot do it must not cost the others their figures.
+   * Rejected when measuring fails: a variant that cannot do it must not cost the others their
+   * figures.
    */
   public static Sample of(Callable<Sample> measurement) throws InterruptedException {
     try {

@@ -22,7 +22,8 @@ class ReportTest {
         new Report(
             folder,
             Map.of("machine", "any"),
-            List.of(new Report.Section("load", "Something is done.", List.of("kabar", "baseline"))));
+            List.of(
+                new Report.Section("load", "Something is done.", List.of("kabar", "baseline"))));
   }
 
   @Test
@@ -33,7 +34,8 @@ class ReportTest {
 
     assertThat(folder.resolve("report.md"))
         .content()
-        .contains("| machine | any |", "| | kabar | baseline |", "| events/s | 200 [101–300] | – |");
+        .contains(
+            "| machine | any |", "| | kabar | baseline |", "| events/s | 200 [101–300] | – |");
     assertThat(folder.resolve("results.csv"))
         .content()
         .contains("load,kabar,1,\"events/s\",300.0,", "load,kabar,2,\"events/s\",100.5,");
