@@ -30,6 +30,7 @@
 	</scm>
 
 	<modules>
+		<module>tools/service-client</module>
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
 		<module>operator-access</module>
@@ -38,7 +39,9 @@
 		<module>order-service</module>
 		<module>outbox-relay</module>
 		<module>email-stub</module>
+		<module>tools/operator-cli</module>
 		<module>tools/local-stack</module>
+		<module>tools/fault-testing</module>
 		<module>tools/aot-training</module>
 		<module>tests/system-tests</module>
 		<module>tests/container-tests</module>
@@ -110,6 +113,11 @@
 		<dependencies>
 			<dependency>
 				<groupId>id.kabar</groupId>
+				<artifactId>service-client</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
 				<artifactId>embedded-servers</artifactId>
 				<version>${project.version}</version>
 			</dependency>
@@ -120,7 +128,17 @@
 			</dependency>
 			<dependency>
 				<groupId>id.kabar</groupId>
+				<artifactId>operator-cli</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
 				<artifactId>local-stack</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>fault-testing</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

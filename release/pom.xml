@@ -21,7 +21,7 @@
 		<!-- The class path of the command -->
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>local-stack</artifactId>
+			<artifactId>fault-testing</artifactId>
 		</dependency>
 		<!-- Provided: their libraries go to services/lib, and the command needs none of those -->
 		<dependency>

@@ -16,7 +16,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>local-stack</artifactId>
+			<artifactId>fault-testing</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -36,7 +36,7 @@
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>local-stack</artifactId>
+			<artifactId>fault-testing</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
-# Sourced by ./kabar, which has set $checkout and $jar: builds what is missing or older than its sources. No release has this.
+# Sourced by ./kabar, which has set $checkout, $jar and $libraries: builds what is missing or older than its sources. No release has this.
 
+cli=tools/fault-testing # its jar and libraries have all commands
 parts='email-stub order-service outbox-relay notification-service'
 baselines='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
 
@@ -10,8 +11,11 @@ stale() {
   [ -f "$built" ] || return 0
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
-  [ -n "$(cd "$checkout" && find "$1/src/main" "$1/pom.xml" pom.xml operator-access/src/main service-support/src/main \
-    tools/embedded-servers/src/main tools/aot-training/src/main -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
+  modules="$1 operator-access service-support tools/service-client tools/embedded-servers tools/aot-training"
+  case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/local-stack" ;; esac
+  sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
+  # shellcheck disable=SC2086 # a list of words
+  [ -n "$(cd "$checkout" && find $sources pom.xml -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
 }
 
 build() {
@@ -80,9 +84,9 @@ before_java() {
 
 build_what_is_stale() {
   needed=''
-  if [ ! -f "$jar" ]; then needed=tools/local-stack; fi
+  if [ ! -f "$jar" ]; then needed=$cli; fi
   if starts_services "$@"; then
-    if stale tools/local-stack; then needed=tools/local-stack; fi
+    if stale "$cli"; then needed=$cli; fi
     case " $* " in *' bench '*) parts="$parts $baselines tools/benchmarks" ;; esac
     for part in $parts; do
       if stale "$part"; then needed="$needed $part"; fi
@@ -91,9 +95,12 @@ build_what_is_stale() {
   # shellcheck disable=SC2086 # a list of words
   [ -z "$needed" ] || build $needed
   case " $* " in
-    *' prove '*) # it has Maven build, which may replace the jar
-      mkdir -p "$checkout/target"
-      cp "$jar" "$checkout/target/prove.jar"
-      jar=$checkout/target/prove.jar ;;
+    *' prove '*) # it has Maven build, which may replace our jars; their copies come first on the class path
+      copies=$checkout/target/prove-jars
+      rm -rf "$copies"
+      mkdir -p "$copies/lib"
+      cp "$jar" "$copies"
+      for module in service-client embedded-servers operator-cli local-stack; do cp "$libraries/$module"-*.jar "$copies/lib"; done
+      jar=$copies/${jar##*/} libraries="$copies/lib/*:$libraries" ;;
   esac
 }

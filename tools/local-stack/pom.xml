@@ -11,13 +11,17 @@
 	</parent>
 
 	<artifactId>local-stack</artifactId>
-	<description>Everything on one machine without Docker, and the kabar command.</description>
+	<description>Everything on one machine without Docker, and the kabar commands that run it.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- no image has it -->
 	</properties>
 
 	<dependencies>
+		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>operator-cli</artifactId>
+		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
 			<artifactId>embedded-servers</artifactId>
@@ -47,18 +51,8 @@
 			<artifactId>nimbus-jose-jwt</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>com.squareup.okhttp3</groupId>
-			<artifactId>okhttp-tls</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.junit.jupiter</groupId>
 			<artifactId>junit-jupiter</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit-junit6</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -72,26 +66,4 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
-
-	<build>
-		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-jar-plugin</artifactId>
-				<configuration>
-					<forceCreation>true</forceCreation> <!-- a new commit may change the manifest alone -->
-					<archive>
-						<manifestEntries>
-							<!-- What the command tells as its version -->
-							<Implementation-Version>${project.version} (commit ${buildNumber})</Implementation-Version>
-						</manifestEntries>
-					</archive>
-				</configuration>
-			</plugin>
-			<plugin> <!-- ./kabar starts from plain jars: no unpacking, and the broker gets a class path of its own -->
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-dependency-plugin</artifactId>
-			</plugin>
-		</plugins>
-	</build>
 </project>

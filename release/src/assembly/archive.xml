@@ -116,7 +116,7 @@
 			<outputFileNameMapping>${artifact.artifactId}.${artifact.extension}</outputFileNameMapping>
 			<useProjectArtifact>false</useProjectArtifact>
 			<includes>
-				<include>id.kabar:local-stack</include>
+				<include>id.kabar:fault-testing</include>
 			</includes>
 			<fileMode>0644</fileMode>
 		</dependencySet>
@@ -125,7 +125,7 @@
 			<scope>runtime</scope>
 			<useProjectArtifact>false</useProjectArtifact>
 			<excludes>
-				<exclude>id.kabar:local-stack</exclude>
+				<exclude>id.kabar:fault-testing</exclude>
 			</excludes>
 			<fileMode>0644</fileMode>
 		</dependencySet>

@@ -1,9 +1,9 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.history.History;
-import id.kabar.localstack.history.HistoryCheck;
-import id.kabar.localstack.history.Sources;
-import id.kabar.localstack.history.Verdict;
+import id.kabar.faulttesting.history.History;
+import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Sources;
+import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.ServiceClient;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.localstack.history.Fact;
-import id.kabar.localstack.history.History;
-import id.kabar.localstack.history.Verdict;
+import id.kabar.faulttesting.history.Fact;
+import id.kabar.faulttesting.history.History;
+import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.ServiceClient;
 import java.net.URI;

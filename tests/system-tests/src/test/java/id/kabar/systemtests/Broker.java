@@ -1,8 +1,8 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.history.Fact.TopicRecord;
-import id.kabar.localstack.history.History;
-import id.kabar.localstack.history.Topics;
+import id.kabar.faulttesting.history.Fact.TopicRecord;
+import id.kabar.faulttesting.history.History;
+import id.kabar.faulttesting.history.Topics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package id.kabar.systemtests;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.faulttesting.history.History;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.history.History;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.systemtests.Shop.Purchase;

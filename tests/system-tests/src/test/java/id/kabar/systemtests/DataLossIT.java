@@ -6,11 +6,11 @@ import static id.kabar.systemtests.Kabar.NOTIFICATION;
 import static id.kabar.systemtests.Kabar.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.faulttesting.chaos.RecordLoss;
 import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.ReconciliationWatch;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.history.chaos.RecordLoss;
 import id.kabar.localstack.servers.Programs;
+import id.kabar.operatorcli.orders.ReconciliationWatch;
 import id.kabar.systemtests.Shop.Purchase;
 import java.io.IOException;
 import java.nio.file.Path;

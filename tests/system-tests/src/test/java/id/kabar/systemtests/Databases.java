@@ -1,6 +1,6 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.history.Sources;
+import id.kabar.faulttesting.history.Sources;
 import id.kabar.localstack.servers.Provisioning;
 import java.sql.Connection;
 import java.sql.SQLException;

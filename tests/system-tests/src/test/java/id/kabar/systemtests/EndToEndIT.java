@@ -4,7 +4,7 @@ import static id.kabar.systemtests.Kabar.NOTIFICATION;
 import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.history.Figures;
+import id.kabar.faulttesting.history.Figures;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.ArrayList;
 import java.util.List;

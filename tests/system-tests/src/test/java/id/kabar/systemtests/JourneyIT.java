@@ -4,7 +4,7 @@ import static id.kabar.systemtests.Kabar.RELAY;
 import static id.kabar.systemtests.Provider.Delivery.ONE_EMAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.history.Fact.TopicRecord;
+import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.List;
 import java.util.Map;

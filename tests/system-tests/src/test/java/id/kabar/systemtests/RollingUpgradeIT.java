@@ -5,13 +5,13 @@ import static id.kabar.localstack.Service.ORDER_SERVICE;
 import static id.kabar.localstack.Service.OUTBOX_RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.faulttesting.chaos.Experiment;
+import id.kabar.faulttesting.chaos.Experiment.Options;
+import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.history.Verdict;
-import id.kabar.localstack.history.chaos.Experiment;
-import id.kabar.localstack.history.chaos.Experiment.Options;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.localstack.servers.ServiceClient;
 import java.io.IOException;

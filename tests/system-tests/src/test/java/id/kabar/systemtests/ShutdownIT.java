@@ -5,8 +5,8 @@ import static id.kabar.systemtests.Kabar.ORDER_SERVICE;
 import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.history.Figures;
-import id.kabar.localstack.history.History;
+import id.kabar.faulttesting.history.Figures;
+import id.kabar.faulttesting.history.History;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

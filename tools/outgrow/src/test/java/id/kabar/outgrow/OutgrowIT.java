@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import id.kabar.localstack.history.Fact.TopicRecord;
-import id.kabar.localstack.history.Topics;
+import id.kabar.faulttesting.history.Fact.TopicRecord;
+import id.kabar.faulttesting.history.Topics;
 import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.Ports;

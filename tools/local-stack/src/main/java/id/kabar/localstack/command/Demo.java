@@ -1,9 +1,9 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.history.Fact.TopicRecord;
-import id.kabar.localstack.history.History;
-import id.kabar.localstack.history.Topics;
+import id.kabar.localstack.TopicReader;
+import id.kabar.localstack.deployment.StackDeployment;
+import id.kabar.operatorcli.output.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ import picocli.CommandLine.ParentCommand;
     })
 final class Demo implements Callable<Integer> {
 
-  @ParentCommand private Kabar kabar = new Kabar();
+  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
   @Option(names = "--orders", description = "Number of orders (default: ${DEFAULT-VALUE}).")
   private int orders = 5;
@@ -78,10 +79,10 @@ final class Demo implements Callable<Integer> {
     }
     LocalStack stack = kabar.runningStack();
     List<Timeline> timelines = new ArrayList<>();
-    try (Topics topics = new Topics(stack.bootstrapServers())) {
+    try (TopicReader topics = new TopicReader(stack.bootstrapServers())) {
       Map<TopicPartition, Long> unread = topics.ends();
-      unread.keySet().removeIf(partition -> !partition.topic().equals(History.TOPIC));
-      Shop shop = new Shop(new Site.LocalSite(stack));
+      unread.keySet().removeIf(partition -> !partition.topic().equals(TopicReader.PAYMENTS_TOPIC));
+      Shop shop = new Shop(new StackDeployment(stack));
       Terminal.title(Timeline.ROW.formatted("ORDER", "placed", "paid", "in Kafka", "emailed"));
       for (int number = 1; number <= orders; number++) {
         Timeline timeline = follow(shop, topics, unread, number);
@@ -106,7 +107,8 @@ final class Demo implements Callable<Integer> {
     return without + several == 0 ? 0 : 1;
   }
 
-  private Timeline follow(Shop shop, Topics topics, Map<TopicPartition, Long> unread, int number) {
+  private Timeline follow(
+      Shop shop, TopicReader topics, Map<TopicPartition, Long> unread, int number) {
     Instant ordered = Instant.now();
     Shop.Order order = shop.place(number);
     Instant clicked = Instant.now();
@@ -114,8 +116,11 @@ final class Demo implements Callable<Integer> {
     Instant paid = Instant.now();
     Instant emailed = shop.awaitEmail(order, Duration.ofSeconds(timeoutSeconds));
     Instant inKafka = null;
-    for (TopicRecord record : topics.records(unread)) {
-      inKafka = inKafka == null && order.id().equals(record.key()) ? record.timestamp() : inKafka;
+    for (ConsumerRecord<String, String> record : topics.records(unread)) {
+      inKafka =
+          inKafka == null && order.id().equals(record.key())
+              ? Instant.ofEpochMilli(record.timestamp())
+              : inKafka;
     }
     return new Timeline(
         order.id(),

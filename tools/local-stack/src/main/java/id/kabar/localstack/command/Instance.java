@@ -4,6 +4,7 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.output.Terminal;
 import java.io.IOException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,6 +64,6 @@ final class Instance {
   }
 
   private LocalStack stack() {
-    return ((Kabar) command.root().userObject()).runningStack();
+    return ((LocalCli) command.root().userObject()).runningStack();
   }
 }

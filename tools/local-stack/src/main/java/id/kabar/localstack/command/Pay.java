@@ -1,7 +1,9 @@
 package id.kabar.localstack.command;
 
+import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.operatorcli.output.Terminal;
 import java.time.Duration;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Option;
     })
 final class Pay implements Runnable {
 
-  @Mixin private SiteOption on = new SiteOption();
+  @Mixin private LocalDeploymentOption on = new LocalDeploymentOption();
 
   @Option(names = "--orders", description = "Number of orders (default: ${DEFAULT-VALUE}).")
   private int orders = 20;
@@ -41,7 +43,7 @@ final class Pay implements Runnable {
           "--orders must be between 1 and 100000 and --per-second at least 1.");
     }
     long begun = System.nanoTime();
-    try (Site site = on.site()) {
+    try (LocalDeployment site = on.localDeployment()) {
       Shop shop = new Shop(site);
       for (int number = 1; number <= orders; number++) {
         int customer = number;

@@ -7,6 +7,8 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
 import java.io.Console;
 import java.io.IOException;
 import java.sql.Connection;
@@ -39,7 +41,7 @@ final class Psql implements Callable<Integer> {
       Map.of("orders", "order_service", "notifications", "notification_service");
   private static final int MOST_ROWS = 1_000;
 
-  @ParentCommand private Kabar kabar = new Kabar();
+  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
   @Parameters(paramLabel = "orders|notifications", description = "Database name.")
   private String database = "";

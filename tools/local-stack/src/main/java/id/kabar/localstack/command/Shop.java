@@ -3,6 +3,7 @@ package id.kabar.localstack.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.Service;
+import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServiceClient;
@@ -24,7 +25,7 @@ final class Shop {
       HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()).substring(8);
 
   /** A customer of a running Kabar, with the token that its order-service may ask for. */
-  Shop(Site site) {
+  Shop(LocalDeployment site) {
     if (!site.usesStub()) {
       throw new ServerFailed(
           "This deployment sends through your email provider, so no test orders were placed. Use `./kabar email test --to ADDRESS`, or restart it without the provider settings.");

@@ -6,6 +6,9 @@ import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.deployment.NotRunning;
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -27,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
     })
 final class Status implements Callable<Integer> {
 
-  @ParentCommand private Kabar kabar = new Kabar();
+  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
   @Option(names = "--json", description = "Print the status as JSON.")
   private boolean json;
@@ -96,7 +99,7 @@ final class Status implements Callable<Integer> {
       printAddresses(stack);
     }
     boolean up = runs && all.stream().allMatch(each -> each.health() == Health.UP);
-    return up ? 0 : Kabar.NOT_RUNNING;
+    return up ? 0 : NotRunning.EXIT_CODE;
   }
 
   private static InstanceStatus status(InstanceName name, ServerProcess server) {

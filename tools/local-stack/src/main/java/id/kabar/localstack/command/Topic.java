@@ -1,16 +1,17 @@
 package id.kabar.localstack.command;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingLong;
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.localstack.history.Fact.TopicRecord;
-import id.kabar.localstack.history.Topics;
+import id.kabar.localstack.TopicReader;
 import id.kabar.localstack.servers.Polling;
+import id.kabar.operatorcli.output.Terminal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,7 +26,7 @@ final class Topic implements Runnable {
   private static final Pattern ADDRESS =
       Pattern.compile("[^\\s\"<>,:;@\\\\]+@([^\\s\"<>,:;@\\\\]+)");
 
-  @ParentCommand private Kabar kabar = new Kabar();
+  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
   @Parameters(paramLabel = "TOPIC", description = "order.paid, order.events or order.paid.DLT.")
   private String topic = "";
@@ -45,7 +46,7 @@ final class Topic implements Runnable {
 
   @Override
   public void run() {
-    try (Topics topics = new Topics(kabar.runningStack().bootstrapServers())) {
+    try (TopicReader topics = new TopicReader(kabar.runningStack().bootstrapServers())) {
       Map<TopicPartition, Long> next = topics.ends();
       TreeSet<String> names = new TreeSet<>();
       next.keySet().forEach(partition -> names.add(partition.topic()));
@@ -56,8 +57,8 @@ final class Topic implements Runnable {
       }
       next.replaceAll((_, end) -> Math.max(0, end - last));
       do {
-        List<TopicRecord> records = topics.records(next);
-        records.sort(comparing(TopicRecord::timestamp));
+        List<ConsumerRecord<String, String>> records = topics.records(next);
+        records.sort(comparingLong(ConsumerRecord::timestamp));
         records.forEach(this::print);
         if (follow && records.isEmpty()) {
           Polling.pause(Duration.ofMillis(500));
@@ -66,12 +67,12 @@ final class Topic implements Runnable {
     }
   }
 
-  private void print(TopicRecord record) {
+  private void print(ConsumerRecord<String, String> record) {
     String address = "%s@%s".formatted(record.partition(), record.offset());
     Terminal.say("%s  key %s", Terminal.styled(Style.bold, address), record.key());
     Terminal.say(
         "  %s",
-        record.headers().entrySet().stream()
+        TopicReader.headers(record).entrySet().stream()
             .map(header -> header.getKey() + "=" + shown(header.getValue()))
             .collect(joining("  ")));
     Terminal.say("  %s", shown(record.value()));

@@ -1,18 +1,22 @@
 package id.kabar.localstack.command;
 
-import static id.kabar.localstack.command.Table.sentence;
-import static id.kabar.localstack.command.Table.text;
+import static id.kabar.operatorcli.output.Table.sentence;
+import static id.kabar.operatorcli.output.Table.text;
 import static java.util.stream.Collectors.toCollection;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.PortOffsets;
-import id.kabar.localstack.Service;
-import id.kabar.localstack.command.Site.LocalSite;
+import id.kabar.localstack.deployment.LocalDeployment;
+import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.emails.Notifications;
+import id.kabar.operatorcli.output.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,7 +32,7 @@ import tools.jackson.databind.JsonNode;
       "Start all services and verify them with one test order.",
       "Runs until Ctrl-C. In a checkout, it first builds what is missing or out of date. If the environment selects your own email provider, that provider is used and no test order is placed."
     })
-final class Up implements Callable<Integer> {
+public final class Up implements Callable<Integer> {
 
   private static final String NEXT =
       """
@@ -45,7 +49,7 @@ final class Up implements Callable<Integer> {
 
   private static final Duration LONGEST_FLOW = Duration.ofSeconds(60);
 
-  @ParentCommand private Kabar kabar = new Kabar();
+  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
   @Option(
       names = {"-d", "--detach"},
@@ -108,7 +112,7 @@ final class Up implements Callable<Integer> {
               Terminal.good(
                   "%-24s %5.1f s   port %s",
                   instance.name(), seconds(start), instance.ports().getFirst()));
-      proveFlow(new LocalSite(stack));
+      proveFlow(new StackDeployment(stack));
       if (detached) {
         Runtime.getRuntime().removeShutdownHook(stopHook);
       }
@@ -133,7 +137,7 @@ final class Up implements Callable<Integer> {
    * Proves a stack that has just started with one order. Processes that are well are a start that
    * succeeded: where an email does not come, it is told what keeps it back, and how to end that.
    */
-  static void proveFlow(Site site) {
+  public static void proveFlow(LocalDeployment site) {
     if (isHeld(site)) {
       return;
     }
@@ -163,8 +167,8 @@ final class Up implements Callable<Integer> {
   }
 
   /** Whether operators or the provider have asked for a pause; then it is said who, and why. */
-  private static boolean isHeld(Site site) {
-    JsonNode outbox = site.operator(Service.OUTBOX_RELAY).get("/outbox");
+  private static boolean isHeld(LocalDeployment site) {
+    JsonNode outbox = site.operator(OperatorApi.OUTBOX_RELAY).get("/outbox");
     boolean paused = outbox.path("paused").isObject();
     if (paused) {
       Terminal.caution(
@@ -172,7 +176,7 @@ final class Up implements Callable<Integer> {
               outbox,
               "The outbox was paused at {paused/since} by {paused/operator} ({paused/reason}). Resume it with `./kabar outbox resume`."));
     }
-    JsonNode provider = site.operator(Service.NOTIFICATION_SERVICE).get("/provider");
+    JsonNode provider = site.operator(OperatorApi.NOTIFICATION_SERVICE).get("/provider");
     boolean byOrder = text(provider, "manual").equals("PAUSED");
     boolean throttled = !byOrder && provider.path("throttledMillis").asLong(0) > 0;
     if (byOrder || throttled) {

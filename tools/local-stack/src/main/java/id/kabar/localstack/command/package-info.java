@@ -1,7 +1,4 @@
-/**
- * The {@code kabar} command: what people type and read. What it does to processes is done by the
- * local stack.
- */
+/** The commands that start, stop and inspect the local stack, and place test orders. */
 @NullMarked
 package id.kabar.localstack.command;
 

@@ -54,12 +54,6 @@ class OutputTest {
     assertThat(Topic.masked("{\"totalAmount\":150000}")).isEqualTo("{\"totalAmount\":150000}");
   }
 
-  @Test
-  void tablesColumnsAreAsWideAsTheirWidestValueAndNumbersStandToTheRight() {
-    assertThat(new Table("id", "status", "rows").row("a-1", "PAID", 7).row("b", null, 12).lines())
-        .containsExactly("id   status  rows", "a-1  PAID       7", "b    -         12");
-  }
-
   private static Timeline timeline(@Nullable Duration emailed, int emails) {
     return new Timeline("order-1", Duration.ZERO, Duration.ZERO, null, emailed, emails);
   }

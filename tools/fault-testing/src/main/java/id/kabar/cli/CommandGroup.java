@@ -1,0 +1,44 @@
+package id.kabar.cli;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** The sections of {@code kabar --help}. Only {@link #OPERATE} can target a remote deployment. */
+enum CommandGroup {
+  RUN(
+      "Run on this machine",
+      "up down status demo pay start stop scale logs token psql topic where"),
+  OPERATE(
+      "Operate (local or remote)",
+      "doctor order notifications dead-letters outbox reconcile rejected email erase context"),
+  INJECT_FAULTS("Inject faults (local only)", "kill freeze thaw stub inject chaos"),
+  MEASURE("Measure and verify (local only)", "check bench soak prove");
+
+  private final String heading;
+  private final String names;
+
+  CommandGroup(String heading, String names) {
+    this.heading = heading;
+    this.names = names;
+  }
+
+  String heading() {
+    return heading;
+  }
+
+  List<CommandLine> commands(CommandLine root) {
+    return Stream.of(names.split(" ", -1))
+        .map(root.getSubcommands()::get)
+        .map(Objects::requireNonNull)
+        .toList();
+  }
+
+  /** Whether the command or one of its parents is in this group. */
+  boolean contains(CommandLine command) {
+    CommandLine parent = command.getParent();
+    return parent != null
+        && (parent.getParent() == null ? commands(parent).contains(command) : contains(parent));
+  }
+}

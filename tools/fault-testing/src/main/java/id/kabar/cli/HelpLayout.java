@@ -1,0 +1,113 @@
+package id.kabar.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import id.kabar.operatorcli.deployment.TargetSetting;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** Lays out {@code --help}: commands by group, and a command's own options before shared ones. */
+final class HelpLayout {
+
+  private HelpLayout() {}
+
+  static CommandLine apply(CommandLine root) {
+    for (CommandLine command : withDescendants(root).toList()) {
+      var sections = new HashMap<>(command.getHelpSectionMap());
+      sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpLayout::options);
+      sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, HelpLayout::description);
+      sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+      sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> "");
+      command.getCommandSpec().usageMessage().sectionMap(sections);
+    }
+    return root;
+  }
+
+  static Stream<CommandLine> withDescendants(CommandLine command) {
+    return Stream.concat(
+        Stream.of(command),
+        command.getSubcommands().values().stream().distinct().flatMap(HelpLayout::withDescendants));
+  }
+
+  /** The other ways to spell a command, such as {@code kabar forget}. */
+  static List<String> aliases(CommandSpec command) {
+    return spellings(command).filter(name -> !name.equals(command.qualifiedName())).toList();
+  }
+
+  private static Stream<String> spellings(CommandSpec command) {
+    return command.parent() == null
+        ? Stream.of(command.name())
+        : spellings(command.parent())
+            .flatMap(parent -> command.names().stream().map(name -> parent + " " + name));
+  }
+
+  static boolean isShared(OptionSpec option) {
+    return option.usageHelp()
+        || option.versionHelp()
+        || option.scopeType() == CommandLine.ScopeType.INHERIT;
+  }
+
+  static boolean isRemote(OptionSpec option) {
+    return option.longestName().equals("--context")
+        || Stream.of(TargetSetting.values())
+            .map(TargetSetting::option)
+            .anyMatch(option.longestName()::equals);
+  }
+
+  private static String description(Help help) {
+    List<String> aliases = aliases(help.commandSpec());
+    return help.description()
+        + section("Aliases", aliases.stream().map(alias -> "  " + alias + "\n").collect(joining()))
+        + commands(help);
+  }
+
+  private static String commands(Help help) {
+    CommandLine command = help.commandSpec().commandLine();
+    if (command.getParent() != null) {
+      return section("Commands", summaries(help, command.getSubcommands().values()));
+    }
+    return Stream.of(CommandGroup.values())
+        .map(group -> section(group.heading(), summaries(help, group.commands(command))))
+        .collect(joining());
+  }
+
+  private static String summaries(Help help, Collection<CommandLine> commands) {
+    Map<String, String> rows = new LinkedHashMap<>();
+    commands.forEach(
+        command ->
+            rows.put(
+                "%-13s".formatted(command.getCommandName()),
+                command.getCommandSpec().usageMessage().description()[0]));
+    return rows.isEmpty() ? "" : help.createTextTable(rows).toString();
+  }
+
+  private static String options(Help help) {
+    CommandLine command = help.commandSpec().commandLine();
+    boolean remote = command.getParent() == null || CommandGroup.OPERATE.contains(command);
+    return optionSection(help, "Required options", OptionSpec::required)
+        + optionSection(help, "Options", option -> !option.required() && !isShared(option))
+        + optionSection(help, "Remote deployment", option -> remote && isRemote(option))
+        + optionSection(help, "Global options", option -> isShared(option) && !isRemote(option));
+  }
+
+  private static String optionSection(Help help, String heading, Predicate<OptionSpec> belongs) {
+    return section(
+        heading,
+        help.optionListExcludingGroups(
+            help.commandSpec().options().stream().filter(belongs).toList()));
+  }
+
+  private static String section(String heading, String body) {
+    return body.isEmpty() ? "" : "\n" + heading + ":\n" + body;
+  }
+}

@@ -1,0 +1,149 @@
+package id.kabar.faulttesting.chaos;
+
+import id.kabar.faulttesting.chaos.Experiment.Options;
+import id.kabar.faulttesting.chaos.FaultInjector.Link;
+import id.kabar.faulttesting.chaos.Schedule.Injection;
+import id.kabar.faulttesting.history.Fact.Disturbance;
+import id.kabar.faulttesting.history.Sources;
+import id.kabar.faulttesting.history.Verdict;
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServerProcess;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/** Injects the faults of a seed into a new stack under load, then reverts them. */
+public final class ChaosRun {
+
+  private static final Duration HEALING = Duration.ofMinutes(4);
+
+  private final LocalStack stack;
+  private final Options options;
+  private final Consumer<String> live;
+  private final Experiment experiment;
+  private final FaultInjector injector;
+  private volatile long begun;
+
+  /**
+   * @param stack new; it is started and stopped here
+   * @param live receives a line per fault
+   */
+  public ChaosRun(LocalStack stack, Options options, Consumer<String> live) {
+    this.stack = stack;
+    this.options = options;
+    this.live = live;
+    FaultInjector.disks(stack).forEach(Disk::unmount); // of a run that was killed
+    experiment = new Experiment(stack, options, live);
+    injector = new FaultInjector(stack, live);
+  }
+
+  /** Stops the stack and unmounts its disks at the end, also if the JVM is terminated. */
+  public Verdict run() {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::undo, "heal"));
+    try {
+      return experiment.run(
+          injector.url(Link.CUSTOMERS_TO_ORDERS),
+          () -> {
+            try (ExecutorService writing = Executors.newVirtualThreadPerTaskExecutor()) {
+              new Probes(Sources.of(stack), experiment.notes()).write(writing, options.seed());
+              breakBySchedule();
+              live.accept("Reverting all faults ...");
+              heal();
+            }
+          });
+    } finally {
+      undo();
+    }
+  }
+
+  /** Idempotent, because the shutdown hook calls it again. */
+  private synchronized void undo() {
+    stack.stop();
+    injector.close();
+  }
+
+  /**
+   * Returns when the last fault is reverted. Each group waits for the previous one, which can
+   * overrun on a busy machine.
+   */
+  private void breakBySchedule() {
+    begun = System.nanoTime();
+    for (List<Injection> group : Schedule.of(options.seed(), options.length())) {
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        group.stream()
+            .filter(it -> options.kinds().isEmpty() || options.kinds().contains(it.fault().kind()))
+            .forEach(it -> threads.execute(() -> inject(it)));
+      }
+    }
+  }
+
+  private void inject(Injection injection) {
+    Fault fault = injection.fault();
+    Polling.pauseUntil(begun + injection.at().toNanos());
+    if (!injector.allows(fault)) {
+      say("skipped (not supported on this machine): " + fault);
+      return;
+    }
+    Instant from = Instant.now();
+    say("%s, for %s s".formatted(fault, injection.lasts().toMillis() / 1e3));
+    attempt(fault, fault.inject());
+    Polling.pause(injection.lasts());
+    attempt(fault, fault.revert());
+    experiment.notes().add(new Disturbance(fault.toString(), fault.parties(), from, Instant.now()));
+    say("  reverted: " + fault);
+  }
+
+  /** A fault that cannot be injected is reported, but is not a failure of Kabar. */
+  private void attempt(Fault fault, Consumer<FaultInjector> action) {
+    try {
+      action.accept(injector);
+    } catch (ServerFailed e) {
+      String problem = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+      say("  (injection failed: %s: %s)".formatted(fault, problem));
+    }
+  }
+
+  private void say(String line) {
+    live.accept(String.format(Locale.ROOT, "%7.1f s  %s", (System.nanoTime() - begun) / 1e9, line));
+  }
+
+  /**
+   * Reverts all faults and waits until the normal number of instances is ready.
+   *
+   * @throws ServerFailed if an instance does not start
+   */
+  private void heal() {
+    stack.instances().values().forEach(ServerProcess::thaw);
+    injector.revertAll();
+    long deadline = System.nanoTime() + HEALING.toNanos();
+    for (Service service : Service.values()) {
+      while (!revives(service, deadline)) {
+        Polling.pause(Duration.ofMillis(200));
+      }
+    }
+    injector.resetProvider();
+  }
+
+  /** Starts the instances of a service; a failed start is tolerated until the deadline. */
+  private boolean revives(Service service, long deadline) {
+    try {
+      if (service.scalable()) {
+        stack.scale(service, Schedule.USUAL);
+      }
+      stack.instances(service).forEach(server -> stack.start(server.name()));
+      return true;
+    } catch (ServerFailed notYet) {
+      if (System.nanoTime() > deadline) {
+        throw notYet;
+      }
+      return false;
+    }
+  }
+}

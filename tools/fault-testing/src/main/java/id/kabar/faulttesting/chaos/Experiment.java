@@ -1,0 +1,245 @@
+package id.kabar.faulttesting.chaos;
+
+import id.kabar.faulttesting.history.Fact;
+import id.kabar.faulttesting.history.Fact.DeadLetter;
+import id.kabar.faulttesting.history.Fact.Run;
+import id.kabar.faulttesting.history.Fact.Sample;
+import id.kabar.faulttesting.history.History;
+import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Sources;
+import id.kabar.faulttesting.history.Topics;
+import id.kabar.faulttesting.history.Verdict;
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.Programs;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.orders.ReconciliationWatch;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs a scenario on a new stack under load, waits until all events are processed, replays the dead
+ * letters, and saves and checks the history.
+ */
+public final class Experiment {
+
+  private static final String MARK = "chaos-run";
+  private static final Duration LONGEST_REST = Duration.ofMinutes(10);
+
+  private final LocalStack stack;
+  private final Options options;
+  private final Consumer<String> live;
+  private final Queue<Fact> notes = new ConcurrentLinkedQueue<>();
+  private boolean releasedApiOnly;
+
+  /**
+   * Takes the stack's folder: a new one, or that of an earlier run, which is emptied.
+   *
+   * @param live receives progress messages
+   * @throws ServerFailed if the folder contains other data
+   */
+  public Experiment(LocalStack stack, Options options, Consumer<String> live) {
+    this.stack = stack;
+    this.options = options;
+    this.live = live;
+    Path mark = stack.home().resolve(MARK);
+    if (Files.exists(stack.home()) && !Files.exists(mark)) {
+      throw new ServerFailed(
+          "%s exists and was not created by an earlier run. Choose another folder with --data."
+              .formatted(stack.home()));
+    }
+    stack.wipe();
+    stack.folder().claim();
+    try {
+      Files.writeString(mark, "The next run deletes this folder.\n");
+    } catch (IOException e) {
+      throw new ServerFailed("%s cannot be written: %s".formatted(mark, e), e);
+    }
+  }
+
+  /** Limits the run to the requests of the last release, as required during a rolling upgrade. */
+  public Experiment withReleasedApiOnly() {
+    releasedApiOnly = true;
+    return this;
+  }
+
+  /** Facts recorded during the run; thread-safe. */
+  Queue<Fact> notes() {
+    return notes;
+  }
+
+  /**
+   * Starts the stack and checks the history of the scenario.
+   *
+   * @param orders where customers reach order-service
+   * @param event the scenario; it must leave the stack healthy
+   * @throws ServerFailed also if a log contains a customer's address
+   */
+  public Verdict run(URI orders, Runnable event) {
+    stack.with(Service.NOTIFICATION_SERVICE, Schedule.USUAL).start();
+    Instant begun = Instant.now();
+    Instant healed;
+    Duration settled;
+    try (Topics topics = new Topics(stack.bootstrapServers());
+        ExecutorService sampling = Executors.newVirtualThreadPerTaskExecutor()) {
+      sampling.execute(
+          () -> {
+            while (!sampling.isShutdown()) {
+              Polling.pause(Duration.ofSeconds(1));
+              sample(topics);
+            }
+          });
+      long healedNanos; // the machine's clock may be set meanwhile
+      try (ExecutorService buying = Executors.newVirtualThreadPerTaskExecutor()) {
+        new Customers(orders, options, notes, releasedApiOnly).buy(buying);
+        event.run();
+        healed = Instant.now();
+        healedNanos = System.nanoTime();
+      }
+      settled = settle(healedNanos);
+    }
+    return judge(new Run(options.seed(), begun, healed, settled));
+  }
+
+  /** Records the consumer offsets if Kafka is available. */
+  private void sample(Topics topics) {
+    try {
+      Map<TopicPartition, Long> next = topics.progress();
+      Map<TopicPartition, Long> ends = topics.ends();
+      Instant now = Instant.now();
+      ends.forEach(
+          (partition, end) -> {
+            if (partition.topic().equals(History.TOPIC)) {
+              long offset = next.getOrDefault(partition, 0L);
+              notes.add(new Sample(now, partition.partition(), offset, end));
+            }
+          });
+    } catch (ServerFailed | KafkaException away) {
+      return; // an injected fault, recorded as a gap in the samples
+    }
+  }
+
+  /**
+   * Returns when nothing is in flight and no dead letter can be replayed, or when time is up.
+   *
+   * @return how long it took until nothing was in flight; null on timeout
+   */
+  private @Nullable Duration settle(long healed) {
+    live.accept("Waiting until all events are processed ...");
+    // Until reconciliation has caught up, a lost event looks like a finished one.
+    if (!new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
+      live.accept("Reconciliation has not caught up.");
+    }
+    Duration settled = null;
+    int sent = 0;
+    boolean open = true;
+    int emptyReplays = 0; // the first may have lost a race with an automatic retry
+    while (open && emptyReplays < 2 && System.nanoTime() - healed < LONGEST_REST.toNanos()) {
+      Polling.pause(Duration.ofMillis(500));
+      try {
+        History history = history();
+        if (HistoryCheck.judge(history).isAtRest()) {
+          settled = settled == null ? Duration.ofNanos(System.nanoTime() - healed) : settled;
+          open = history.all(DeadLetter.class).stream().anyMatch(it -> it.is("OPEN"));
+          int replayed = open ? replay() : 0;
+          sent += replayed;
+          emptyReplays = replayed == 0 ? emptyReplays + 1 : 0;
+        }
+      } catch (ServerFailed | KafkaException notYet) {
+        live.accept("  (a service is not available yet: %s)".formatted(notYet.getMessage()));
+      }
+    }
+    live.accept("Replayed %s dead letters.".formatted(sent));
+    return settled;
+  }
+
+  /** Replays all open dead letters and returns how many the service accepted. */
+  private int replay() {
+    JsonNode job = operator().post("/dead-letters/replay", Map.of()).path("job");
+    return job.path("letters").asInt(0) - job.path("refused").asInt(0);
+  }
+
+  private ServiceClient operator() {
+    URI service = stack.management(Service.NOTIFICATION_SERVICE.label());
+    return ServiceClient.asOperator(service, stack.operatorPassword());
+  }
+
+  private Verdict judge(Run run) {
+    History history = history().with(notes).with(List.of(run));
+    Path file = stack.home().resolve("history.jsonl");
+    try {
+      history.write(file);
+    } catch (IOException e) {
+      throw new ServerFailed("%s cannot be written: %s".formatted(file, e), e);
+    }
+    Verdict verdict = HistoryCheck.judge(history);
+    live.accept("%sHistory: %s".formatted(verdict, file));
+    String logs = stack.home().resolve("logs").toString();
+    Programs.Result telling = Programs.run(List.of("grep", "-rlaF", Customers.DOMAIN, logs));
+    if (telling.code() != 1) { // which says that there is none
+      throw new ServerFailed("A log contains a customer's address: " + telling.text());
+    }
+    return verdict;
+  }
+
+  private History history() {
+    Sources sources = Sources.of(stack);
+    return sources.read(sources.inbox());
+  }
+
+  /**
+   * The duration and load of an experiment.
+   *
+   * @param seed determines the requests and the faults
+   * @param kinds of faults to inject; empty for all
+   * @param perSecond orders of all customers together
+   */
+  public record Options(
+      long seed, Duration length, Set<FaultKind> kinds, int customers, double perSecond) {
+
+    /** The kinds of fault. */
+    public enum FaultKind {
+      KILL,
+      FREEZE,
+      STOP,
+      RESTART,
+      SCALE,
+      ABSENCE,
+      PROVIDER,
+      NETWORK,
+      CLOCK,
+      DISKFULL,
+      LONGTRANSACTION,
+      RESTORE,
+      DROP
+    }
+
+    public Options {
+      if (length.isNegative() || length.isZero() || length.compareTo(Duration.ofHours(12)) > 0) {
+        throw new IllegalArgumentException("--minutes must be above 0 and at most 720 (12 h).");
+      }
+      if (customers < 1 || customers > 1_000 || perSecond <= 0 || perSecond > 10_000) {
+        throw new IllegalArgumentException(
+            "--customers must be 1 to 1000, and --per-second above 0 and at most 10000.");
+      }
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package id.kabar.faulttesting.command;
+
+import id.kabar.faulttesting.history.Fact.Delivery;
+import id.kabar.faulttesting.history.Figures;
+import id.kabar.faulttesting.history.History;
+import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Sources;
+import id.kabar.faulttesting.history.Verdict;
+import id.kabar.localstack.command.LocalDeploymentOption;
+import id.kabar.localstack.deployment.LocalDeployment;
+import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.request.PointInTime;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "check",
+    description = {
+      "Verify that each email was sent once and in order.",
+      "Waits until all events are processed, then compares the databases, Kafka and the email stub. The stub keeps about 250,000 emails; exclude older orders with --since."
+    })
+public final class Check implements Callable<Integer> {
+
+  @Mixin private LocalDeploymentOption on = new LocalDeploymentOption();
+
+  @Option(
+      names = "--since",
+      description = "Check only orders created since this time: " + PointInTime.EXAMPLES + ".")
+  private Instant since = Instant.EPOCH;
+
+  @Option(names = "--payments", description = "Require at least this many payments.")
+  private int payments;
+
+  @Option(
+      names = {"--duplicates", "--repeats"},
+      description = "Require at least this many duplicate records.")
+  private int repeats;
+
+  @Option(
+      names = "--all-mailed",
+      description = "Require every email to be sent, not dead-lettered or discarded.")
+  private boolean allMailed;
+
+  @Option(names = "--replay", description = "Replay open dead letters until their emails are sent.")
+  private boolean replay;
+
+  @Option(
+      names = {"--allow-in-flight", "--midway"},
+      description = "Allow pending emails and an unavailable provider.")
+  private boolean midway;
+
+  @Option(
+      names = "--account",
+      description = "Deprecated and ignored: the email stub keeps a journal.")
+  private @Nullable Path account;
+
+  @Option(
+      names = {"--timeout", "--patience"},
+      description = "Seconds to wait for pending emails (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 180;
+
+  @Option(
+      names = "--history",
+      description = "Check a history file saved by `kabar chaos` instead of a running stack.")
+  private @Nullable Path history;
+
+  @Override
+  public Integer call() throws IOException {
+    if (history != null) {
+      Verdict verdict = HistoryCheck.judge(History.read(history));
+      Terminal.say(verdict.toString().stripTrailing());
+      return verdict.isSettled() ? 0 : 1;
+    }
+    if (account != null) {
+      Terminal.caution("--account is ignored: the email stub keeps a journal instead.");
+    }
+    try (LocalDeployment site = on.localDeployment()) {
+      if (!site.usesStub()) {
+        throw new ServerFailed(
+            "This command compares the ledger with the email stub, but this deployment sends through your email provider. Use `./kabar reconcile` instead.");
+      }
+      return await(Sources.of(site.endpoints()), site.operator(OperatorApi.NOTIFICATION_SERVICE));
+    }
+  }
+
+  private int await(Sources sources, ServiceClient operator) {
+    long begun = System.nanoTime();
+    Verdict before = null;
+    while (true) {
+      boolean late = System.nanoTime() - begun > timeoutSeconds * 1e9;
+      try {
+        Verdict verdict = judge(sources);
+        List<String> missing = missing(verdict);
+        boolean lasts = verdict.isAtRest() && !verdict.isClean() && verdict.equals(before);
+        if (missing.isEmpty() || lasts || late) {
+          Terminal.say(verdict.toString().stripTrailing());
+          if (!missing.isEmpty()) {
+            Terminal.error("%s.", String.join("; ", missing));
+          }
+          return missing.isEmpty() ? 0 : 1;
+        }
+        if (replay && verdict.isAtRest() && verdict.figures().deadLettered() > 0) {
+          operator.post("/dead-letters/replay", Map.of("since", since));
+        }
+        before = verdict;
+      } catch (KafkaException | ServerFailed unavailable) {
+        if (late) {
+          throw new ServerFailed(
+              "A service is still unavailable after %s s: %s"
+                  .formatted(timeoutSeconds, unavailable.getMessage()),
+              unavailable);
+        }
+      }
+      Polling.pause(Duration.ofMillis(500));
+    }
+  }
+
+  private Verdict judge(Sources sources) {
+    List<Delivery> inbox = List.of();
+    try {
+      inbox = sources.inbox();
+    } catch (ServerFailed unavailable) {
+      if (!midway) {
+        throw unavailable;
+      }
+    }
+    return HistoryCheck.judge(sources.read(inbox).since(since));
+  }
+
+  /** Describes each expectation that is not met. */
+  private List<String> missing(Verdict verdict) {
+    Figures figures = verdict.figures();
+    List<String> missing = new ArrayList<>();
+    if (!verdict.isClean()) {
+      missing.add("guarantees are violated");
+    }
+    if (!midway && !verdict.isAtRest()) {
+      missing.add(
+          "%s emails are still pending and %s in flight"
+              .formatted(figures.pending(), figures.sending()));
+    }
+    if (figures.payments() < payments) {
+      missing.add(
+          "found %s payments, expected at least %s".formatted(figures.payments(), payments));
+    }
+    if (figures.repeats() < repeats) {
+      missing.add(
+          "found %s duplicate records, expected at least %s".formatted(figures.repeats(), repeats));
+    }
+    int expected = figures.emails() - (allMailed ? 0 : figures.withheld());
+    if ((allMailed || replay) && figures.mailed() < expected) {
+      missing.add("%s of %s emails were sent".formatted(figures.mailed(), expected));
+    }
+    return missing;
+  }
+}

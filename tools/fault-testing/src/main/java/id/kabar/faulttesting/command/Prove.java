@@ -1,0 +1,152 @@
+package id.kabar.faulttesting.command;
+
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.localstack.Checkout;
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "prove",
+    description = {
+      "Run the long-running fault tests and print a summary.",
+      "--list shows them with their durations."
+    })
+public final class Prove implements Callable<Integer> {
+
+  /** Matches the result of a test class that was not skipped entirely. */
+  private static final Pattern TESTED =
+      Pattern.compile("Tests run: (\\d+), .*Skipped: (?!\\1,)\\d+, Time elapsed");
+
+  /** Matches the reason that a test prints when it is skipped. */
+  private static final Pattern NOT_POSSIBLE = Pattern.compile("(?m)^SKIPPED: (.*)$");
+
+  /** Name, minutes on two cores, tests, and what they show. */
+  private static final Map<String, Proof> PROOFS =
+      """
+      schedules    | 16 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
+      crashes      | 12 | system-tests: NotificationCrashIT | consumers killed 100 times under load send each customer one email
+      outage       |  4 | system-tests: ProviderOutageIT    | 2,000 events survive a provider outage, and each customer gets one email
+      data-loss    | 12 | system-tests: DataLossIT,ChaosIT  | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
+      brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
+      first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
+      outbox       | 15 | outbox-relay: id/kabar/relay/*IT  | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
+      upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
+      soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
+      """
+          .lines()
+          .map(line -> line.split(" *\\| *", -1))
+          .collect(
+              toMap(
+                  cell -> cell[0],
+                  cell -> new Proof(cell[0], Integer.parseInt(cell[1]), cell[2], cell[3]),
+                  (one, _) -> one,
+                  LinkedHashMap::new));
+
+  /**
+   * A proof.
+   *
+   * @param tests their module and their classes; a soak has none
+   */
+  private record Proof(String name, int minutes, String tests, String claim) {
+
+    private List<String> command(long seed) {
+      return tests.isEmpty()
+          ? List.of("./kabar", "soak", "--minutes", "15")
+          : List.of(
+              ("./mvnw -B -ntp -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
+                      + " -Dmaven.test.redirectTestOutputToFile=false"
+                      + " -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.prove.seed=%s -Dit.test=%s")
+                  .formatted(tests.split(": ", -1)[0], seed, tests.split(": ", -1)[1])
+                  .split(" ", -1));
+    }
+  }
+
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..*",
+      description = "The proofs to run (default: all).")
+  private List<String> names = List.copyOf(PROOFS.keySet());
+
+  @Option(names = "--seed", description = "Random seed (default: derived from the date).")
+  private long seed = LocalDate.now(ZoneOffset.UTC).toEpochDay();
+
+  @Option(names = "--list", description = "List the proofs without running them.")
+  private boolean listing;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    List<Proof> chosen = names.stream().distinct().map(Prove::named).toList();
+    Terminal.title(
+        "About %s minutes on two cores:", chosen.stream().mapToInt(Proof::minutes).sum());
+    chosen.forEach(
+        proof -> Terminal.say("  %-14s %3d min  %s", proof.name(), proof.minutes(), proof.claim()));
+    if (listing) {
+      return 0;
+    }
+    Path folder = Files.createDirectories(Checkout.find().sources().resolve("target/prove"));
+    Terminal.say("%nSeed %s (--seed repeats it); logs in %s%n", seed, folder);
+    Table table = new Table("PROOF", "", "MIN:S", "DETAILS");
+    boolean all = true;
+    for (Proof proof : chosen) {
+      Terminal.say("%s ...", proof.name());
+      all &= run(proof, folder.resolve(proof.name() + ".log"), table);
+    }
+    Terminal.say("");
+    table.print();
+    return all ? 0 : 1;
+  }
+
+  private static Proof named(String name) {
+    Proof proof = PROOFS.get(name);
+    if (proof == null) {
+      throw new IllegalArgumentException(
+          "Unknown proof '%s'. Available: %s.".formatted(name, String.join(", ", PROOFS.keySet())));
+    }
+    return proof;
+  }
+
+  private boolean run(Proof proof, Path log, Table table) throws IOException, InterruptedException {
+    long begun = System.nanoTime();
+    Process process =
+        new ProcessBuilder(proof.command(seed))
+            .directory(Checkout.find().sources().toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    process.getOutputStream().close();
+    int code = process.waitFor();
+    Duration took = Duration.ofNanos(System.nanoTime() - begun);
+    String output = Files.readString(log, StandardCharsets.ISO_8859_1);
+    Matcher notPossible = NOT_POSSIBLE.matcher(output);
+    // Tests that were not found, or all skipped without a reason, have shown nothing.
+    boolean holds = code == 0 && (proof.tests().isEmpty() || TESTED.matcher(output).find());
+    if (code == 0 && !holds && notPossible.find()) {
+      table.row(proof.name(), "SKIPPED", "", notPossible.group(1));
+      return true;
+    }
+    table.row(
+        proof.name(),
+        holds ? "PASS" : "FAIL",
+        String.format(Locale.ROOT, "%d:%02d", took.toMinutes(), took.toSecondsPart()),
+        holds ? proof.claim() : "see " + Checkout.find().sources().relativize(log));
+    return holds;
+  }
+}

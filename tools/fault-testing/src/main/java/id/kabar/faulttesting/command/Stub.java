@@ -1,0 +1,99 @@
+package id.kabar.faulttesting.command;
+
+import id.kabar.faulttesting.history.Sources;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.command.LocalDeploymentOption;
+import id.kabar.localstack.deployment.LocalDeployment;
+import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.output.Terminal;
+import java.time.Duration;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+@Command(
+    name = "stub",
+    aliases = "provider",
+    description = "Make email-stub fail, reset it, or list its deliveries.")
+public final class Stub {
+
+  private static final String FAULTS = "/__admin/faults";
+
+  @Command(
+      aliases = "breaks",
+      description = "Enable one of the faults listed in docs/reference/email-stub.md.")
+  void fail(
+      @Mixin LocalDeploymentOption on,
+      @Parameters(
+              paramLabel = "JSON",
+              description = "The fault, such as '{\"mode\":\"status\",\"status\":503}'")
+          String fault,
+      @Option(
+              names = {"--await", "--until-felt"},
+              paramLabel = "N",
+              description = "Wait until the stub has received this many requests.")
+          int felt,
+      @Option(
+              names = {"--timeout", "--patience"},
+              paramLabel = "SECONDS",
+              defaultValue = "120",
+              description = "Timeout for --await (default: ${DEFAULT-VALUE}).")
+          int timeoutSeconds) {
+    try {
+      JsonMapper.shared().readTree(fault);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          "The fault is not valid JSON: " + e.getOriginalMessage(), e);
+    }
+    try (LocalDeployment site = on.localDeployment()) {
+      ServiceClient stub = ServiceClient.of(site.url(Service.EMAIL_STUB));
+      long before = calls(stub);
+      stub.call("PUT", FAULTS, fault).orFail();
+      Terminal.say("Fault enabled: %s", fault);
+      boolean enough =
+          Polling.until(
+              Duration.ofSeconds(timeoutSeconds),
+              Duration.ofMillis(100),
+              () -> felt == 0 || calls(stub) - before >= felt);
+      if (!enough) {
+        throw new ServerFailed(
+            "Within %s s the stub received fewer than %s requests."
+                .formatted(timeoutSeconds, felt));
+      }
+      if (felt > 0) {
+        Terminal.say("The stub received %s requests.", calls(stub) - before);
+      }
+    }
+  }
+
+  @Command(aliases = "works", description = "Disable all faults.")
+  void reset(@Mixin LocalDeploymentOption on) {
+    try (LocalDeployment site = on.localDeployment()) {
+      ServiceClient.of(site.url(Service.EMAIL_STUB)).call("DELETE", FAULTS, null).orFail();
+      Terminal.say("All faults are disabled.");
+    }
+  }
+
+  @Command(
+      aliases = "account",
+      description = "Print the stub's counts per idempotency key as JSON lines.")
+  void deliveries(@Mixin LocalDeploymentOption on) {
+    try (LocalDeployment site = on.localDeployment()) {
+      Terminal.say(String.join("\n", Sources.account(site.url(Service.EMAIL_STUB))));
+    }
+  }
+
+  private static long calls(ServiceClient stub) {
+    JsonNode inbox = stub.get("/__admin/inbox?countsOnly=true");
+    return Stream.of("accepted", "repeated", "refused")
+        .mapToLong(what -> inbox.required(what).asLong())
+        .sum();
+  }
+}

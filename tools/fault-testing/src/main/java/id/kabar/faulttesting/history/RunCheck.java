@@ -1,0 +1,259 @@
+package id.kabar.faulttesting.history;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import id.kabar.faulttesting.history.Fact.Action;
+import id.kabar.faulttesting.history.Fact.Disturbance;
+import id.kabar.faulttesting.history.Fact.Operation;
+import id.kabar.faulttesting.history.Fact.Order;
+import id.kabar.faulttesting.history.Fact.OrderChange;
+import id.kabar.faulttesting.history.Fact.OutboxEvent;
+import id.kabar.faulttesting.history.Fact.Outcome;
+import id.kabar.faulttesting.history.Fact.Run;
+import id.kabar.faulttesting.history.Fact.Sample;
+import id.kabar.faulttesting.history.Fact.StoredEvent;
+import id.kabar.faulttesting.history.Fact.TopicRecord;
+import id.kabar.faulttesting.history.Verdict.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Checks a chaos run. A confirmed request must have taken effect, a rejected one must not, and one
+ * with an unknown outcome may have. No record blocks its partition for long, all events are
+ * processed after the faults end, and duplicates are published only during faults.
+ */
+record RunCheck(History history, HistoryCheck check) {
+
+  /** K-4, and what sampling about once a second may add. Emails wait in a table, not in Kafka. */
+  private static final Duration MAX_BLOCKED_TIME = Duration.ofSeconds(63);
+
+  /** A cluster whose parts were just killed may take so long to be itself again. */
+  private static final Duration AFTERMATH = Duration.ofSeconds(45);
+
+  private static final Duration MAX_DRAIN_TIME = Duration.ofMinutes(5);
+  private static final Duration SAMPLING_GAP = Duration.ofSeconds(5);
+
+  private static final Set<String> PUBLISHERS = Set.of("outbox-relay", "postgres", "kafka");
+  private static final Set<String> CONSUMERS = Set.of("notification-service", "postgres", "kafka");
+
+  /** The early 0.1.0 build replays dead letters through the event topic, with this header. */
+  private static final String SENT_AGAIN = "dead-letter-reference";
+
+  /**
+   * A request, including its retries.
+   *
+   * @param subject an id, a reference, or the unique amount of an order that has no id yet
+   */
+  private record Request(Action action, Object subject) {
+
+    static Request of(Operation call) {
+      return new Request(
+          call.action(),
+          switch (call.action()) {
+            case PLACE, PLACE_TO_PAY_LATER, PLACE_AND_PAY -> call.amount();
+            case REFUND, SHIP -> call.key();
+            case PAY, CANCEL, APPEND -> call.about();
+          });
+    }
+  }
+
+  void judge() {
+    List<Operation> calls = history.all(Operation.class);
+    if (!calls.isEmpty()) { // requests are recorded only in experiments
+      everythingConfirmedIsThere(calls);
+      everyChangeWasRequested(
+          calls.stream()
+              .filter(it -> it.outcome() != Outcome.FAIL)
+              .map(Request::of)
+              .collect(toSet()));
+    }
+    Duration hold = longestHold();
+    if (hold.compareTo(MAX_BLOCKED_TIME) > 0) {
+      check.violated(
+          Kind.HELD,
+          History.TOPIC,
+          "a record blocked its partition for %s s".formatted(hold.toSeconds()));
+    }
+    for (Run run : history.all(Run.class)) {
+      if (run.settledAfter() == null || run.settledAfter().compareTo(MAX_DRAIN_TIME) > 0) {
+        check.violated(
+            Kind.UNSETTLED,
+            History.TOPIC,
+            "events were still pending %s s after the last fault"
+                .formatted(MAX_DRAIN_TIME.toSeconds()));
+      }
+      noDuplicatesOutsideFaults();
+    }
+  }
+
+  private void everythingConfirmedIsThere(List<Operation> calls) {
+    Set<Request> seen = new HashSet<>();
+    for (Operation call : calls) {
+      if (call.outcome() == Outcome.OK && seen.add(Request.of(call)) && !isThere(call)) {
+        check.violated(Kind.LOST, call.about(), "the request succeeded but had no effect");
+      }
+    }
+  }
+
+  private boolean isThere(Operation call) {
+    List<Order> orders = history.all(Order.class, call.about());
+    return switch (call.action()) {
+      case PLACE -> !orders.isEmpty();
+      case PLACE_TO_PAY_LATER -> isConfirmed(call.about());
+      case REFUND, SHIP ->
+          history.all(OrderChange.class, call.about()).stream()
+              .anyMatch(it -> it.reference().equals(call.key()));
+      case PAY, PLACE_AND_PAY -> orders.stream().anyMatch(Order::isPaid);
+      case CANCEL -> orders.stream().anyMatch(Order::isCancelled);
+      case APPEND -> !history.all(OutboxEvent.class, call.about()).isEmpty();
+    };
+  }
+
+  /**
+   * @param granted what was not refused each time
+   */
+  private void everyChangeWasRequested(Set<Request> granted) {
+    Set<Long> amounts = new HashSet<>();
+    for (Order order : history.all(Order.class)) {
+      if (!amounts.add(order.amount())) {
+        check.violated(Kind.SEVERAL_EVENTS, order.id(), "one request created two orders");
+      }
+      if (order.isPaid() && granted.contains(new Request(Action.PLACE_AND_PAY, order.amount()))) {
+        continue;
+      }
+      Action placement = isConfirmed(order.id()) ? Action.PLACE_TO_PAY_LATER : Action.PLACE;
+      require(granted, new Request(placement, order.amount()), order.id());
+      if (order.isPaid()) {
+        require(granted, new Request(Action.PAY, order.id()), order.id());
+      }
+      if (order.isCancelled()) {
+        require(granted, new Request(Action.CANCEL, order.id()), order.id());
+      }
+    }
+    Set<String> references = new HashSet<>();
+    for (OrderChange change : history.all(OrderChange.class)) {
+      require(granted, new Request(change.action(), change.reference()), change.eventId());
+      if (!references.add(change.reference())) {
+        check.violated(Kind.SEVERAL_EVENTS, change.eventId(), "one reference was recorded twice");
+      }
+    }
+    for (OutboxEvent event : history.all(OutboxEvent.class)) {
+      if (event.isProbe()) {
+        require(granted, new Request(Action.APPEND, event.id()), event.id());
+      }
+    }
+  }
+
+  private boolean isConfirmed(String order) {
+    return history.all(StoredEvent.class, order).stream()
+        .anyMatch(it -> it.type().equals(History.CONFIRMED));
+  }
+
+  /** The orders whose confirmation, shipping notice and receipt the provider has accepted. */
+  private long shippedBeforePayment() {
+    return history.all(Order.class).stream()
+        .map(
+            order ->
+                history.all(OutboxEvent.class, order.id()).stream()
+                    .filter(event -> EmailState.accepted(event.id(), history) > 0)
+                    .map(OutboxEvent::type)
+                    .limit(3)
+                    .toList())
+        .filter(List.of(History.CONFIRMED, "OrderShipped", History.PAID)::equals)
+        .count();
+  }
+
+  private void require(Set<Request> granted, Request request, String id) {
+    if (!granted.contains(request)) {
+      check.violated(
+          Kind.GHOST, id, "%s was rejected or never requested".formatted(request.action()));
+    }
+  }
+
+  /** What was done while the history was made, in numbers; empty where nobody wrote it down. */
+  String inNumbers() {
+    return history.all(Run.class).stream().map(this::inNumbers).collect(joining());
+  }
+
+  private String inNumbers(Run run) {
+    List<Operation> calls = history.all(Operation.class);
+    Duration settled = run.settledAfter();
+    return String.format(
+        Locale.ROOT,
+        """
+        seed %d: %,d faults; %,d requests (%,d rejected, %,d with an unknown outcome)
+        orders that were confirmed, shipped and then paid, with an email for each: %,d
+        maximum time that a record blocked its partition: %.1f s (%,d samples)
+        time to drain after the last fault: %s
+        """,
+        run.seed(),
+        history.all(Disturbance.class).size(),
+        calls.size(),
+        calls.stream().filter(it -> it.outcome() == Outcome.FAIL).count(),
+        calls.stream().filter(it -> it.outcome() == Outcome.UNKNOWN).count(),
+        shippedBeforePayment(),
+        longestHold().toMillis() / 1e3,
+        history.all(Sample.class).size(),
+        settled == null ? "timed out" : settled.toSeconds() + " s");
+  }
+
+  /** How long a record held its partition at most while consumers and their servers were well. */
+  private Duration longestHold() {
+    Predicate<Instant> excused = disturbed(CONSUMERS);
+    Duration longest = Duration.ZERO;
+    for (List<Sample> samples :
+        history.all(Sample.class).stream().collect(groupingBy(Sample::partition)).values()) {
+      Sample first = samples.getFirst();
+      Sample before = first;
+      for (Sample sample : samples) {
+        boolean sameRecordHeld =
+            first.next() == sample.next()
+                && before.end() > before.next()
+                && Duration.between(before.at(), sample.at()).compareTo(SAMPLING_GAP) <= 0
+                && !excused.test(sample.at());
+        first = sameRecordHeld ? first : sample;
+        Duration held = Duration.between(first.at(), sample.at());
+        if (sample.end() > sample.next() && held.compareTo(longest) > 0) {
+          longest = held;
+        }
+        before = sample;
+      }
+    }
+    return longest;
+  }
+
+  private void noDuplicatesOutsideFaults() {
+    Predicate<Instant> excused = disturbed(PUBLISHERS);
+    Set<String> seen = new HashSet<>();
+    for (TopicRecord record : history.all(TopicRecord.class)) {
+      String id = record.eventId();
+      if (id != null
+          && !record.isDeadLetter()
+          && !record.headers().containsKey(SENT_AGAIN)
+          && !seen.add(record.topic() + id)
+          && !excused.test(record.timestamp())) {
+        check.violated(Kind.REPEATED, id, record.address() + ": a duplicate outside any fault");
+      }
+    }
+  }
+
+  /** Whether any of these parties could not do its work at a moment, or was just back. */
+  private Predicate<Instant> disturbed(Set<String> parties) {
+    List<Disturbance> disturbances =
+        history.all(Disturbance.class).stream()
+            .filter(it -> !Collections.disjoint(it.parties(), parties))
+            .toList();
+    return moment ->
+        disturbances.stream()
+            .anyMatch(
+                it -> !moment.isBefore(it.from()) && moment.isBefore(it.until().plus(AFTERMATH)));
+  }
+}

@@ -1,0 +1,243 @@
+package id.kabar.faulttesting.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.faulttesting.history.Fact.DeadLetter;
+import id.kabar.faulttesting.history.Fact.Delivery;
+import id.kabar.faulttesting.history.Fact.TopicRecord;
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.deployment.Endpoints;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServiceClient;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Running databases, a running broker and a running provider, from which a history is collected.
+ *
+ * @param orders JDBC URL of the database with orders and outbox
+ * @param notifications JDBC URL of the database with processed events and dead letters
+ * @param user who may read both, with this password
+ * @param kafka bootstrap servers
+ * @param provider base URL of the email stub
+ */
+public record Sources(
+    String orders,
+    String notifications,
+    String user,
+    String password,
+    String kafka,
+    String provider) {
+
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  // The columns of each statement are named like the components of its fact.
+  private static final String ORDERS =
+      """
+      select id, status, total_amount as amount, created_at as "createdAt", paid_at as "paidAt"
+      from orders
+      """;
+
+  // One statement, so that an event which is being settled is seen once and not in neither place.
+  // What an operator put back from the archive is told of by its first publication.
+  private static final String EVENTS =
+      """
+      select id, position, aggregate_id as "aggregateId", event_type as type,
+        payload::text as payload, created_at as "createdAt",
+        json_build_object('stage', case when parked_at is null then 'pending' else 'parked' end,
+          'attempts', attempts, 'error', last_error) as stage
+      from outbox_event
+      where replayed_at is null
+      union all
+      select id, position, aggregate_id, event_type, payload::text, created_at,
+        json_build_object('stage', 'archived',
+          'publishedAt', published_at, 'partition', partition, 'offset', "offset")
+      from outbox_archive
+      where replayed_at is null
+      order by position
+      """;
+
+  private static final String PROCESSED =
+      """
+      select event_id as "eventId", state, sent_at as "sentAt" from processed_event
+      union all
+      select event_id, 'WAITING', null from inbox
+      """;
+
+  private static final String DEAD_LETTERS =
+      """
+      select event_id as "eventId", state, cause, last_failed_at as "failedAt" from dead_letter
+      """;
+
+  private static final String RESENDS =
+      """
+      select event_id as "eventId", order_id as "orderId" from resend
+      """;
+
+  private static final String SHOP_COPIES =
+      """
+      select event_id as "eventId", order_id as "orderId" from processed_event where copy_of is not null
+      union
+      select event_id, order_id from inbox where copy_of is not null
+      """;
+
+  private static final String CHANGES =
+      """
+      select event_id as "eventId", order_id as "orderId", 'REFUND' as action, reference from refund
+      union all
+      select event_id, order_id, 'SHIP', reference from shipment
+      """;
+
+  private static final String STORED_EVENTS =
+      """
+      select event_id as "eventId", order_id as "orderId", reference as type from milestone
+      union all
+      select event_id, order_id, 'OrderTrackingAdded' from tracking_update
+      """;
+  private static final String SILENT_PAYMENTS =
+      """
+      select id as "orderId" from orders where payment_silent
+      """;
+  private static final String DISCARDED =
+      """
+      select id as "eventId", order_id::text as "orderId", event_type as type from event_feed where discarded
+      union all
+      select id, aggregate_id, event_type from event_feed_intake where discarded
+      """;
+
+  private static final String ERASURES =
+      """
+      select id as "orderId" from orders where customer_email = 'erased@kabar.invalid'
+      """;
+
+  /** SQL states for an undefined table or column. */
+  private static final Set<String> NOT_MIGRATED = Set.of("42P01", "42703");
+
+  /** Dead letters with these causes concern an accepted email and contain no event. */
+  private static final Set<String> REPORTED_CAUSES = Set.of("BOUNCED", "NOT_SENT_BY_PROVIDER");
+
+  /** Those of a local stack. */
+  public static Sources of(LocalStack stack) {
+    return of(Endpoints.of(stack));
+  }
+
+  public static Sources of(Endpoints endpoints) {
+    return new Sources(
+        endpoints.orders(),
+        endpoints.notifications(),
+        endpoints.user(),
+        endpoints.password(),
+        endpoints.kafka(),
+        endpoints.provider());
+  }
+
+  /** What the provider did under each key; a stub without a journal forgets it when it dies. */
+  public List<Delivery> inbox() {
+    return account(URI.create(provider)).stream()
+        .map(line -> (Delivery) JSON.readValue("{\"delivery\":%s}".formatted(line), Fact.class))
+        .toList();
+  }
+
+  /** The same as the email stub tells it: a line of JSON for each key, which it gives in pages. */
+  public static List<String> account(URI emailStub) {
+    List<String> account = new ArrayList<>();
+    String path = "/__admin/inbox/keys";
+    String next = path;
+    while (true) {
+      String page = ServiceClient.of(emailStub).call("GET", next, null).orFail().text();
+      if (page.isEmpty()) {
+        return account;
+      }
+      account.addAll(page.lines().toList());
+      String last = JSON.readTree(account.getLast()).required("key").asString();
+      next = path + "?after=" + URLEncoder.encode(last, UTF_8);
+    }
+  }
+
+  /**
+   * Reads everything but the provider, which may be unavailable.
+   *
+   * @param inbox what it did, as far as that is known
+   */
+  public History read(List<Delivery> inbox) {
+    // Read from the last service to the first, so that no record is younger than the rows it is
+    // compared with.
+    List<Fact> facts = new ArrayList<>(inbox);
+    try (Topics topics = new Topics(kafka)) {
+      topics
+          .progress()
+          .forEach(
+              (where, next) ->
+                  facts.addFirst(new Fact.Progress(where.topic(), where.partition(), next)));
+      facts.addAll(0, rows(notifications, "processed", PROCESSED));
+      facts.addAll(0, rows(notifications, "dead-letter", DEAD_LETTERS));
+      facts.addAll(0, topics.records());
+      topics
+          .beginnings()
+          .forEach(
+              (where, offset) ->
+                  facts.add(new Fact.LogStart(where.topic(), where.partition(), offset)));
+    }
+    facts.addAll(rowsIfMigrated(notifications, "extra-email", RESENDS));
+    facts.addAll(rowsIfMigrated(notifications, "extra-email", SHOP_COPIES));
+    facts.removeIf(Sources::isDeliveryReport);
+    facts.addAll(0, rows(orders, "order", ORDERS));
+    facts.addAll(0, rowsIfMigrated(orders, "change", CHANGES));
+    facts.addAll(0, rowsIfMigrated(orders, "stored-event", STORED_EVENTS));
+    facts.addAll(rowsIfMigrated(orders, "silent-payment", SILENT_PAYMENTS));
+    facts.addAll(0, rows(orders, "event", EVENTS));
+    facts.addAll(rows(orders, "erasure", ERASURES));
+    facts.addAll(rowsIfMigrated(orders, "discarded", DISCARDED));
+    return new History(facts);
+  }
+
+  private static boolean isDeliveryReport(Fact fact) {
+    return switch (fact) {
+      case DeadLetter letter -> REPORTED_CAUSES.contains(String.valueOf(letter.cause()));
+      case TopicRecord record ->
+          REPORTED_CAUSES.contains(record.headers().getOrDefault(History.CAUSE, ""));
+      default -> false;
+    };
+  }
+
+  /** Returns no rows for a database of an earlier version, which lacks the newer tables. */
+  private List<Fact> rowsIfMigrated(String database, String kind, String sql) {
+    try {
+      return rows(database, kind, sql);
+    } catch (ServerFailed e) {
+      if (e.getCause() instanceof SQLException cause
+          && NOT_MIGRATED.contains(String.valueOf(cause.getSQLState()))) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  private List<Fact> rows(String database, String kind, String sql) {
+    String json = "select json_build_object('%s', fact) from (%s) fact".formatted(kind, sql);
+    return texts(database, json).stream().map(row -> JSON.readValue(row, Fact.class)).toList();
+  }
+
+  private List<String> texts(String database, String sql) {
+    try (Connection connection = DriverManager.getConnection(database, user, password);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      List<String> texts = new ArrayList<>();
+      while (rows.next()) {
+        texts.add(rows.getString(1));
+      }
+      return texts;
+    } catch (SQLException e) {
+      throw new ServerFailed("Failed to read %s: %s".formatted(database, e.getMessage()), e);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package id.kabar.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Renders docs/reference/cli.md from the command definitions. */
+final class CliReference {
+
+  static final String REGENERATE =
+      "./mvnw test -pl tools/fault-testing -am -Dtest=CliReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dkabar.regenerate=true";
+
+  private static final String INTRODUCTION =
+      """
+      # CLI reference
+
+      <!-- Generated from the code. To update: %s -->
+
+      The command is `./kabar` in a checkout and `bin/kabar` in a release. [Remote CLI](../operations/remote-cli.md) explains how to
+      use it with other deployments.
+
+      A time is a duration before now (`2h`), `yesterday`, a date (`2026-12-18`), a local time (`'2026-12-18 21:00'`) or a time with
+      an offset (`2026-12-18T21:00:00+07:00`).
+      """
+          .formatted(REGENERATE);
+
+  private CliReference() {}
+
+  static String markdown(CommandLine root) {
+    StringBuilder page = new StringBuilder(INTRODUCTION).append("\n## Commands\n");
+    for (CommandGroup group : CommandGroup.values()) {
+      page.append("\n### " + group.heading() + "\n")
+          .append(table("Command", group.commands(root).stream().map(CliReference::summary)));
+    }
+    CommandSpec kabar = root.getCommandSpec();
+    page.append("\n## Global options\n")
+        .append(
+            table(
+                "Option",
+                kabar.options().stream()
+                    .sorted(Comparator.comparing(OptionSpec::longestName))
+                    .map(CliReference::argument)));
+    page.append("\n## Exit codes\n")
+        .append(
+            table(
+                "Code",
+                kabar.usageMessage().exitCodeList().entrySet().stream()
+                    .map(code -> row(code.getKey(), code.getValue()))));
+    Stream.of(CommandGroup.values())
+        .flatMap(group -> group.commands(root).stream())
+        .flatMap(HelpLayout::withDescendants)
+        .forEach(command -> page.append(section(command.getCommandSpec())));
+    return page.toString();
+  }
+
+  private static String summary(CommandLine command) {
+    return row(
+        "[`%1$s`](#kabar-%1$s)".formatted(command.getCommandName()),
+        command.getCommandSpec().usageMessage().description()[0]);
+  }
+
+  private static String section(CommandSpec command) {
+    List<String> aliases = HelpLayout.aliases(command);
+    Stream<ArgSpec> arguments =
+        Stream.concat(
+            command.positionalParameters().stream(),
+            command.options().stream()
+                .filter(option -> !HelpLayout.isShared(option))
+                .sorted(Comparator.comparing(option -> option.names()[0])));
+    return (command.parent().parent() == null ? "\n## " : "\n### ")
+        + command.qualifiedName()
+        + "\n\n"
+        + String.join(" ", command.usageMessage().description())
+        + "\n"
+        + (aliases.isEmpty() ? "" : "\nAliases: `" + String.join("`, `", aliases) + "`\n")
+        + table("Argument", arguments.map(CliReference::argument));
+  }
+
+  private static String argument(ArgSpec argument) {
+    String syntax =
+        argument instanceof OptionSpec option
+            ? String.join(", ", option.names())
+                + (option.arity().max() > 0 ? " " + option.paramLabel() : "")
+            : argument.paramLabel();
+    return row(
+        "`" + syntax + "`",
+        String.join(" ", argument.description()) + (argument.required() ? " Required." : ""));
+  }
+
+  private static String table(String heading, Stream<String> rows) {
+    String body = rows.collect(joining());
+    return body.isEmpty() ? "" : "\n" + row(heading, "Description") + "|---|---|\n" + body;
+  }
+
+  private static String row(String name, String description) {
+    return "| " + name.replace("|", "\\|") + " | " + description.replace("|", "\\|") + " |\n";
+  }
+}

@@ -1,0 +1,136 @@
+package id.kabar.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The script in front of the command, in checkouts as people have them. */
+@Tag("slow")
+class KabarScriptIT {
+
+  private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+
+  private static final String BUILD = "the build was started";
+
+  @TempDir private Path folder;
+
+  private final List<Path> links = new ArrayList<>();
+
+  private record Run(int code, String output) {}
+
+  @AfterEach
+  void unlink() throws IOException {
+    for (Path link : links) {
+      Files.delete(link);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "up --help", "chaos -h", "bench -- --help", "--version"})
+  void helpIsGivenWithoutABuild(String question) throws Exception {
+    Path checkout = checkout("fresh");
+
+    Run help = run(checkout, Map.of(), "./kabar " + question);
+
+    assertThat(help.output()).contains("Start all services", "./kabar up").doesNotContain(BUILD);
+    assertThat(help.code()).isZero();
+  }
+
+  @Test
+  void helpIsGivenWithoutABuildWhereSourcesAreYounger() throws Exception {
+    Path checkout = checkout("edited");
+    takeBuilt(checkout);
+    Path source = checkout.resolve("tools/local-stack/src/main/New.java");
+    Files.createDirectories(source.getParent());
+    Files.createFile(source);
+
+    Run help = run(checkout, Map.of(), "./kabar up --help");
+
+    assertThat(help.output()).contains("Usage: kabar up").doesNotContain(BUILD);
+    assertThat(help.code()).isZero();
+    assertThat(run(checkout, Map.of(), "./kabar up").output()).contains(BUILD);
+  }
+
+  @Test
+  void folderMayHaveAnyNameInTheCLocale() throws Exception {
+    Path checkout = checkout("Päckchen für 東京");
+    takeBuilt(checkout);
+
+    Run version = run(checkout, Map.of("LC_ALL", "C", "LANG", "C"), "./kabar --version");
+
+    assertThat(version.output())
+        .matches("kabar \\d+\\.\\d+\\.\\S+ \\(commit ([0-9a-f]{40}|unknown)\\)\n");
+    assertThat(version.code()).isZero();
+  }
+
+  @Test
+  void cloneMadeAsOnWindowsHasTheLineEndsThatScriptsNeed() throws Exception {
+    assumeThat(run(CHECKOUT, Map.of(), "git rev-parse HEAD").code())
+        .as("this is a git repository")
+        .isZero();
+    Path clone = folder.resolve("clone");
+
+    Run cloned =
+        run(
+            folder,
+            Map.of("SOURCE", CHECKOUT.toString(), "CLONE", clone.toString()),
+            "git -c advice.detachedHead=false clone -q -c core.autocrlf=true \"file://$SOURCE\""
+                + " \"$CLONE\"");
+
+    assertThat(cloned).isEqualTo(new Run(0, ""));
+    assertThat(run(clone, Map.of(), "git ls-files --eol | grep -E 'w/(crlf|mixed)'").output())
+        .isEmpty();
+    assertThat(run(clone, Map.of(), "./kabar --help").code()).isZero();
+  }
+
+  /** What the script needs of a checkout, with a build that only says that it was started. */
+  private Path checkout(String name) throws IOException {
+    Path checkout = Files.createDirectory(folder.resolve(name));
+    Files.copy(
+        CHECKOUT.resolve("kabar"), checkout.resolve("kabar"), StandardCopyOption.COPY_ATTRIBUTES);
+    for (String file : List.of("tools/local-stack/build.sh", "docs/reference/cli.md")) {
+      Files.createDirectories(checkout.resolve(file).getParent());
+      Files.copy(CHECKOUT.resolve(file), checkout.resolve(file));
+    }
+    Path build = checkout.resolve("mvnw");
+    Files.writeString(build, "#!/bin/sh\necho '[ERROR] %s'\nexit 1\n".formatted(BUILD));
+    assertThat(build.toFile().setExecutable(true)).isTrue();
+    return checkout;
+  }
+
+  private void takeBuilt(Path checkout) throws IOException {
+    Path built = CHECKOUT.resolve("tools/fault-testing/target");
+    Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
+    Files.copy(built.resolve("fault-testing.jar"), target.resolve("fault-testing.jar"));
+    links.add(Files.createSymbolicLink(target.resolve("lib"), built.resolve("lib")));
+    // An archive of classes that is as good as none; the script would make one for a later start.
+    Files.createFile(target.resolve("kabar-%s.jsa".formatted(System.getProperty("java.version"))));
+  }
+
+  private static Run run(Path folder, Map<String, String> environment, String script)
+      throws IOException, InterruptedException {
+    ProcessBuilder shell =
+        new ProcessBuilder(List.of("sh", "-c", script))
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    shell.environment().putAll(environment);
+    Process process = shell.start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new Run(process.waitFor(), output);
+  }
+}

@@ -1,0 +1,217 @@
+package id.kabar.faulttesting.history;
+
+import static id.kabar.faulttesting.history.Fact.Action.CANCEL;
+import static id.kabar.faulttesting.history.Fact.Action.PAY;
+import static id.kabar.faulttesting.history.Fact.Action.PLACE;
+import static id.kabar.faulttesting.history.Fact.Outcome.FAIL;
+import static id.kabar.faulttesting.history.Fact.Outcome.OK;
+import static id.kabar.faulttesting.history.Fact.Outcome.UNKNOWN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import id.kabar.faulttesting.history.Fact.Order;
+import id.kabar.faulttesting.history.Verdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What customers were told and how long things took is judged too, and survives being written. */
+class RunCheckTest {
+
+  /** What customers were told of the paid order a, of the amount 0, and of what else there is. */
+  static Stream<Arguments> told() {
+    return Stream.of(
+        told(
+            "the truth",
+            past -> {
+              past.told(PLACE, "a", 0, UNKNOWN, OK);
+              past.told(PAY, "a", 0, FAIL, OK);
+            }),
+        told(
+            "nothing, and either is right",
+            past -> {
+              past.told(PLACE, "a", 0, UNKNOWN);
+              past.told(PAY, "a", 0, UNKNOWN);
+              past.told(PLACE, null, 7, UNKNOWN);
+              past.told(CANCEL, "a", 0, UNKNOWN);
+            }),
+        told(
+            "that an order is paid, and it is not",
+            past -> {
+              paid(past);
+              past.ordered("b", "PENDING");
+              past.told(PLACE, "b", 1, OK);
+              past.told(PAY, "b", 1, OK);
+            },
+            Kind.LOST),
+        told(
+            "that an order is placed, and it is not",
+            past -> {
+              paid(past);
+              past.told(PLACE, "b", 1, OK);
+            },
+            Kind.LOST),
+        told(
+            "that a payment is refused, and it happened",
+            past -> {
+              past.told(PLACE, "a", 0, OK);
+              past.told(PAY, "a", 0, FAIL, FAIL);
+            },
+            Kind.GHOST),
+        told(
+            "that an order is refused, and it is there",
+            past -> {
+              paid(past);
+              past.ordered("b", "PENDING");
+              past.told(PLACE, null, 1, FAIL);
+            },
+            Kind.GHOST),
+        told(
+            "nothing of an order that nobody asked for",
+            past -> {
+              paid(past);
+              past.ordered("b", "PENDING");
+            },
+            Kind.GHOST),
+        told(
+            "of one order, and there are two",
+            past -> {
+              paid(past);
+              past.facts.add(new Order("b", "PENDING", 0, Past.NOON, null));
+            },
+            Kind.SEVERAL_EVENTS),
+        told(
+            "that events of one aggregate are committed, and a later one came first",
+            past -> {
+              paid(past);
+              past.probe("one", 100, OK);
+              past.probe("two", 99, OK);
+            },
+            Kind.OUT_OF_ORDER),
+        told(
+            "that an event is rolled back, and it is there",
+            past -> {
+              paid(past);
+              past.probe("one", 100, FAIL);
+            },
+            Kind.GHOST));
+  }
+
+  private static void paid(Past past) {
+    past.told(PLACE, "a", 0, OK);
+    past.told(PAY, "a", 0, OK);
+  }
+
+  private static Arguments told(String name, Consumer<Past> change, Kind... kinds) {
+    return arguments(name, change, List.of(kinds));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("told")
+  void whatCustomersWereToldIsCompared(String name, Consumer<Past> change, List<Kind> kinds) {
+    Past past = Past.of("a");
+    change.accept(past);
+
+    assertThat(past.kinds()).isEqualTo(kinds);
+  }
+
+  @Test
+  void recordThatHoldsItsPartitionBeyondTheBoundIsHeldUnlessItsConsumerWasDisturbed() {
+    Past past = Past.of("a");
+    past.samples(0, 100, 5, 6);
+    assertThat(past.kinds()).containsExactly(Kind.HELD);
+
+    past.disturbed("notification-service", 20, 30);
+    assertThat(past.kinds()).isEmpty();
+  }
+
+  @Test
+  void partitionWhoseConsumersGoOnOrHaveNothingToDoIsNotHeld() {
+    Past past = Past.of("a");
+    past.samples(0, 40, 5, 9);
+    past.samples(41, 80, 6, 9);
+    past.samples(81, 200, 9, 9);
+
+    assertThat(past.kinds()).isEmpty();
+  }
+
+  @Test
+  void repeatIsAViolationOnlyWhereNobodyWasDisturbed() {
+    Past past = Past.of("a");
+    past.run(Duration.ofSeconds(3));
+    past.publish(History.TOPIC, "a", "event-a", Map.of("dead-letter-reference", "event:event-a"));
+    assertThat(past.kinds()).as("a dead letter that the early 0.1.0 build replays").isEmpty();
+    past.publish(History.TOPIC, "a", "event-a", Map.of());
+    assertThat(past.kinds()).containsExactly(Kind.REPEATED);
+
+    past.disturbed("outbox-relay", -10, 1);
+    assertThat(past.kinds()).isEmpty();
+  }
+
+  @Test
+  void newsThatNeverArrivedIsUnsettled() {
+    Past past = Past.of("a");
+    past.run(null);
+
+    assertThat(past.kinds()).containsExactly(Kind.UNSETTLED);
+  }
+
+  @Test
+  void whatIsReadBackIsJudgedAlike(@TempDir Path folder) throws IOException {
+    Past past = Past.of("a");
+    past.run(Duration.ofSeconds(3));
+    paid(past);
+    past.probe("one", 100, OK);
+    past.probe("two", 99, OK);
+    past.samples(0, 3, 5, 6);
+    past.disturbed("kafka", 1, 2);
+    Path file = folder.resolve("history.jsonl");
+
+    new History(past.facts).write(file);
+    Verdict verdict = HistoryCheck.judge(History.read(file));
+
+    assertThat(verdict.figures()).isEqualTo(past.judge().figures());
+    assertThat(verdict.violations()).extracting(Verdict.Violation::kind).isEqualTo(past.kinds());
+    assertThat(verdict.toString()).contains("seed 42: 1 faults");
+    assertThat(Files.readAllLines(file).getFirst()).contains("\"seed\":42");
+    assertThat(Files.readString(file)).doesNotContain("eventId\\\"");
+  }
+
+  @Test
+  void historyOfAnEarlierVersionIsRead(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("history.jsonl");
+    Files.writeString(
+        file,
+        """
+        {"run":{"format":1,"seed":7,"begunAt":"2026-11-30T12:00:00Z","healedAt":"2026-11-30T12:01:00Z","settledAfter":"PT3S"}}
+        {"event":{"id":"e","position":1,"aggregateId":"a","type":"OrderPaid","payload":null,"createdAt":"2026-11-30T12:00:00Z","stage":{"stage":"pending","attempts":2}}}
+        {"delivery":{"key":"e","accepted":1,"repeated":0,"bodyHash":"0"}}
+        {"audit":{"action":"SHOW"}}
+        """);
+
+    assertThat(HistoryCheck.judge(History.read(file)).figures().unpublished()).isEqualTo(1);
+  }
+
+  @Test
+  void fileThatIsNoHistoryIsRefusedWithTheLine(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("history.jsonl");
+    new History(Past.of("a").facts).write(file);
+    int lines = Files.readAllLines(file).size();
+    Files.writeString(file, Files.readString(file) + "{\"rumour\":{}}\n");
+
+    assertThatThrownBy(() -> History.read(file))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("is not a history file: line %s: ".formatted(lines + 1));
+  }
+}

@@ -1,0 +1,250 @@
+package id.kabar.localstack.command;
+
+import id.kabar.localstack.Checkout;
+import id.kabar.localstack.ExternalProvider;
+import id.kabar.localstack.InstanceName;
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.PortOffsets;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.deployment.LocalDeployment;
+import id.kabar.localstack.deployment.StackDeployment;
+import id.kabar.localstack.servers.Programs;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.OperatorCli;
+import id.kabar.operatorcli.deployment.NotRunning;
+import id.kabar.operatorcli.deployment.Platform;
+import id.kabar.operatorcli.output.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+/** Adds the options and commands of the local stack to the operator commands. */
+@Command(
+    scope = ScopeType.INHERIT,
+    subcommands = {
+      Up.class,
+      Status.class,
+      Demo.class,
+      Pay.class,
+      Psql.class,
+      Topic.class,
+      Bench.class
+    })
+public class LocalCli extends OperatorCli {
+
+  @Option(
+      names = "--data",
+      scope = ScopeType.INHERIT,
+      description =
+          "Data folder of the local stack (KABAR_DATA); if set, Compose and kind are not used. Default: .kabar in a checkout, ~/.kabar/stack for a release.",
+      paramLabel = "FOLDER")
+  private @Nullable Path data;
+
+  @Option(
+      names = "--port-offset",
+      scope = ScopeType.INHERIT,
+      defaultValue = "${env:KABAR_PORT_OFFSET:-0}",
+      description = "Number added to every port, to run a second stack (KABAR_PORT_OFFSET).",
+      paramLabel = "N")
+  private int portOffset;
+
+  public LocalCli(Map<String, String> environment) {
+    super(environment);
+  }
+
+  /** A data folder selects its local stack and no other. */
+  @Override
+  public final LocalDeployment localDeployment(@Nullable Platform platform) {
+    if (chosenData().isEmpty()) {
+      return LocalDeployment.find(stack(), platform);
+    }
+    if (platform != null && platform != Platform.LOCAL) {
+      throw new IllegalArgumentException(
+          "--data or KABAR_DATA selects a local stack and cannot be combined with --on %s. Remove one of them."
+              .formatted(platform));
+    }
+    return new StackDeployment(runningStack());
+  }
+
+  @Override
+  protected final boolean isServerFailure(Exception problem) {
+    return super.isServerFailure(problem) || problem instanceof KafkaException;
+  }
+
+  /** The setting that would make a new stack use the user's own email provider. */
+  public Optional<String> externalProvider() {
+    return ExternalProvider.find(environment(), Path.of(""));
+  }
+
+  /** The stack of the chosen folder, whether it runs or not. */
+  LocalStack stack() {
+    if (portOffset < 0 || portOffset > PortOffsets.MAXIMUM) {
+      throw new IllegalArgumentException(
+          "The port offset must be between 0 and %s, not %s."
+              .formatted(PortOffsets.MAXIMUM, portOffset));
+    }
+    return LocalStack.at(dataOr(Checkout.find().data()), portOffset)
+        .withProviderFrom(environment());
+  }
+
+  /** The chosen folder, or another where none was chosen. */
+  public Path dataOr(Path other) {
+    return chosenData().orElse(other);
+  }
+
+  /** The folder that --data or KABAR_DATA names. */
+  private Optional<Path> chosenData() {
+    return Optional.ofNullable(data)
+        .or(() -> Optional.ofNullable(environment().get("KABAR_DATA")).map(Path::of));
+  }
+
+  /** The stack of the chosen folder, if anything of it runs. */
+  LocalStack runningStack() {
+    LocalStack stack = stack();
+    if (!stack.isRunning()) {
+      throw new NotRunning(
+          "No stack is running in %s. `./kabar up` starts one.".formatted(stack.home()));
+    }
+    return stack;
+  }
+
+  @Command(description = "Stop all services and keep their data.")
+  void down(
+      @Option(
+              names = "--wipe",
+              description = "Also delete the data, the logs and the operator password.")
+          boolean wipe)
+      throws IOException {
+    LocalStack stack = stack();
+    if (!Files.exists(stack.home())) {
+      Terminal.say("There is no stack in %s.", stack.home());
+      return;
+    }
+    try (var _ = stack.folder().lock()) {
+      long running = stack.instances().values().stream().filter(ServerProcess::isAlive).count();
+      stack.stop();
+      Terminal.say(
+          running == 0 ? "Nothing was running in %2$s." : "Stopped %1$s processes of %2$s.",
+          running,
+          stack.home());
+      if (wipe) {
+        stack.wipe();
+        Terminal.say("Deleted %s.", stack.home());
+      }
+    }
+  }
+
+  @Command(description = "Kill a process with SIGKILL.")
+  void kill(@Mixin Instance instance) throws IOException {
+    instance.change(
+        ServerProcess::kill, "Killed %1$s (process %2$s). Restart it with `./kabar start %1$s`.");
+  }
+
+  @Command(description = "Suspend a process with SIGSTOP; its connections stay open.")
+  void freeze(@Mixin Instance instance) throws IOException {
+    instance.change(
+        ServerProcess::freeze,
+        "Suspended %1$s (process %2$s). Resume it with `./kabar thaw %1$s`.");
+  }
+
+  @Command(description = "Resume a suspended process with SIGCONT.", aliases = "unfreeze")
+  void thaw(@Mixin Instance instance) throws IOException {
+    instance.change(ServerProcess::thaw, "Resumed %s (process %s).");
+  }
+
+  @Command(description = "Stop one process gracefully.")
+  void stop(@Mixin Instance instance) throws IOException {
+    instance.change(
+        ServerProcess::stop, "Stopped %1$s (process %2$s). Restart it with `./kabar start %1$s`.");
+  }
+
+  @Command(description = "Start a process that was stopped or killed, or that crashed.")
+  void start(@Mixin Instance instance) throws IOException {
+    instance.start();
+  }
+
+  @Command(description = "Set the number of instances of a service.")
+  void scale(
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "SERVICE=COUNT",
+              description =
+                  "outbox-relay or notification-service and up to 32 instances, such as outbox-relay=4.")
+          Map<String, Integer> counts)
+      throws IOException {
+    LocalStack stack = runningStack();
+    try (var _ = stack.folder().lock()) {
+      counts.forEach(
+          (service, count) -> {
+            stack.scale(Service.named(service), count);
+            Terminal.good("%s: %s ready", service, count);
+          });
+    }
+  }
+
+  @Command(description = "Print a service's log.")
+  int logs(
+      @Parameters(
+              paramLabel = "SERVICE[#N]",
+              description = "Service or instance, such as outbox-relay#2 (default: instance 1).")
+          String name,
+      @Option(
+              names = {"-f", "--follow"},
+              description = "Keep printing new lines until Ctrl-C.")
+          boolean follow,
+      @Option(
+              names = {"-n", "--lines"},
+              defaultValue = "50",
+              description = "Number of lines (default: ${DEFAULT-VALUE}).")
+          int lines)
+      throws IOException, InterruptedException {
+    Path log = stack().folder().log(InstanceName.parse(name));
+    if (!Files.exists(log)) {
+      throw new ServerFailed("%s has no log yet: %s does not exist.".formatted(name, log));
+    }
+    String last = Integer.toString(lines);
+    if (follow) {
+      Process tail =
+          new ProcessBuilder("tail", "-n", last, "-F", log.toString()).inheritIO().start();
+      Runtime.getRuntime().addShutdownHook(new Thread(tail::destroy)); // it would go on for ever
+      return tail.waitFor();
+    }
+    Terminal.say(Programs.output("tail", "-n", last, log.toString()).stripTrailing());
+    return 0;
+  }
+
+  @Command(
+      description = {
+        "Print a test token for the orders API.",
+        "Requires a stack started with `up --secure`. Send the token in the header `Authorization: Bearer TOKEN`."
+      })
+  void token(
+      @Option(
+              names = "--customer",
+              description = "Limit the token to the orders of this email address.")
+          @Nullable String customer) {
+    String token = stack().folder().token(customer);
+    if (token == null) {
+      throw new ServerFailed(
+          "This stack does not require tokens. Start one that does with `./kabar up --secure`.");
+    }
+    Terminal.say(token);
+  }
+
+  @Command(description = "Print where Kabar is running: local, compose or kind.")
+  void where(@Mixin LocalDeploymentOption on) {
+    try (LocalDeployment site = on.localDeployment()) {
+      Terminal.say(site.platform().toString());
+    }
+  }
+}

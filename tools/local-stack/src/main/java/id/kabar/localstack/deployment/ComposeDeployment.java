@@ -1,0 +1,97 @@
+package id.kabar.localstack.deployment;
+
+import id.kabar.localstack.ExternalProvider;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.operatorcli.deployment.Platform;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The containers of compose.yaml, at the loopback ports it publishes. */
+final class ComposeDeployment implements LocalDeployment {
+
+  private final Tool docker;
+  private @Nullable JsonNode services;
+
+  ComposeDeployment(Tool docker) {
+    this.docker = docker;
+  }
+
+  @Override
+  public Platform platform() {
+    return Platform.COMPOSE;
+  }
+
+  @Override
+  public boolean runs() {
+    return docker.prints("compose", "ps", "--quiet", "--status", "running");
+  }
+
+  @Override
+  public URI url(Service service) {
+    return URI.create("http://" + address(service.label(), service.port()));
+  }
+
+  @Override
+  public String operatorPassword() {
+    return environment("notification-service", "OPERATOR_PASSWORD");
+  }
+
+  @Override
+  public Endpoints endpoints() {
+    return new Endpoints(
+        "jdbc:postgresql://%s/orders".formatted(address("orders-db", 5432)),
+        "jdbc:postgresql://%s/notifications".formatted(address("notifications-db", 5432)),
+        PostgresServer.SUPERUSER,
+        environment("orders-db", "POSTGRES_PASSWORD"),
+        address("kafka", 29092),
+        url(Service.EMAIL_STUB).toString());
+  }
+
+  @Override
+  public boolean usesStub() {
+    Map<String, String> variables = new HashMap<>();
+    service("notification-service")
+        .path("environment")
+        .forEachEntry((name, value) -> variables.put(name, value.stringValue("")));
+    return ExternalProvider.inVariables(variables).isEmpty();
+  }
+
+  private String address(String service, int port) {
+    return service(service)
+        .path("ports")
+        .valueStream()
+        .filter(each -> each.path("target").asInt() == port)
+        .map(
+            each ->
+                each.has("published")
+                    ? "localhost:" + each.path("published").asString()
+                    // Docker has chosen one for each instance; any of those that run will do.
+                    : docker.run("compose", "port", service, Integer.toString(port)))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ServerFailed(
+                    "compose.yaml publishes no port %s of %s.".formatted(port, service)));
+  }
+
+  private String environment(String service, String variable) {
+    return service(service).required("environment").required(variable).asString();
+  }
+
+  /** As compose itself understands it, with .env and the environment filled in. */
+  private JsonNode service(String name) {
+    JsonNode all = services;
+    if (all == null) {
+      String config = docker.run("compose", "config", "--format", "json");
+      all = JsonMapper.shared().readTree(config).required("services");
+      services = all;
+    }
+    return all.required(name);
+  }
+}

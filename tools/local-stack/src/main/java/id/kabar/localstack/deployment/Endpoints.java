@@ -1,0 +1,32 @@
+package id.kabar.localstack.deployment;
+
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.servers.PostgresServer;
+
+/**
+ * Direct access to the servers of a deployment on this machine.
+ *
+ * @param orders JDBC URL of the orders database
+ * @param notifications JDBC URL of the notifications database
+ * @param user the superuser of both databases, with this password
+ * @param kafka bootstrap servers
+ * @param provider base URL of the email stub
+ */
+public record Endpoints(
+    String orders,
+    String notifications,
+    String user,
+    String password,
+    String kafka,
+    String provider) {
+
+  public static Endpoints of(LocalStack stack) {
+    return new Endpoints(
+        stack.jdbcUrl("orders"),
+        stack.jdbcUrl("notifications"),
+        PostgresServer.SUPERUSER,
+        PostgresServer.SUPERUSER,
+        stack.bootstrapServers(),
+        stack.emailStub().toString());
+  }
+}

@@ -1,0 +1,114 @@
+package id.kabar.localstack.deployment;
+
+import id.kabar.localstack.Checkout;
+import id.kabar.localstack.ExternalProvider;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.deployment.Platform;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The cluster of k8s/kind. Two ports of its node are this machine's (cluster.yaml); whatever else
+ * is asked for is forwarded by kubectl until the site is closed.
+ */
+final class KindDeployment implements LocalDeployment {
+
+  /** Where this broker says it is reached from outside, so that it must be forwarded from here. */
+  private static final int KAFKA = 29092;
+
+  private final Tool kubectl;
+  private final List<ServerProcess> forwards = new ArrayList<>();
+
+  KindDeployment(Tool kubectl) {
+    this.kubectl = kubectl.with("--context", "kind-kabar", "--namespace", "kabar");
+  }
+
+  @Override
+  public Platform platform() {
+    return Platform.KIND;
+  }
+
+  @Override
+  public boolean runs() {
+    return kubectl.prints(
+        "--request-timeout=5s", "get", "deployment/notification-service", "--output=name");
+  }
+
+  @Override
+  public URI url(Service service) {
+    boolean published = service == Service.ORDER_SERVICE || service == Service.EMAIL_STUB;
+    return URI.create(
+        "http://localhost:"
+            + (published
+                ? service.port()
+                : forward("deployment/" + service.label(), service.port())));
+  }
+
+  @Override
+  public String operatorPassword() {
+    return variable("deployment/notification-service", "OPERATOR_PASSWORD");
+  }
+
+  @Override
+  public Endpoints endpoints() {
+    String url = "jdbc:postgresql://localhost:%s/%s";
+    return new Endpoints(
+        url.formatted(forward("statefulset/orders-db", 5432), "orders"),
+        url.formatted(forward("statefulset/notifications-db", 5432), "notifications"),
+        PostgresServer.SUPERUSER,
+        variable("statefulset/orders-db", "POSTGRES_PASSWORD"),
+        "localhost:" + forward("statefulset/kafka", KAFKA),
+        url(Service.EMAIL_STUB).toString());
+  }
+
+  @Override
+  public boolean usesStub() {
+    return ExternalProvider.inVariables(variables("deployment/notification-service")).isEmpty();
+  }
+
+  @Override
+  public void close() {
+    ServerProcess.stopAll(forwards);
+  }
+
+  /** The port of this machine that leads to the workload's. */
+  private int forward(String workload, int port) {
+    int here = port == KAFKA ? KAFKA : Ports.free();
+    ServerProcess forward =
+        ServerProcess.of(
+            "kubectl port-forward",
+            List.of(here),
+            Checkout.find().dataOf("kubectl.log"),
+            kubectl.line("port-forward", "--address=127.0.0.1", workload, here + ":" + port),
+            Map.of(),
+            "Forwarding from 127.0.0.1:" + here);
+    forwards.add(forward);
+    forward.start();
+    return here;
+  }
+
+  private String variable(String workload, String name) {
+    String value = variables(workload).get(name);
+    if (value == null) {
+      throw new ServerFailed("%s has no %s that kubectl can read.".formatted(workload, name));
+    }
+    return value;
+  }
+
+  /** Includes values from Secrets. The images have no shell that could print them. */
+  private Map<String, String> variables(String workload) {
+    return kubectl
+        .run("set", "env", workload, "--list", "--resolve")
+        .lines()
+        .map(line -> line.split("=", 2))
+        .filter(pair -> pair.length == 2)
+        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last));
+  }
+}

@@ -1,0 +1,85 @@
+package id.kabar.localstack.deployment;
+
+import static java.util.stream.Collectors.joining;
+
+import id.kabar.localstack.Checkout;
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.NotRunning;
+import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.deployment.Platform;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A deployment on this machine, whose databases, broker and stub are accessible too. Addresses are
+ * resolved on demand, because some need a port forward that {@link #close} ends.
+ */
+public interface LocalDeployment extends Deployment {
+
+  /**
+   * The one that is asked for, else the only one that runs.
+   *
+   * @throws NotRunning if it does not run
+   */
+  static LocalDeployment find(LocalStack local, @Nullable Platform wanted) {
+    Path folder = Checkout.find().root();
+    List<LocalDeployment> running =
+        Stream.<LocalDeployment>of(
+                new StackDeployment(local),
+                new ComposeDeployment(new Tool(folder, List.of("docker"))),
+                new KindDeployment(new Tool(folder, List.of("kubectl"))))
+            .filter(site -> wanted == null || site.platform() == wanted)
+            .filter(LocalDeployment::runs)
+            .toList();
+    if (running.isEmpty()) {
+      throw new NotRunning(
+          "Kabar is not running%s. Start it with %s. For a remote deployment, use --context or the URL options in `./kabar --help`."
+              .formatted(
+                  wanted == null ? " on this machine" : " on " + wanted,
+                  Arrays.stream(Platform.values())
+                      .filter(each -> wanted == null || each == wanted)
+                      .map(each -> "`%s` (%s)".formatted(each.startedBy(), each))
+                      .collect(joining(", "))));
+    }
+    if (running.size() > 1) {
+      throw new IllegalArgumentException(
+          "Several deployments are running: %s. Select one with --on."
+              .formatted(
+                  running.stream().map(each -> each.platform().toString()).collect(joining(", "))));
+    }
+    return running.getFirst();
+  }
+
+  Platform platform();
+
+  boolean runs();
+
+  /** Where customers or operators reach one of Kabar's services. */
+  URI url(Service service);
+
+  String operatorPassword();
+
+  /** For the orders API, where it asks for one; null where it does not. */
+  default @Nullable String token() {
+    return System.getenv("KABAR_TOKEN");
+  }
+
+  /** The addresses of its databases, broker and stub. */
+  Endpoints endpoints();
+
+  /** Whether emails go to email-stub, so that test orders cannot reach a real mailbox. */
+  boolean usesStub();
+
+  @Override
+  default ServiceClient operator(OperatorApi api) {
+    Service service = Service.named(api.label());
+    return ServiceClient.asOperator(url(service), operatorPassword()).withTimeout(TIMEOUT);
+  }
+}

@@ -1,0 +1,54 @@
+package id.kabar.localstack.deployment;
+
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.deployment.Platform;
+import java.net.URI;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/** The processes of the local stack. */
+public record StackDeployment(LocalStack stack) implements LocalDeployment {
+
+  @Override
+  public Platform platform() {
+    return Platform.LOCAL;
+  }
+
+  @Override
+  public boolean runs() {
+    return stack.isRunning();
+  }
+
+  @Override
+  public URI url(Service service) {
+    int port =
+        stack.instances(service).stream()
+            .filter(each -> each.process().filter(it -> !it.isFrozen()).isPresent())
+            .max(Comparator.comparing(ServerProcess::isReady)) // a ready one answers for all
+            .map(ServerProcess::port)
+            .orElseGet(() -> stack.port(service));
+    return URI.create("http://localhost:" + port);
+  }
+
+  @Override
+  public String operatorPassword() {
+    return stack.operatorPassword();
+  }
+
+  @Override
+  public @Nullable String token() {
+    return stack.folder().token(null);
+  }
+
+  @Override
+  public Endpoints endpoints() {
+    return Endpoints.of(stack);
+  }
+
+  @Override
+  public boolean usesStub() {
+    return stack.folder().externalProvider().isEmpty();
+  }
+}

@@ -1,0 +1,149 @@
+package id.kabar.localstack.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.ServerFailed;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Containers as docker and kubectl tell of them; shell scripts answer in their places. */
+class LocalDeploymentTest {
+
+  private static final String COMPOSE =
+      """
+      case "$*" in 'compose port outbox-relay 9081') echo 127.0.0.1:32768; exit ;; esac
+      cat <<'JSON'
+      {"services": {
+        "order-service": {"ports": [
+          {"host_ip": "127.0.0.1", "target": 8080, "published": "18080"},
+          {"host_ip": "127.0.0.1", "target": 9080, "published": "19080"}]},
+        "email-stub": {"ports": [{"target": 8089, "published": "18089"}]},
+        "outbox-relay": {"ports": [{"host_ip": "127.0.0.1", "target": 9081}]},
+        "notification-service": {
+          "environment": {"OPERATOR_PASSWORD": "secret"},
+          "ports": [{"target": 9082, "published": "19082"}]},
+        "orders-db": {
+          "environment": {"POSTGRES_PASSWORD": "master"},
+          "ports": [{"target": 5432, "published": "15432"}]},
+        "notifications-db": {"ports": [{"target": 5432, "published": "15433"}]},
+        "kafka": {"ports": [{"target": 29092, "published": "19092"}]}
+      }}
+      JSON
+      """;
+
+  /** Forwards as kubectl does: it says so, and then lasts until it is ended. */
+  private static final String KUBECTL =
+      """
+      echo "$@" >>calls
+      case "$*" in
+        *port-forward*) ports=${*##* }; echo "Forwarding from 127.0.0.1:${ports%:*} -> ${ports#*:}" ;;
+        *'set env deployment/notification-service --list --resolve')
+          echo '# Deployment notification-service, container notification-service'
+          echo 'EMAIL_URL=http://email-stub:8089'
+          echo 'OPERATOR_PASSWORD=operator=of kind'; exit ;;
+        *'set env statefulset/orders-db --list --resolve') echo POSTGRES_PASSWORD=superuser-of-kind; exit ;;
+        *'get deployment/notification-service'*) echo deployment.apps/notification-service; exit ;;
+      esac
+      echo $$ >>forwards
+      exec sleep 600
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  void addressesAndPasswordsAreThoseThatComposeUses() {
+    LocalDeployment site = new ComposeDeployment(answering(COMPOSE));
+
+    assertThat(site.url(Service.ORDER_SERVICE)).isEqualTo(URI.create("http://localhost:18080"));
+    assertThat(site.url(Service.NOTIFICATION_SERVICE))
+        .isEqualTo(URI.create("http://localhost:19082"));
+    assertThat(site.url(Service.OUTBOX_RELAY)) // each of them has a port that Docker has chosen
+        .isEqualTo(URI.create("http://127.0.0.1:32768"));
+    assertThat(site.operatorPassword()).isEqualTo("secret");
+    assertThat(site.endpoints())
+        .isEqualTo(
+            new Endpoints(
+                "jdbc:postgresql://localhost:15432/orders",
+                "jdbc:postgresql://localhost:15433/notifications",
+                "postgres",
+                "master",
+                "localhost:19092",
+                "http://localhost:18089"));
+  }
+
+  @Test
+  void portThatComposeDoesNotPublishIsNamed() {
+    LocalDeployment site = new ComposeDeployment(answering(COMPOSE.replace("29092", "9092")));
+
+    assertThatThrownBy(site::endpoints)
+        .isInstanceOf(ServerFailed.class)
+        .hasMessageContaining("port 29092 of kafka");
+  }
+
+  @Test
+  void databasesAndBrokerOfAClusterAreForwardedUntilTheSiteIsClosed() throws IOException {
+    LocalDeployment site = new KindDeployment(answering(KUBECTL));
+
+    Endpoints endpoints = site.endpoints();
+    String port = endpoints.orders().replaceAll("\\D", "");
+    assertThat(endpoints.orders()).isEqualTo("jdbc:postgresql://localhost:" + port + "/orders");
+    assertThat(endpoints.kafka()).isEqualTo("localhost:29092");
+    assertThat(endpoints.password()).isEqualTo("superuser-of-kind");
+    assertThat(site.operatorPassword()).isEqualTo("operator=of kind");
+    assertThat(folder.resolve("calls"))
+        .content()
+        .contains(
+            "--context kind-kabar --namespace kabar port-forward --address=127.0.0.1"
+                + " statefulset/orders-db "
+                + port
+                + ":5432");
+    await().until(() -> forwards().count() == 3);
+    assertThat(forwards()).allMatch(ProcessHandle::isAlive);
+
+    site.close();
+    await().untilAsserted(() -> assertThat(forwards()).noneMatch(ProcessHandle::isAlive));
+  }
+
+  @Test
+  void clusterThatDoesNotAnswerAsHopedIsQuoted() {
+    assertThatThrownBy(new KindDeployment(answering("exit 0"))::operatorPassword)
+        .isInstanceOf(ServerFailed.class)
+        .hasMessageContaining("deployment/notification-service has no OPERATOR_PASSWORD");
+    LocalDeployment withoutPods =
+        new KindDeployment(answering("echo 'error: pods not found' >&2; exit 1"));
+    assertThatThrownBy(() -> withoutPods.url(Service.NOTIFICATION_SERVICE))
+        .isInstanceOf(ServerFailed.class)
+        .hasMessageContaining("error: pods not found");
+  }
+
+  @Test
+  void siteRunsWhereItsToolHasSomethingToTell() {
+    for (Function<Tool, LocalDeployment> site :
+        List.<Function<Tool, LocalDeployment>>of(ComposeDeployment::new, KindDeployment::new)) {
+      assertThat(site.apply(answering("echo 0123456789ab")).runs()).isTrue();
+      assertThat(site.apply(answering(":")).runs()).isFalse();
+      assertThat(site.apply(answering("echo no engine >&2; exit 1")).runs()).isFalse();
+      assertThat(site.apply(new Tool(folder, List.of("no-such-program"))).runs()).isFalse();
+    }
+  }
+
+  private Tool answering(String script) {
+    return new Tool(folder, List.of("sh", "-c", "cd '%s'\n%s".formatted(folder, script), "tool"));
+  }
+
+  private Stream<ProcessHandle> forwards() throws IOException {
+    return Files.readAllLines(folder.resolve("forwards")).stream()
+        .map(Long::valueOf)
+        .flatMap(pid -> ProcessHandle.of(pid).stream());
+  }
+}

@@ -1,0 +1,22 @@
+package id.kabar.operatorcli.deployment;
+
+import id.kabar.localstack.servers.ServiceClient;
+import java.time.Duration;
+
+/** A running Kabar, local or remote, as operator commands see it: only its HTTP APIs. */
+public interface Deployment extends AutoCloseable {
+
+  /** Longer than the slowest actions: pausing the outbox, and a test email over SMTP. */
+  Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** A client for the service's operator API. */
+  ServiceClient operator(OperatorApi service);
+
+  /** Whether the service's URL is known. */
+  default boolean hasUrl(OperatorApi service) {
+    return true;
+  }
+
+  @Override
+  default void close() {}
+}

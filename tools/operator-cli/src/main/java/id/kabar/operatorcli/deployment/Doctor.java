@@ -1,0 +1,142 @@
+package id.kabar.operatorcli.deployment;
+
+import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi.Style;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+@Command(
+    name = "doctor",
+    description = {
+      "Check a deployment and print a fix for each problem.",
+      "Covers the databases, topics, provider login, templates, access settings and reconciliation. Sends no email. Exits with 1 if it finds an error."
+    })
+public final class Doctor implements Callable<Integer> {
+
+  private static final List<OperatorApi> SERVICES =
+      List.of(
+          OperatorApi.ORDER_SERVICE, OperatorApi.OUTBOX_RELAY, OperatorApi.NOTIFICATION_SERVICE);
+
+  @Mixin private DeploymentOption on = new DeploymentOption();
+
+  @Option(names = "--json", description = "Print the findings as JSON.")
+  private boolean json;
+
+  @Option(names = "--strict", description = "Exit with 1 for warnings too.")
+  private boolean strict;
+
+  record Finding(
+      String service, String check, String severity, String message, @Nullable String fix) {}
+
+  record Report(long errors, long warnings, List<Finding> findings) {}
+
+  @Override
+  public Integer call() {
+    List<Finding> findings = new ArrayList<>();
+    try (Deployment deployment = on.deployment()) {
+      for (OperatorApi service : SERVICES) {
+        List<Finding> ofService = examine(deployment, service);
+        findings.addAll(ofService);
+        if (!json) {
+          Terminal.title(service.label());
+          ofService.forEach(Doctor::print);
+        }
+      }
+    }
+    Report report = new Report(count(findings, "ERROR"), count(findings, "WARNING"), findings);
+    if (json) {
+      Terminal.say(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+    } else {
+      Terminal.title("%nErrors: %s, warnings: %s.", report.errors(), report.warnings());
+    }
+    return report.errors() > 0 || (strict && report.warnings() > 0) ? 1 : 0;
+  }
+
+  private static List<Finding> examine(Deployment deployment, OperatorApi service) {
+    String option = TargetSetting.urlOf(service).option();
+    if (!deployment.hasUrl(service)) {
+      return notChecked(
+          service, "WARNING", "Not checked: its URL is not set.", "Set " + option + ".");
+    }
+    try {
+      var response = deployment.operator(service).call("GET", "/diagnostics", null);
+      String rejected = "%s returned HTTP %s.".formatted(response.call(), response.status());
+      return switch (response.status()) {
+        case 401, 403 ->
+            notChecked(
+                service,
+                "ERROR",
+                rejected,
+                "Check --user and the password against this service's operator.password or operator.users.");
+        case 404 ->
+            notChecked(
+                service,
+                "ERROR",
+                rejected,
+                "Check %s. The service must be version 0.2.0 or later.".formatted(option));
+        default -> findings(service, response.orFail().json());
+      };
+    } catch (ServerFailed e) {
+      return notChecked(
+          service,
+          "ERROR",
+          String.valueOf(e.getMessage()),
+          "Start the service or correct %s.".formatted(option));
+    }
+  }
+
+  private static List<Finding> findings(OperatorApi service, JsonNode report) {
+    String responder = report.path("service").asString("an unknown server");
+    if (!responder.equals(service.label())) {
+      throw new ServerFailed("The URL leads to %s.".formatted(responder));
+    }
+    List<Finding> findings = new ArrayList<>();
+    for (JsonNode check : report.path("checks")) {
+      for (JsonNode finding : check.path("findings")) {
+        findings.add(
+            new Finding(
+                service.label(),
+                Table.text(check, "name"),
+                Table.text(finding, "severity"),
+                Table.text(finding, "message"),
+                finding.path("fix").stringValue(null)));
+      }
+    }
+    return findings;
+  }
+
+  private static List<Finding> notChecked(
+      OperatorApi service, String severity, String message, String fix) {
+    return List.of(new Finding(service.label(), "connection", severity, message, fix));
+  }
+
+  private static long count(List<Finding> findings, String severity) {
+    return findings.stream().filter(finding -> finding.severity().equals(severity)).count();
+  }
+
+  private static void print(Finding finding) {
+    Style color =
+        switch (finding.severity()) {
+          case "OK" -> Style.fg_green;
+          case "WARNING" -> Style.fg_yellow;
+          default -> Style.fg_red;
+        };
+    Terminal.say(
+        "  %s  %s: %s",
+        Terminal.styled(color, "%-7s".formatted(finding.severity())),
+        finding.check(),
+        finding.message());
+    if (finding.fix() != null) {
+      Terminal.say("           Fix: %s", finding.fix());
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package id.kabar.operatorcli.deployment;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What the root command provides to its subcommands for selecting a deployment. */
+public interface GlobalOptions {
+
+  TargetOptions target();
+
+  /** The environment variables that are not blank. */
+  Map<String, String> environment();
+
+  /**
+   * The deployment on this machine.
+   *
+   * @param platform null for the only one that is running
+   * @throws NotRunning if it is not running
+   */
+  Deployment localDeployment(@Nullable Platform platform);
+}

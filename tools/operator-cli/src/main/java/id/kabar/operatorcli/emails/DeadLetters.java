@@ -1,0 +1,345 @@
+package id.kabar.operatorcli.emails;
+
+import static id.kabar.operatorcli.deployment.OperatorApi.NOTIFICATION_SERVICE;
+import static id.kabar.operatorcli.output.Table.sentence;
+import static id.kabar.operatorcli.output.Table.text;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.localstack.servers.Polling;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.DeploymentOption;
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.operatorcli.request.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+@Command(
+    name = "dead-letters",
+    synopsisSubcommandLabel = "[COMMAND]",
+    description = {
+      "Inspect, replay or discard emails that could not be sent.",
+      "Without a subcommand, counts the open dead letters by cause."
+    })
+public final class DeadLetters implements Callable<Integer> {
+
+  private static final String LETTERS = "/dead-letters";
+
+  @Mixin private DeploymentOption on = new DeploymentOption();
+
+  @Mixin private Filter filter = new Filter();
+
+  @Option(
+      names = "--await",
+      description = "Wait until at least this many are open.",
+      paramLabel = "N")
+  private int awaited;
+
+  @Option(
+      names = {"--timeout", "--patience"},
+      paramLabel = "SECONDS",
+      description = "Timeout for --await (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 120;
+
+  @Option(names = "--discard", description = "Discard the counted dead letters with this reason.")
+  private @Nullable String reason;
+
+  @Override
+  public Integer call() {
+    try (Deployment deployment = on.deployment()) {
+      ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
+      Polling.until(
+          Duration.ofSeconds(timeoutSeconds),
+          Duration.ofMillis(250),
+          () -> count(service, filter.cause) >= awaited);
+      Map<String, Long> causes = causes(service);
+      long letters = causes.values().stream().mapToLong(Long::longValue).sum();
+      Terminal.say(
+          "%s open dead letters: %s",
+          letters,
+          causes.entrySet().stream()
+              .map(each -> each.getValue() + " " + each.getKey())
+              .collect(joining(", ")));
+      if (letters < awaited) {
+        Terminal.error("Fewer than %s dead letters after %s s.", awaited, timeoutSeconds);
+        return 1;
+      }
+      if (reason != null) {
+        Terminal.say("%s discarded.", discard(service, reason));
+      }
+    }
+    return 0;
+  }
+
+  /** How many open letters there are of each cause that has any. */
+  private Map<String, Long> causes(ServiceClient service) {
+    Collection<String> causes =
+        filter.cause == null
+            ? service.get(LETTERS + "/causes").propertyNames()
+            : List.of(filter.cause);
+    Map<String, Long> counts = new TreeMap<>();
+    causes.forEach(cause -> counts.put(cause, count(service, cause)));
+    counts.values().removeIf(count -> count == 0);
+    return counts;
+  }
+
+  private long count(ServiceClient service, @Nullable String cause) {
+    ObjectNode request = request();
+    if (cause != null) {
+      request.put("cause", cause);
+    }
+    request.put("dryRun", true).put("limit", 1); // it counts all, and looks at one
+    return service.post(LETTERS + "/discard", request).required("matched").asLong();
+  }
+
+  /** Returns how many; a letter that is sent again meanwhile is left alone. */
+  private long discard(ServiceClient service, String reason) {
+    long discarded = 0;
+    JsonNode report;
+    do { // the service limits how many one request discards
+      report = service.post(LETTERS + "/discard", request().put("reason", reason));
+      discarded += report.required("discarded").asLong();
+    } while (report.required("notLookedAt").asLong() > 0);
+    return discarded;
+  }
+
+  private ObjectNode request() {
+    return JsonMapper.shared().valueToTree(filter);
+  }
+
+  /** Which letters are meant; what is left out does not restrict. */
+  static class Filter extends OperatorCall.Request {
+
+    @Option(names = "--cause", description = "Filter by cause, such as REJECTED.")
+    @Nullable String cause;
+
+    @Option(names = "--order", description = "Filter by order id.")
+    @Nullable String orderId;
+
+    @Option(
+        names = "--since",
+        description = "Failed at or after this time: " + PointInTime.EXAMPLES + ".")
+    @Nullable Instant since;
+
+    @Option(names = "--until", description = "Failed before this time.")
+    @Nullable Instant until;
+  }
+
+  static final class Reason extends OperatorCall.Request {
+    @Option(names = "--reason", description = "Reason for the audit log.")
+    @Nullable String reason;
+  }
+
+  /** A page of letters. */
+  static final class Page extends Filter {
+
+    enum State {
+      OPEN,
+      REPLAYED,
+      RESOLVED,
+      DISCARDED
+    }
+
+    @Option(names = "--state", description = "Filter by state: ${COMPLETION-CANDIDATES}.")
+    @Nullable State state;
+
+    @Option(names = "--limit", description = "Page size, up to 500 (default: ${DEFAULT-VALUE}).")
+    int limit = 50;
+
+    @Option(
+        names = "--after",
+        description = "Continue after this id, the `next` value of the previous page.")
+    @Nullable Long after;
+  }
+
+  /** Letters to do something with. Who does not say which ones has to say that it is all. */
+  static class Chosen extends Filter {
+
+    @Parameters(paramLabel = "ID", arity = "0..*", description = "Dead letter ids.")
+    @Nullable List<Long> ids;
+
+    @JsonIgnore
+    @Option(
+        names = "--all",
+        description = "Select all open dead letters; required without ids or a filter.")
+    boolean all;
+
+    @Option(names = "--limit", description = "Maximum number of dead letters, oldest first.")
+    @Nullable Integer limit;
+
+    @Option(names = "--dry-run", description = "Show what would happen and change nothing.")
+    boolean dryRun;
+
+    @Option(
+        names = "--reason",
+        description = "Reason for the audit log; required to discard or force.")
+    @Nullable String reason;
+
+    @JsonIgnore
+    @Option(names = "--require-match", description = "Exit with 1 if no open dead letter matched.")
+    boolean requireMatch;
+
+    /** Prints the last response, and returns the exit code for the service's first one. */
+    final int post(
+        OperatorCall call, String route, BiFunction<ServiceClient, JsonNode, JsonNode> followUp) {
+      try (Deployment deployment = call.deployment()) {
+        ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
+        JsonNode report = service.post(LETTERS + route, this);
+        call.answer(followUp.apply(service, report), Table::print);
+        if (requireMatch && report.required("matched").asLong() == 0) {
+          Terminal.error("No open dead letter matched.");
+          return 1;
+        }
+        return 0;
+      }
+    }
+
+    final void require() {
+      if (!all && Stream.of(ids, cause, orderId, since, until).allMatch(Objects::isNull)) {
+        throw new IllegalArgumentException(
+            "Select dead letters by id or with --cause, --order, --since, --until or --all.");
+      }
+    }
+  }
+
+  static final class Replay extends Chosen {
+
+    @Option(names = "--rate", description = "Maximum replays per second.")
+    @Nullable Integer perSecond;
+
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) // services before 0.3.0 reject the field
+    @Option(
+        names = "--force",
+        description = "Replay despite the replay limit, a bounce or the risk of a duplicate email.")
+    boolean force;
+  }
+
+  @Command(description = "List dead letters, newest first.")
+  void list(@Mixin OperatorCall call, @Mixin Page page) {
+    call.get(LETTERS + page.query());
+  }
+
+  @Command(description = "Count dead letters by cause and state.")
+  void counts(@Mixin OperatorCall call) {
+    call.get(LETTERS + "/causes");
+  }
+
+  @Command(description = "Show a dead letter with its attempts and audit log.")
+  void show(
+      @Mixin OperatorCall call,
+      @Parameters(paramLabel = "ID", description = "Dead letter id.") long id,
+      @Option(
+              names = "--full",
+              description = "Include the customer's address and the headers. This is audited.")
+          boolean full) {
+    call.get(LETTERS + "/" + id + (full ? "?full=true" : ""));
+  }
+
+  @Command(description = "List replay jobs, newest first, or show one.")
+  void jobs(
+      @Mixin OperatorCall call,
+      @Parameters(paramLabel = "JOB", arity = "0..1", description = "Replay job id.")
+          @Nullable Long job) {
+    call.get(LETTERS + "/jobs" + (job == null ? "" : "/" + job));
+  }
+
+  @Command(
+      description = {
+        "Retry open dead letters, oldest first.",
+        "Waits for the replay job. Interrupting the command does not cancel the job."
+      })
+  int replay(
+      @Mixin OperatorCall call,
+      @Mixin Replay replay,
+      @Option(
+              names = {"-d", "--detach"},
+              description = "Do not wait for the job to finish.")
+          boolean detach) {
+    replay.require();
+    if (replay.force && !replay.dryRun) {
+      if (replay.reason == null) {
+        throw new IllegalArgumentException(
+            "--force requires --reason. Add --dry-run to see what it would do.");
+      }
+      if (replay.ids != null && replay.ids.size() == 1) {
+        forceOne(call, replay.ids.getFirst(), replay.reason);
+        return 0;
+      }
+    }
+    return replay.post(
+        call,
+        "/replay",
+        (service, report) -> {
+          JsonNode job = report.path("job");
+          return job.isObject() && !detach ? awaitEnd(service, text(job, "id")) : report;
+        });
+  }
+
+  /**
+   * Unlike a job, this fails if the dead letter is missing or closed, and can hasten a replayed
+   * one.
+   */
+  private static void forceOne(OperatorCall call, long id, String reason) {
+    call.post(
+        LETTERS + "/%s/replay".formatted(id),
+        Map.of("force", true, "reason", reason),
+        letter ->
+            Terminal.say(
+                text(letter, "state").equals("OPEN")
+                    ? sentence(letter, "Dead letter {id} is still open: {detail}")
+                    : sentence(letter, "Dead letter {id} is queued for sending.")));
+  }
+
+  private static JsonNode awaitEnd(ServiceClient service, String id) {
+    String told = "";
+    while (true) {
+      JsonNode job = service.get(LETTERS + "/jobs/" + id);
+      if (!text(job, "state").equals("RUNNING")) {
+        return job;
+      }
+      String waits = text(job, "waitsFor");
+      if (waits.startsWith("the provider") && !waits.equals(told)) {
+        System.err.printf("Replay %s is waiting for %s.%n", id, waits); // stdout may be JSON
+      }
+      told = waits;
+      Polling.pause(Duration.ofMillis(300));
+    }
+  }
+
+  @Command(description = "Close dead letters permanently without sending their emails.")
+  int discard(@Mixin OperatorCall call, @Mixin Chosen chosen) {
+    if (chosen.reason == null && !chosen.dryRun) {
+      throw new IllegalArgumentException("Discarding dead letters requires --reason.");
+    }
+    chosen.require();
+    return chosen.post(call, "/discard", (_, report) -> report);
+  }
+
+  @Command(description = "Cancel a replay job; its remaining dead letters stay open.")
+  void cancel(
+      @Mixin OperatorCall call,
+      @Parameters(paramLabel = "JOB", description = "Replay job id.") long job,
+      @Mixin Reason reason) {
+    call.post(LETTERS + "/jobs/%s/cancel".formatted(job), reason);
+  }
+}

@@ -1,0 +1,154 @@
+package id.kabar.operatorcli.emails;
+
+import static id.kabar.operatorcli.output.Table.sentence;
+import static id.kabar.operatorcli.output.Table.text;
+
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.operatorcli.request.RequiredReason;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+@Command(
+    name = "notifications",
+    description = {
+      "Show, pause or resume the sending of emails.",
+      "Pause and force apply to all instances and survive restarts until you resume."
+    })
+public final class Notifications {
+
+  @Command(description = "Show whether emails are being sent, and why not.")
+  void status(@Mixin OperatorCall call) {
+    call.get("/provider", Notifications::print);
+  }
+
+  @Command(description = "Pause sending; emails stay queued indefinitely.")
+  void pause(@Mixin OperatorCall call, @Mixin RequiredReason reason) {
+    command(call, "pause", reason);
+  }
+
+  @Command(description = "End a pause or force and return to automatic control.")
+  void resume(@Mixin OperatorCall call, @Mixin RequiredReason reason) {
+    command(call, "resume", reason);
+  }
+
+  @Command(description = "Send despite the circuit breaker and the provider's Retry-After.")
+  void force(@Mixin OperatorCall call, @Mixin RequiredReason reason) {
+    command(call, "force", reason);
+  }
+
+  @Command(description = "List the waiting emails, oldest first.")
+  void waiting(
+      @Mixin OperatorCall call,
+      @Option(
+              names = "--limit",
+              defaultValue = "100",
+              paramLabel = "N",
+              description = "Maximum number of emails to list.")
+          int limit) {
+    call.get(
+        "/waiting-emails?limit=" + limit,
+        response -> {
+          if (response.path("emails").isEmpty()) {
+            Terminal.say("No emails are waiting.");
+          } else {
+            Table.print(response.path("emails"));
+          }
+        });
+  }
+
+  @Command(description = "Discard a waiting email so that it is never sent.")
+  void discard(
+      @Mixin OperatorCall call,
+      @Parameters(
+              paramLabel = "EVENT_ID",
+              description = "Event id, as listed by 'notifications waiting'.")
+          UUID event,
+      @Mixin RequiredReason reason) {
+    call.post(
+        "/waiting-emails/" + event + "/discard",
+        reason,
+        _ -> Terminal.say("Discarded the email of event %s.", event));
+  }
+
+  private static void command(OperatorCall call, String command, RequiredReason reason) {
+    call.post("/provider/" + command, reason, Notifications::print);
+  }
+
+  static void print(JsonNode provider) {
+    Terminal.say("%s", state(provider));
+    if (provider.path("lastFailure").isString()
+        && !state(provider).contains(text(provider, "lastFailure"))) {
+      Terminal.say("Last failure: %s", text(provider, "lastFailure"));
+    }
+    if (provider.at("/fallback/lastFailure").isString()) {
+      Terminal.say(
+          "Last failure of the fallback provider: %s", text(provider, "fallback/lastFailure"));
+    }
+    if (provider.path("waiting").asLong() > 0) {
+      Terminal.say(
+          "Waiting emails: %s; the oldest is %s s overdue.",
+          provider.path("waiting").asLong(), provider.path("oldestMillis").asLong() / 1_000);
+    }
+    JsonNode orders = provider.path("orders");
+    if (!orders.isEmpty()) {
+      Table.of(orders).print();
+    }
+  }
+
+  /** Whether emails are sent, as a sentence. */
+  public static String state(JsonNode provider) {
+    if (provider.path("verifyingLedger").asBoolean(false)
+        && !text(provider, "manual").equals("PAUSED")) {
+      return "Sending is suspended until the ledger is verified, which requires Kafka.";
+    }
+    boolean active = text(provider, "gate").equals("OPEN");
+    String words =
+        switch (text(provider, "manual")) {
+          case "PAUSED" -> "Sending is paused by {manualBy}: {manualReason}";
+          case "FORCED" ->
+              active
+                  ? "Sending is forced by {manualBy}: {manualReason}"
+                  : "Sending is forced by {manualBy}, and is backing off after: {lastFailure}";
+          default -> active ? active(provider) : whyTheyWait(provider);
+        };
+    return sentence(provider, words);
+  }
+
+  private static String active(JsonNode provider) {
+    return provider.path("orderServiceFailure").isString()
+        ? "The provider is available, but reconciliation and emails that need a customer lookup are blocked: {orderServiceFailure}"
+        : "Sending is active.";
+  }
+
+  private static String whyTheyWait(JsonNode provider) {
+    if (provider.path("givingUp").asBoolean(false)) {
+      return "The provider has been unavailable since {since}, longer than notification.outage.dead-letter-after. Waiting emails become dead letters and are sent automatically when it recovers.";
+    }
+    String reason =
+        switch (text(provider, "reason")) {
+          case "REFUSED" -> "{refusal}. Sending resumes automatically once this is fixed.";
+          case "THROTTLED" ->
+              "the provider's %s; the next call is in %s s."
+                  .formatted(
+                      provider.path("quota").asBoolean(false)
+                          ? "quota is spent"
+                          : "rate quota is exceeded",
+                      Math.round(provider.path("throttledMillis").asLong() / 1_000.0));
+          default ->
+              text(provider, "gate").equals("PROBE")
+                  ? "probing the provider with one email."
+                  : "the provider is unavailable.";
+        };
+    if (provider.at("/fallback/active").asBoolean(false)) {
+      return "Emails go through {fallback/name}. Sending through {provider} is suspended since {since}: "
+          + reason;
+    }
+    return "Sending is suspended since {since}: " + reason;
+  }
+}

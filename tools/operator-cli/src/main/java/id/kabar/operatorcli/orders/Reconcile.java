@@ -1,0 +1,134 @@
+package id.kabar.operatorcli.orders;
+
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.operatorcli.request.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+@Command(
+    name = "reconcile",
+    description = {
+      "Show whether every event that should cause an email is accounted for.",
+      "Exits with 1 if an event is or may be missing, or reconciliation is not running."
+    })
+public final class Reconcile implements Callable<Integer> {
+
+  @Mixin private OperatorCall call = new OperatorCall();
+  @Mixin private Period period = new Period();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "Wait up to this long for a new run that finds no unread or missing event.")
+  private int waitSeconds;
+
+  private boolean balanced;
+
+  /** The events to count, by the time at which they occurred. */
+  static final class Period extends OperatorCall.Request {
+
+    @Option(
+        names = {"--from", "--since"},
+        paramLabel = "TIME",
+        description = "Start of the period: " + PointInTime.EXAMPLES + ".")
+    @Nullable Instant from;
+
+    @Option(
+        names = {"--to", "--before"},
+        paramLabel = "TIME",
+        description = "End of the period, exclusive.")
+    @Nullable Instant to;
+  }
+
+  @Override
+  public Integer call() {
+    if (waitSeconds < 0) {
+      throw new IllegalArgumentException("--wait must not be negative.");
+    }
+    call.ask("/reconciliation", this::fetch, this::print);
+    return balanced ? 0 : 1;
+  }
+
+  private JsonNode fetch(ServiceClient service) {
+    var watch = new ReconciliationWatch(service, period.query());
+    boolean caughtUp = waitSeconds == 0 || watch.awaitCaughtUp(Duration.ofSeconds(waitSeconds));
+    JsonNode report = watch.report();
+    balanced = caughtUp && ReconciliationWatch.isBalanced(report) && !report.hasNonNull("gap");
+    return report;
+  }
+
+  private void print(JsonNode report) {
+    JsonNode balance = report.required("balance");
+    Terminal.title(
+        "Events from %s to %s",
+        balance.path("from").stringValue("the oldest retained"),
+        balance.path("to").stringValue("the last run"));
+    Terminal.say("%9s  expected", balance.path("expected"));
+    Terminal.say("%9s  sent", balance.path("sent"));
+    Terminal.say(
+        "%9s  waiting (%s in the outbox, %s unread in Kafka, %s queued)",
+        balance.path("waiting"),
+        balance.path("unpublished"),
+        balance.path("unread"),
+        balance.path("queued"));
+    Terminal.say("%9s  dead letters", balance.path("deadLetters"));
+    Terminal.say(
+        "%9s  deliberately not sent (%s discarded, %s erased)",
+        balance.path("notSent"), balance.path("discarded"), balance.path("erased"));
+    Terminal.say(
+        "%9s  missing (%s were missing and have been recovered)",
+        balance.path("missing"), balance.path("recovered"));
+    JsonNode rejected = report.path("rejectedReports");
+    Terminal.say(
+        "%9s  rejected reports, which never became events (`kabar rejected`)",
+        rejected.path("open").asString("unknown"));
+    Terminal.say(
+        "Reconciled since %s; last run: %s",
+        report.path("coveredFrom").asString(), report.path("lastRunAt").stringValue("none"));
+    for (JsonNode event : report.path("missingEvents")) {
+      Terminal.caution(
+          "Missing: event %s of order %s",
+          event.path("eventId").asString(), event.path("orderId").asString());
+    }
+    report
+        .at("/ledger/lastRewindAt")
+        .stringValueOpt()
+        .ifPresent(
+            at ->
+                Terminal.caution(
+                    "The notifications database was restored to an earlier state (detected at %s).%s",
+                    at,
+                    balance.path("deadLetters").asLong() > 0
+                        ? " Review the OUTCOME_UNKNOWN dead letters."
+                        : ""));
+    RejectedReports.print(rejected, 10);
+    if (!report.at("/ledger/verified").asBoolean()) {
+      Terminal.caution("Sending is suspended until the ledger is verified, which requires Kafka.");
+    }
+    if (report.hasNonNull("gap")) {
+      Terminal.error(
+          "Events from %s to %s expired before they were reconciled, so emails of that period may be missing. Compare its orders with the provider's log, and check later events with --from.",
+          report.at("/gap/from").asString(), report.at("/gap/to").asString());
+    }
+    if (balanced && rejected.path("open").asInt(0) > 0) {
+      Terminal.caution(
+          "No event is missing, but the customers of the rejected reports got no email.");
+    } else if (balanced) {
+      Terminal.good("No event is missing.");
+    } else if (!report.hasNonNull("gap") || !ReconciliationWatch.isBalanced(report)) {
+      Terminal.error(
+          "%s",
+          report
+              .path("problem")
+              .stringValue("Reconciliation has not caught up yet; retry with --wait 120."));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package id.kabar.operatorcli.outbox;
+
+import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.operatorcli.request.PointInTime;
+import id.kabar.operatorcli.request.RequiredReason;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "outbox", description = "Inspect, pause, retry or replay events in the outbox.")
+public final class Outbox {
+
+  /** Which events are meant. */
+  static class Events extends OperatorCall.Request {
+    @Option(names = "--id", description = "Filter by event id.")
+    @Nullable UUID id;
+
+    @Option(names = "--type", description = "Filter by event type, such as OrderPaid.")
+    @Nullable String eventType;
+
+    @Option(
+        names = {"--order", "--aggregate"},
+        description = "Filter by order (aggregate) id.")
+    @Nullable String aggregateId;
+  }
+
+  /** Which parked events are meant. */
+  static class Parked extends Events {
+    @Option(names = "--error", description = "Filter by text in the error message.")
+    @Nullable String error;
+  }
+
+  /** What is done to parked events. */
+  static class Retry extends Parked {
+    @Option(names = "--all", description = "Select all parked events.")
+    boolean all;
+
+    @Option(names = "--dry-run", description = "Count the matching events and change nothing.")
+    boolean dryRun;
+  }
+
+  static final class Discard extends Retry {
+    @Option(names = "--reason", description = "Reason for the audit log.")
+    @Nullable String reason;
+  }
+
+  /** Which published events are sent again. */
+  static final class Replay extends Events {
+    @Option(
+        names = {"--since", "--from"},
+        paramLabel = "TIME",
+        description = "Published at or after this time: " + PointInTime.EXAMPLES + ".")
+    @Nullable Instant publishedFrom;
+
+    @Option(
+        names = {"--until", "--before"},
+        paramLabel = "TIME",
+        description = "Published before this time.")
+    @Nullable Instant publishedBefore;
+
+    @Option(
+        names = "--first-id",
+        description = "The first id of a range. Ids do not sort by time; use --from for a period.")
+    @Nullable UUID firstId;
+
+    @Option(names = "--last-id", description = "The last id of a range.")
+    @Nullable UUID lastId;
+
+    @Option(names = "--all", description = "Select all archived events that have a payload.")
+    boolean all;
+
+    @Option(
+        names = {"--rate", "--per-second"},
+        description = "Maximum events per second (default: 100).")
+    @Nullable Integer perSecond;
+
+    @Option(names = "--dry-run", description = "Count the matching events and change nothing.")
+    boolean dryRun;
+
+    @Option(names = "--reason", description = "Reason for the audit log.")
+    @Nullable String reason;
+  }
+
+  @Command(description = "Show the backlog, the relays and whether publishing is paused.")
+  void status(@Mixin OperatorCall call) {
+    call.get("/outbox");
+  }
+
+  @Command(description = "List events that could not be published, with their errors.")
+  void parked(@Mixin OperatorCall call, @Mixin Parked parked) {
+    call.get("/outbox/parked" + parked.query());
+  }
+
+  @Command(description = "Retry parked events with a new set of attempts.")
+  void retry(@Mixin OperatorCall call, @Mixin Retry order) {
+    call.post("/outbox/parked/retry", order);
+  }
+
+  @Command(description = "Discard parked events and unblock their orders' later events.")
+  void discard(@Mixin OperatorCall call, @Mixin Discard order) {
+    call.post("/outbox/parked/discard", order);
+  }
+
+  @Command(
+      description = {
+        "Publish archived events again with their original ids.",
+        "Consumers that deduplicate by event id, such as notification-service, skip the events they already have."
+      })
+  void replay(@Mixin OperatorCall call, @Mixin Replay order) {
+    call.post("/outbox/replays", order);
+  }
+
+  @Command(description = "List recent replays and their progress.")
+  void replays(@Mixin OperatorCall call) {
+    call.get("/outbox/replays");
+  }
+
+  @Command(description = "Cancel the rest of a replay.")
+  void cancel(
+      @Mixin OperatorCall call,
+      @Parameters(paramLabel = "REPLAY", description = "Replay id, as listed by `replays`.")
+          long replay) {
+    call.post("/outbox/replays/%s/cancel".formatted(replay), Map.of());
+  }
+
+  @Command(
+      description = {
+        "Pause all relays.",
+        "Returns when no batch is in flight. The pause survives restarts."
+      })
+  void pause(@Mixin OperatorCall call, @Mixin RequiredReason reason) {
+    call.post("/outbox/pause", reason);
+  }
+
+  @Command(description = "Resume publishing.")
+  void resume(@Mixin OperatorCall call) {
+    call.post("/outbox/resume", Map.of());
+  }
+}

@@ -1,0 +1,127 @@
+package id.kabar.operatorcli.output;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Rows under headings. A column is as wide as its widest value; numbers stand to the right. */
+public final class Table {
+
+  private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
+  private static final Pattern NUMBER = Pattern.compile("-|[-+]?\\d[\\d.,:]*( [a-zA-Z]+)?");
+
+  /** In UTC; a table has room for its seconds. */
+  private static final Pattern TIME =
+      Pattern.compile("^(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)\\S*Z$");
+
+  private final List<List<String>> rows = new ArrayList<>();
+
+  public Table(String... headings) {
+    rows.add(List.of(headings));
+  }
+
+  public Table row(@Nullable Object... values) {
+    rows.add(Arrays.stream(values).map(value -> Objects.toString(value, "-")).toList());
+    return this;
+  }
+
+  /** A row for each of these objects, with a column for each field that any of them has. */
+  public static Table of(JsonNode objects) {
+    Set<String> fields = new LinkedHashSet<>();
+    for (JsonNode object : objects) {
+      object.properties().stream()
+          .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
+          .forEach(field -> fields.add(field.getKey()));
+    }
+    Table table =
+        new Table(
+            fields.stream()
+                .map(field -> field.replaceAll("([A-Z])", " $1").toUpperCase(Locale.ROOT))
+                .toArray(String[]::new));
+    for (JsonNode object : objects) {
+      table.row(
+          fields.stream()
+              .map(field -> TIME.matcher(text(object, field)).replaceFirst("$1 $2"))
+              .toArray());
+    }
+    return table;
+  }
+
+  public void print() {
+    List<String> lines = lines();
+    Terminal.title(lines.getFirst());
+    lines.stream().skip(1).forEach(Terminal::say);
+    if (lines.size() == 1) {
+      Terminal.say("(none)");
+    }
+  }
+
+  List<String> lines() {
+    StringBuilder[] lines =
+        rows.stream().map(_ -> new StringBuilder()).toArray(StringBuilder[]::new);
+    for (int column = 0; column < rows.getFirst().size(); column++) {
+      int at = column;
+      List<String> values = rows.stream().map(row -> row.get(at)).toList();
+      int width = values.stream().mapToInt(Table::width).max().orElse(0);
+      boolean numbers = values.stream().skip(1).allMatch(value -> NUMBER.matcher(value).matches());
+      for (int row = 0; row < lines.length; row++) {
+        String gap = " ".repeat(width - width(values.get(row)));
+        lines[row]
+            .append(column == 0 ? "" : "  ")
+            .append(numbers ? gap + values.get(row) : values.get(row) + gap);
+      }
+    }
+    return Arrays.stream(lines).map(line -> line.toString().stripTrailing()).toList();
+  }
+
+  private static int width(String value) {
+    return COLOUR.matcher(value).replaceAll("").length();
+  }
+
+  private static final Pattern FIELD = Pattern.compile("\\{([\\w/]+)}");
+
+  /** A line for each field that has a value, and a table for each list. */
+  public static void print(JsonNode answer) {
+    if (answer.isArray()) {
+      Table.of(answer).print();
+    } else {
+      print("", answer);
+    }
+  }
+
+  private static void print(String within, JsonNode answer) {
+    for (var field : answer.properties()) {
+      String name = within + field.getKey();
+      JsonNode value = field.getValue();
+      if (value.isObject()) {
+        print(name + ".", value);
+      } else if (value.path(0).isObject()) {
+        Terminal.title("%n%s", name);
+        Table.of(value).print();
+      } else if (!value.isNull() && (value.isValueNode() || value.isEmpty())) {
+        Terminal.say("%-26s %s", name, value.isValueNode() ? value.asString() : "(none)");
+      }
+    }
+  }
+
+  /** A field of an answer; {@code request/by} is a field of a field. */
+  public static String text(JsonNode answer, String field) {
+    JsonNode value = answer.at("/" + field);
+    return value.isMissingNode() || value.isNull() ? "-" : value.asString();
+  }
+
+  /** Words about an answer, in which {@code {letters}} stands for a field of it. */
+  public static String sentence(JsonNode answer, String words) {
+    return FIELD
+        .matcher(words)
+        .replaceAll(field -> Matcher.quoteReplacement(text(answer, field.group(1))));
+  }
+}

@@ -1,0 +1,53 @@
+package id.kabar.operatorcli.output;
+
+import java.io.PrintStream;
+import java.util.Formatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Ansi.Style;
+
+/** Prints for people: colours on a terminal, plain text elsewhere. */
+public final class Terminal {
+
+  /** How messages call the command; in a release it is called otherwise. */
+  private static final String COMMAND = "./kabar";
+
+  private Terminal() {}
+
+  /** A line; like all that follow it is a format if there are values for it. */
+  public static void say(String format, @Nullable Object... values) {
+    print(System.out, format, values);
+  }
+
+  public static void good(String format, @Nullable Object... values) {
+    boolean utf = System.out.charset().newEncoder().canEncode('✓'); // not in the C locale
+    print(System.out, styled(Style.fg_green, utf ? "✓" : "+") + " " + format, values);
+  }
+
+  /** Something to know, and no failure. */
+  public static void caution(String format, @Nullable Object... values) {
+    print(System.out, styled(Style.fg_yellow, "!") + " " + format, values);
+  }
+
+  public static void title(String format, @Nullable Object... values) {
+    print(System.out, styled(Style.bold, format), values);
+  }
+
+  public static void error(String format, @Nullable Object... values) {
+    print(System.err, styled(Style.fg_red, "kabar:") + " " + format, values);
+  }
+
+  /** The text in a style where there is a terminal that wants it; NO_COLOR is respected. */
+  public static String styled(Style style, String text) {
+    return Ansi.AUTO.enabled() ? style.on() + text + style.off() : text;
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // its annotation is in no library we have
+  private static void print(PrintStream stream, String format, @Nullable Object... values) {
+    String text =
+        values.length == 0 ? format : new Formatter(Locale.ROOT).format(format, values).toString();
+    stream.println(text.replace(COMMAND, System.getProperty("kabar.command", COMMAND)));
+    stream.flush();
+  }
+}

@@ -1,0 +1,77 @@
+package id.kabar.operatorcli.request;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.DeploymentOption;
+import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import java.net.URLEncoder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A request to an operator API, whose response is printed as text or as JSON. */
+public final class OperatorCall extends DeploymentOption {
+
+  @Option(names = "--json", description = "Print the service's JSON response.")
+  private boolean json;
+
+  public void get(String path) {
+    get(path, Table::print);
+  }
+
+  public void get(String path, Consumer<JsonNode> forPeople) {
+    ask(path, service -> service.get(path), forPeople);
+  }
+
+  public void post(String path, Object request) {
+    post(path, request, Table::print);
+  }
+
+  public void post(String path, Object request, Consumer<JsonNode> forPeople) {
+    ask(path, service -> service.post(path, request), forPeople);
+  }
+
+  /** Any calls of the service that has this path: a relay, or notification-service. */
+  public void ask(
+      String path, Function<ServiceClient, JsonNode> calls, Consumer<JsonNode> forPeople) {
+    try (Deployment deployment = deployment()) {
+      OperatorApi service =
+          path.startsWith("/outbox") ? OperatorApi.OUTBOX_RELAY : OperatorApi.NOTIFICATION_SERVICE;
+      answer(calls.apply(deployment.operator(service)), forPeople);
+    }
+  }
+
+  public void answer(JsonNode answer, Consumer<JsonNode> forPeople) {
+    if (json) {
+      Terminal.say(answer.toPrettyString());
+    } else {
+      forPeople.accept(answer);
+    }
+  }
+
+  /** Options that are what a service is asked: its fields have their names. */
+  @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public abstract static class Request {
+
+    /** The same as the end of an address. */
+    public final String query() {
+      return JsonMapper.shared().<JsonNode>valueToTree(this).properties().stream()
+          .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+          .collect(joining("&", "?", ""));
+    }
+
+    private static String encoded(JsonNode value) {
+      return URLEncoder.encode(value.asString(), UTF_8);
+    }
+  }
+}

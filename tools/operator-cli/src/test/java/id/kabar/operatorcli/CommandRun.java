@@ -1,0 +1,50 @@
+package id.kabar.operatorcli;
+
+import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.NotRunning;
+import id.kabar.operatorcli.deployment.Platform;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One operator command, run in this JVM, and its output. */
+public record CommandRun(int code, String output, String errors) {
+
+  /** Runs a command on a machine without a local deployment. */
+  public static CommandRun kabar(Map<String, String> environment, String... words) {
+    return kabar(environment, null, words);
+  }
+
+  static CommandRun kabar(
+      Map<String, String> environment, @Nullable Deployment local, String[] words) {
+    var cli =
+        new OperatorCli(environment) {
+          @Override
+          public Deployment localDeployment(@Nullable Platform platform) {
+            return Optional.ofNullable(local).orElseThrow(() -> new NotRunning("Not running."));
+          }
+        };
+    return of(() -> cli.commandLine().execute(words));
+  }
+
+  private static CommandRun of(IntSupplier command) {
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    try {
+      System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+      System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
+      int code = command.getAsInt();
+      return new CommandRun(
+          code, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package id.kabar.operatorcli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import id.kabar.localstack.servers.ServiceClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+
+/** A deployment whose services are one HTTP server in this JVM, which records their requests. */
+public final class FakeDeployment implements AutoCloseable {
+
+  private final HttpServer server;
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+
+  /** Returns the same response to every request. */
+  public FakeDeployment(String response) throws IOException {
+    this(_ -> response);
+  }
+
+  /** Returns the response that the function gives for a request such as {@code GET /provider}. */
+  public FakeDeployment(UnaryOperator<String> responses) throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", exchange -> respond(exchange, responses));
+    server.start();
+  }
+
+  public CommandRun kabar(String... words) {
+    URI url = URI.create("http://localhost:" + server.getAddress().getPort());
+    return CommandRun.kabar(Map.of(), _ -> ServiceClient.of(url), words);
+  }
+
+  public List<String> requests() {
+    return requests;
+  }
+
+  private void respond(HttpExchange exchange, UnaryOperator<String> responses) throws IOException {
+    try (exchange) {
+      String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      String request =
+          "%s %s %s".formatted(exchange.getRequestMethod(), exchange.getRequestURI(), body).strip();
+      requests.add(request);
+      byte[] bytes = responses.apply(request).getBytes(UTF_8);
+      exchange.sendResponseHeaders(200, bytes.length);
+      exchange.getResponseBody().write(bytes);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

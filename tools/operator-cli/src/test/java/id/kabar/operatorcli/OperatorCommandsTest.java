@@ -1,0 +1,203 @@
+package id.kabar.operatorcli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** What operators type is what services are asked, and their answers are told to people. */
+@ResourceLock(Resources.SYSTEM_OUT)
+class OperatorCommandsTest {
+
+  private static final String ID = "019b2f04-7d3c-7b1e-9c55-3f0d6a2e8b11";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          notifications status                   | GET /provider
+          notifications pause --reason=moving    | POST /provider/pause {"reason":"moving"}
+          notifications resume --reason=moved    | POST /provider/resume {"reason":"moved"}
+          notifications force --reason=moved     | POST /provider/force {"reason":"moved"}
+          order ID                               | GET /orders/ID
+          order ID --full                        | GET /orders/ID?full=true
+          order ani@example.com                  | GET /orders?customer=ani%40example.com
+          order ID --resend --reason=mistyped --to=ani@neu.example | POST /orders/ID/emails {"reason":"mistyped","to":"ani@neu.example"}
+          dead-letters list --state=open --order=o-1     | GET /dead-letters?limit=50&orderId=o-1&state=OPEN
+          dead-letters replay 7 9 --dry-run --rate=5     | POST /dead-letters/replay {"dryRun":true,"ids":[7,9],"perSecond":5}
+          dead-letters replay 7 --force --dry-run        | POST /dead-letters/replay {"dryRun":true,"force":true,"ids":[7]}
+          dead-letters replay --all --force --reason=moved | POST /dead-letters/replay {"dryRun":false,"force":true,"reason":"moved"}
+          dead-letters cancel 3                  | POST /dead-letters/jobs/3/cancel {}
+          outbox pause --reason=moving           | POST /outbox/pause {"reason":"moving"}
+          outbox retry --type=OrderPaid --all    | POST /outbox/parked/retry {"all":true,"dryRun":false,"eventType":"OrderPaid"}
+          """)
+  void whatIsTypedIsWhatAServiceIsAsked(String words, String request) throws IOException {
+    try (var deployment = new FakeDeployment("{}")) {
+      assertThat(deployment.kabar(words.replace("ID", ID).split(" +", -1)).code()).isZero();
+
+      assertThat(deployment.requests()).containsExactly(request.replace("ID", ID));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "notifications pause, --reason",
+    "notifications resume, --reason",
+    "notifications force, --reason",
+    "order ID --resend, --reason",
+    "order ID --to ani@neu.example, --resend",
+    "dead-letters replay, Select dead letters",
+    "dead-letters replay --force --reason moved, Select dead letters",
+    "dead-letters replay --all --force, --reason",
+    "dead-letters discard --all, --reason"
+  })
+  void whatSaysTooLittleIsRefusedBeforeAServiceHearsOfIt(String words, String missing)
+      throws IOException {
+    try (var deployment = new FakeDeployment("{}")) {
+      CommandRun run = deployment.kabar(words.split(" ", -1));
+
+      assertThat(run.code()).isEqualTo(CommandLine.ExitCode.USAGE);
+      assertThat(run.errors()).contains(missing);
+      assertThat(deployment.requests()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {"gate":"OPEN","manual":"AUTOMATIC"} | Sending is active.
+          {"gate":"OPEN","manual":"FORCED","verifyingLedger":true} | Sending is suspended until the ledger is verified, which requires Kafka.
+          {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they move"} | Sending is paused by dewi: they move
+          {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | Sending is forced by dewi: it works
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: the provider is unavailable.
+          {"gate":"PROBE","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: probing the provider with one email.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"THROTTLED","since":"2026-11-30T12:00:00Z","throttledMillis":4100} | Sending is suspended since 2026-11-30T12:00:00Z: the provider's rate quota is exceeded; the next call is in 4 s.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","givingUp":true,"since":"2026-11-30T12:00:00Z"} | The provider has been unavailable since 2026-11-30T12:00:00Z, longer than notification.outage.dead-letter-after. Waiting emails become dead letters and are sent automatically when it recovers.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Sending is suspended since 2026-11-30T12:00:00Z: credentials refused with 401; check email.http.credentials. Sending resumes automatically once this is fixed.
+          {"gate":"OPEN","waiting":3,"oldestMillis":4200} | Sending is active. / Waiting emails: 3; the oldest is 4 s overdue.
+          """)
+  void whetherEmailsAreSentIsASentence(String provider, String told) throws IOException {
+    assertThat(told(provider, "notifications", "status").strip().replace("\n", " / "))
+        .isEqualTo(told);
+  }
+
+  @Test
+  void listsAreTables() throws IOException {
+    String letters =
+        """
+        {"letters":[{"id":7,"orderId":"o-1","cause":"REJECTED","eventId":null,"attempts":6,
+          "lastFailedAt":"2026-11-30T12:00:00.5Z","origin":{"topic":"order.paid"}}],"next":7}
+        """;
+    String table = told(letters, "dead-letters", "list");
+
+    assertThat(table.lines().map(line -> line.strip().replaceAll(" {2,}", "|")))
+        .contains(
+            "ID|ORDER ID|CAUSE|ATTEMPTS|LAST FAILED AT", "7|o-1|REJECTED|6|2026-11-30 12:00:00");
+    assertThat(table).containsPattern("next +7");
+  }
+
+  @Test
+  void aDryRunSaysWhatWouldBeRefusedAndWhy() throws IOException {
+    String answer =
+        """
+        {"dryRun":true,"matched":3,"refusals":{"TOO_MANY_REPLAYS":1},"job":null,
+          "refused":[{"id":9,"reason":"TOO_MANY_REPLAYS","explanation":"It came back."}]}
+        """;
+    assertThat(told(answer, "dead-letters", "replay", "7", "9", "--dry-run"))
+        .containsPattern("dryRun +true\nmatched +3\nrefusals.TOO_MANY_REPLAYS +1\n")
+        .contains("9  TOO_MANY_REPLAYS  It came back.");
+  }
+
+  @Test
+  void openLettersAreCountedAndDiscardedByTheServiceHoweverMany() throws IOException {
+    Iterator<String> answers =
+        Stream.of(
+                "{'matched':12001}",
+                "{'BOUNCED':{'RESOLVED':4},'POISON':{'OPEN':1},'REJECTED':{'OPEN':12000}}",
+                "{'matched':0}",
+                "{'matched':1}",
+                "{'matched':12000}",
+                "{'discarded':9999,'notLookedAt':2001}", // one was sent again meanwhile
+                "{'discarded':2001,'notLookedAt':0}")
+            .map(answer -> answer.replace('\'', '"'))
+            .iterator();
+    try (var deployment = new FakeDeployment(_ -> answers.next())) {
+      CommandRun run =
+          deployment.kabar("dead-letters", "--await=3", "--order=o-1", "--discard=test");
+
+      assertThat(run.output())
+          .contains("12001 open dead letters: 1 POISON, 12000 REJECTED", "12000 discarded.");
+      assertThat(run.code()).isZero();
+      String discard = "POST /dead-letters/discard ";
+      assertThat(deployment.requests())
+          .containsExactly(
+              discard + "{\"orderId\":\"o-1\",\"dryRun\":true,\"limit\":1}",
+              "GET /dead-letters/causes",
+              discard + "{\"orderId\":\"o-1\",\"cause\":\"BOUNCED\",\"dryRun\":true,\"limit\":1}",
+              discard + "{\"orderId\":\"o-1\",\"cause\":\"POISON\",\"dryRun\":true,\"limit\":1}",
+              discard + "{\"orderId\":\"o-1\",\"cause\":\"REJECTED\",\"dryRun\":true,\"limit\":1}",
+              discard + "{\"orderId\":\"o-1\",\"reason\":\"test\"}",
+              discard + "{\"orderId\":\"o-1\",\"reason\":\"test\"}");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REPLAYED, Dead letter 7 is queued for sending.",
+    "OPEN, Dead letter 7 is still open: no JSON"
+  })
+  void replayByForceTellsWhatBecameOfTheLetter(String state, String told) throws IOException {
+    String letter = "{\"id\":7,\"state\":\"%s\",\"detail\":\"no JSON\"}".formatted(state);
+
+    assertThat(told(letter, "dead-letters", "replay", "7", "--force", "--reason=mended").strip())
+        .isEqualTo(told);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replay --all --require-match, 0, 1",
+    "replay --all --require-match --dry-run, 2, 0",
+    "replay --all, 0, 0",
+    "discard 7 --reason=test --require-match --json, 0, 1",
+    "discard 7 --reason=test --require-match, 1, 0",
+    "discard 7 --reason=test, 0, 0"
+  })
+  void failsForNoMatchOnlyOnRequest(String words, int matched, int code) throws IOException {
+    try (var deployment = new FakeDeployment("{\"matched\":" + matched + "}")) {
+      CommandRun run = deployment.kabar(("dead-letters " + words).split(" ", -1));
+
+      assertThat(run.code()).isEqualTo(code);
+      assertThat(run.output()).contains("matched");
+      assertThat(deployment.requests()).singleElement().asString().doesNotContain("requireMatch");
+    }
+  }
+
+  @Test
+  void theWayOfAnEmailIsAListWithWhatItWaitsFor() throws IOException {
+    String answer =
+        """
+        {"orderId":"o","customer":"a***@example.com","steps":[{"at":"2026-12-20T05:27:51.7Z","text":"ordered"}],
+         "waits":[{"why":"its payment","until":null}],"note":null}
+        """;
+    assertThat(told(answer, "order", ID))
+        .contains("Order o of a***@example.com", ":27:51  ordered", "Waiting for its payment");
+  }
+
+  private String told(String answer, String... words) throws IOException {
+    try (var deployment = new FakeDeployment(answer)) {
+      return deployment.kabar(words).output();
+    }
+  }
+}

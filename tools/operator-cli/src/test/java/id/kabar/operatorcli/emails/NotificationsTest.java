@@ -1,0 +1,83 @@
+package id.kabar.operatorcli.emails;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import id.kabar.operatorcli.CommandRun;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+
+@ResourceLock(Resources.SYSTEM_OUT)
+class NotificationsTest {
+
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+
+  @Test
+  void listsAndDiscardsAWaitingEmail() throws IOException {
+    String event = UUID.randomUUID().toString();
+
+    assertThat(run("waiting", "{'emails':[]}")).contains("No emails are waiting");
+    assertThat(
+            run(
+                "waiting --limit 5",
+                "{'emails':[{'eventId':'" + event + "','lastFailure':'100% used'}]}"))
+        .contains(event, "100% used");
+    assertThat(run("discard " + event + " --reason test", "{}")).contains("Discarded");
+
+    assertThat(requests)
+        .containsExactly(
+            "/waiting-emails?limit=100 ",
+            "/waiting-emails?limit=5 ",
+            "/waiting-emails/" + event + "/discard {\"reason\":\"test\"}");
+  }
+
+  @Test
+  void statusNamesTheQuotaTheReplyAndTheFallback() throws IOException {
+    String status =
+        """
+        {'gate':'SHUT','manual':'AUTOMATIC','reason':'THROTTLED','quota':true,'throttledMillis':9000,'waiting':0,
+         'provider':'smtp','lastFailure':'SMTP 550 5.4.5 100% used','fallback':{'name':'ses','active':true}}
+        """;
+    assertThat(run("status", status))
+        .contains("go through ses", "quota is spent", "550 5.4.5 100% used");
+  }
+
+  private String run(String command, String response) throws IOException {
+    HttpServer service =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    service.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            requests.add(
+                exchange.getRequestURI()
+                    + " "
+                    + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(response.replace('\'', '"').getBytes(UTF_8));
+          }
+        });
+    service.start();
+    try {
+      String line =
+          "notifications "
+              + command
+              + " --notifications-url http://localhost:"
+              + service.getAddress().getPort();
+      CommandRun run = CommandRun.kabar(Map.of("KABAR_PASSWORD", "secret"), line.split(" ", -1));
+      assertThat(run.code()).as("%s", run.errors()).isZero();
+      return run.output();
+    } finally {
+      service.stop(0);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package id.kabar.operatorcli.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.operatorcli.CommandRun;
+import id.kabar.operatorcli.FakeDeployment;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+
+@ResourceLock(Resources.SYSTEM_OUT)
+class OrderCommandTest {
+
+  private static final String REFUND = "019b2f04-7d3c-7b1e-9c55-3f0d6a2e8b11";
+
+  /** Serves as both the search result and the history. */
+  private static final String ORDER =
+      """
+      {"orders": [{"id": "o-1"}], "orderId": "o-1", "orderNumber": "INV/42+1", "customer": "a***@example.com",
+       "emails": [{"id": "e-1", "kind": "receipt", "state": "SENT", "at": "2026-12-20T05:00:00Z"},
+                  {"id": "e-2", "kind": "refund", "state": "WAITING", "at": "2026-12-20T06:00:00Z"}],
+       "steps": [{"at": "2026-12-20T05:00:00Z", "text": "Accepted", "email": "e-1", "detail": "m-7"}],
+       "waits": [{"why": "the next attempt", "email": "e-2"}]}
+      """;
+
+  @Test
+  void findsAnOrderByNumberAndShowsEachEmail() throws IOException {
+    try (var deployment = new FakeDeployment(ORDER)) {
+      assertThat(deployment.kabar("order", "INV/42+1").output())
+          .containsSubsequence(
+              "Order INV/42+1 (o-1)",
+              "receipt  SENT",
+              "refund   WAITING",
+              "#1 Accepted (m-7)",
+              "#2 Waiting for the next attempt");
+      assertThat(deployment.requests())
+          .containsExactly("GET /orders?orderNumber=INV%2F42%2B1", "GET /orders/o-1");
+    }
+  }
+
+  @Test
+  void resendsTheSelectedEmail() throws IOException {
+    try (var deployment = new FakeDeployment(ORDER)) {
+      deployment.kabar(
+          "order", "--number", "42@web", "--resend", "--email-id", REFUND, "--reason=lost");
+
+      assertThat(deployment.requests())
+          .containsExactly(
+              "GET /orders?orderNumber=42%40web",
+              "POST /orders/o-1/emails {\"email\":\"" + REFUND + "\",\"reason\":\"lost\"}");
+    }
+  }
+
+  @Test
+  void correctsTheAddressWithOrWithoutAResend() throws IOException {
+    try (var deployment = new FakeDeployment(ORDER)) {
+      deployment.kabar("order", REFUND, "--correct-address", "--to=a@b.example", "--reason=typo");
+      deployment.kabar(
+          "order", REFUND, "--correct-address", "--to=a@b.example", "--reason=typo", "--resend");
+
+      assertThat(deployment.kabar("order", REFUND, "--correct-address", "--reason=typo").errors())
+          .contains("--to");
+      assertThat(deployment.requests())
+          .satisfiesExactly(
+              request -> assertThat(request).contains("/corrections", "a@b.example", "typo"),
+              request -> assertThat(request).contains("/emails", "\"correctAddress\":true"));
+    }
+  }
+
+  @Test
+  void unknownNumberFails() throws IOException {
+    try (var deployment = new FakeDeployment("{\"orders\": []}")) {
+      CommandRun run = deployment.kabar("order", "inv/42");
+
+      assertThat(run.code()).isEqualTo(1);
+      assertThat(run.errors()).contains("No order has the number 'inv/42'");
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package id.kabar.operatorcli.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.operatorcli.FakeDeployment;
+import java.io.IOException;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@ResourceLock(Resources.SYSTEM_OUT)
+class ReconcileTest {
+
+  private static final String REPORT =
+      """
+      {"state":"%s","problem":null,"lastRunAt":"%s","coveredFrom":"2026-12-01T00:00:00Z",
+       "ledger":{"verified":%s,"lastRewindAt":null},"balance":{"from":null,"unread":0,"missing":%s}}
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "OK, true, 0, 0",
+    "OK, true, 1, 1",
+    "OK, false, 0, 1",
+    "FAILING, true, 0, 1",
+    "DISABLED, true, 0, 1"
+  })
+  void succeedsOnlyWhenRunningWithNothingMissing(
+      String state, boolean verified, int missing, int exitCode) throws IOException {
+    try (var deployment =
+        new FakeDeployment(REPORT.formatted(state, Instant.EPOCH, verified, missing))) {
+      assertThat(deployment.kabar("reconcile", "--from=2026-12-02T00:00:00Z").code())
+          .isEqualTo(exitCode);
+      assertThat(deployment.requests())
+          .containsExactly("GET /reconciliation?from=2026-12-02T00%3A00%3A00Z");
+    }
+  }
+
+  @Test
+  void namesThePeriodThatWasNotReconciled() throws IOException {
+    String gap = "{\"gap\":{\"from\":\"2026-12-03T00:00:00Z\",\"to\":\"2026-12-05T00:00:00Z\"},";
+    try (var deployment =
+        new FakeDeployment(gap + REPORT.formatted("OK", Instant.EPOCH, true, 0).substring(1))) {
+      var result = deployment.kabar("reconcile");
+
+      assertThat(result.code()).isOne();
+      assertThat(result.toString())
+          .contains("from 2026-12-03T00:00:00Z to 2026-12-05T00:00:00Z expired")
+          .doesNotContain("No event is missing", "--wait");
+    }
+  }
+
+  @Test
+  void waitDoesNotAcceptTheBalanceOfAnEarlierRun() throws IOException {
+    try (var deployment = new FakeDeployment(REPORT.formatted("OK", Instant.EPOCH, true, 0))) {
+      assertThat(deployment.kabar("reconcile", "--wait=1").code()).isEqualTo(1);
+    }
+    try (var deployment = new FakeDeployment(_ -> REPORT.formatted("OK", Instant.now(), true, 0))) {
+      assertThat(deployment.kabar("reconcile", "--wait=60").code()).isZero();
+    }
+  }
+}
