@@ -2,8 +2,8 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.webhooks.DeliveryReports;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -201,7 +201,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
     assertThat(get("/orders/" + order).at("/emails/0/state").asString()).isEqualTo("DELIVERED");
   }
 
-  private ServiceClient.Answer force(UUID email) {
+  private ServiceClient.Response force(UUID email) {
     return post(
         "/dead-letters/" + idOf(email) + "/replay", "{\"force\":true,\"reason\":\"checked\"}");
   }
@@ -210,7 +210,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
     post("/dead-letters/" + idOf(email) + "/discard", "{\"reason\":\"phoned\"}").expect(200);
   }
 
-  private ServiceClient.Answer replay(UUID email) {
+  private ServiceClient.Response replay(UUID email) {
     return post("/dead-letters/" + idOf(email) + "/replay", "{}");
   }
 

@@ -2,8 +2,8 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

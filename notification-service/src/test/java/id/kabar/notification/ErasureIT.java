@@ -3,10 +3,10 @@ package id.kabar.notification;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.localstack.servers.ServiceClient.Answer;
 import id.kabar.notification.erasure.GivenErasures;
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
 import id.kabar.testservers.Database;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +41,7 @@ class ErasureIT extends RunningService {
     eventually().until(() -> database.columnsWith(waiting.toString()).size() >= 1);
     eventually().until(() -> database.columnsWith(another.toString()).size() >= 1);
 
-    Answer forgotten =
+    Response forgotten =
         post(
             "/erasures",
             "{\"addresses\":[\"rina.gone@b\u00fccher.example\",\"Rina.Gone@xn--bcher-kva.example\"]}");
@@ -188,7 +188,7 @@ class ErasureIT extends RunningService {
     ServiceClient tamu = anybody().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
     String letter = "/dead-letters/" + idOf(rejected());
     assertThat(tamu.get(letter).toString()).contains("s***@");
-    for (Answer refused :
+    for (Response refused :
         List.of(
             tamu.call("GET", letter + "?full=true", null),
             tamu.call("POST", "/provider/pause", "{\"reason\":\"x\"}"),

@@ -2,7 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.TestKafka;
 import java.util.List;
 import java.util.UUID;

@@ -2,8 +2,8 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
 import id.kabar.testservers.OpenApiTools;
 import id.kabar.testservers.ReleasedApi;
 import java.net.URI;
@@ -83,7 +83,7 @@ class OperatorIT extends RunningService {
           """)
   void badInputIsAProblemThatSaysWhatToDo(
       String method, String path, String body, int status, String type, String detail) {
-    Answer answer = operator().call(method, path, body);
+    Response answer = operator().call(method, path, body);
     assertThat(answer.status()).isEqualTo(status);
     assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
     assertThat(answer.json().get("type").asString()).isEqualTo("https://kabar.id/problems/" + type);
@@ -121,7 +121,7 @@ class OperatorIT extends RunningService {
             anybody(),
             ServiceClient.asOperator(here, "wrong"),
             ServiceClient.asOperator(here, ""))) {
-      Answer answer = nobody.call(method, path, body);
+      Response answer = nobody.call(method, path, body);
       assertThat(answer.status()).isEqualTo(401);
       assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
     }
@@ -137,7 +137,7 @@ class OperatorIT extends RunningService {
         "/actuator/prometheus"
       })
   void healthAndMetricsAreOpenAndTellNoDetails(String path) {
-    Answer answer = anybody().call("GET", path, null);
+    Response answer = anybody().call("GET", path, null);
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.text()).doesNotContain("lastFinished", "jdbc:");
   }
@@ -169,7 +169,7 @@ class OperatorIT extends RunningService {
           """)
   void aPageOfAnotherSiteDoesNotActForTheOperator(
       String method, String path, String header, String value) {
-    Answer answer =
+    Response answer =
         operator()
             .with(header, value)
             .call(method, path, method.equals("POST") ? "{\"dryRun\":true}" : null);

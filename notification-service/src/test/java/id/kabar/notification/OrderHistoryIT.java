@@ -2,7 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.serviceclient.ServiceClient.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -105,7 +105,7 @@ class OrderHistoryIT extends RunningService {
     ORDERS.rejectsSearch("customerEmail", "ani@example.com.");
     ORDERS.rejectsSearch("orderNumber", "invalid");
 
-    Answer byAddress = operator().call("GET", "/orders?customer=ani@example.com.", null);
+    Response byAddress = operator().call("GET", "/orders?customer=ani@example.com.", null);
 
     assertThat(byAddress.status()).isEqualTo(400);
     assertThat(byAddress.text()).contains("customer: must be an email address");
@@ -183,7 +183,7 @@ class OrderHistoryIT extends RunningService {
           .update();
     }
     jdbc.sql("update resend set at = now() - interval '2 minutes'").update();
-    Answer most = post(emails, why);
+    Response most = post(emails, why);
     assertThat(most.status()).isEqualTo(429);
     assertThat(most.text()).contains("notification.resend.per-order");
     assertThat(post("/orders/" + ORDERS.order(null) + "/emails", why).text()).contains("not paid");

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.GivenFeed.Entry;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.TestKafka;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

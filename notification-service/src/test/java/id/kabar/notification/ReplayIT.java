@@ -2,7 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.serviceclient.ServiceClient.Response;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,11 +150,11 @@ class ReplayIT extends RunningService {
     assertThat(PROVIDER.callsFor(event)).isZero();
   }
 
-  private Answer replay(UUID event, String body) {
+  private Response replay(UUID event, String body) {
     return post("/dead-letters/" + idOf(event) + "/replay", body);
   }
 
-  private static void assertRefused(Answer answer, String why) {
+  private static void assertRefused(Response answer, String why) {
     assertThat(answer.status()).isEqualTo(409);
     assertThat(answer.json().get("type").asString())
         .isEqualTo("https://kabar.id/problems/replay-" + why);

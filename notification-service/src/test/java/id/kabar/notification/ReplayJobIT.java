@@ -3,7 +3,7 @@ package id.kabar.notification;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -39,7 +39,7 @@ class ReplayJobIT extends RunningService {
     assertThat(dry.at("/refused/0/reason").asString()).isEqualTo("TOO_MANY_REPLAYS");
     assertThat(PROVIDER.calls()).isZero();
 
-    ServiceClient.Answer answer =
+    ServiceClient.Response answer =
         post("/dead-letters/replay", "{%s,\"reason\":\"mended\"}".formatted(filter));
     assertThat(answer.status()).isEqualTo(202);
     long job = answer.json().at("/job/id").asLong();

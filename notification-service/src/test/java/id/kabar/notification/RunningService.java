@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.FakeProvider;
 import id.kabar.notification.sending.SendingState;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;
 import id.kabar.testservers.TestKafka;
@@ -157,7 +157,7 @@ abstract class RunningService {
   }
 
   /** What the operator is answered. */
-  ServiceClient.Answer post(String path, String json) {
+  ServiceClient.Response post(String path, String json) {
     return operator().call("POST", path, json);
   }
 

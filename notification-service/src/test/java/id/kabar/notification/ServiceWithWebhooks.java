@@ -2,8 +2,8 @@ package id.kabar.notification;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.settings.EmailSettings;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package id.kabar.notification;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.FakeProvider;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestKafka;
 import id.kabar.testservers.TestPostgres;

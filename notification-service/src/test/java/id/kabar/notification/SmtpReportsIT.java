@@ -3,8 +3,8 @@ package id.kabar.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.smtp.ScriptedSmtp;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.TestKafka;
 import java.net.URI;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.notification.provider.Email;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.ExternalProgram;
 import java.net.URI;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import id.kabar.faulttesting.history.HistoryCheck;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -7,7 +7,7 @@ import id.kabar.faulttesting.history.Fact;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.servers.Programs;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

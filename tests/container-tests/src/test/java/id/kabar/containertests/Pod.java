@@ -1,7 +1,7 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

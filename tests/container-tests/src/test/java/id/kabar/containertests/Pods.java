@@ -3,7 +3,7 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

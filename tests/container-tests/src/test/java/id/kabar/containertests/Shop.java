@@ -1,6 +1,6 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.util.Collections;
 import java.util.Map;
 

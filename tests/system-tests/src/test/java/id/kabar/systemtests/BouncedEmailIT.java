@@ -3,7 +3,7 @@ package id.kabar.systemtests;
 import static id.kabar.systemtests.Kabar.NOTIFICATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

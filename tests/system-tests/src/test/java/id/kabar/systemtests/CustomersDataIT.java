@@ -2,7 +2,7 @@ package id.kabar.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Script.Run;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.Map;

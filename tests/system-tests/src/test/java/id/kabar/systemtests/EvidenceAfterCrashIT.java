@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.FakePostmark.Message;
 import java.io.IOException;
 import java.net.URI;

@@ -13,7 +13,7 @@ import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
 import java.net.URI;

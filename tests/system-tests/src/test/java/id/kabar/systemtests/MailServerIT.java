@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Postfix;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -46,7 +46,7 @@ record Operator(ServiceClient service) {
    * may have gone by itself.
    */
   boolean replays(Letter letter) {
-    Answer answer = service.call("POST", "/dead-letters/%s/replay".formatted(letter.id()), null);
+    Response answer = service.call("POST", "/dead-letters/%s/replay".formatted(letter.id()), null);
     return answer.status() == 200 || !stateOf(letter).equals("OPEN");
   }
 

@@ -8,7 +8,7 @@ import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +52,7 @@ class OutageIT {
     try (Load load = new Load(kabar.shop(), 10)) {
       kabar.awaitPaid(load, 20);
       kabar.kill(POSTGRES);
-      ServiceClient.Answer refusal =
+      ServiceClient.Response refusal =
           await("order-service asks its customers to come back")
               .atMost(Duration.ofSeconds(20))
               .until(() -> kabar.shop().tryToPay(purchase), answer -> answer.status() == 503);

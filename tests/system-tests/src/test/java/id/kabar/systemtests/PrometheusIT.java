@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package id.kabar.systemtests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URLEncoder;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -3,7 +3,7 @@ package id.kabar.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Script.Run;
 import java.io.IOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package id.kabar.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +117,7 @@ class RealOrdersIT {
     return Map.of("customerEmail", address, "totalAmount", 5_000, field, value);
   }
 
-  private ServiceClient.Answer report(Kabar kabar, String path, Map<String, Object> fields) {
+  private ServiceClient.Response report(Kabar kabar, String path, Map<String, Object> fields) {
     Map<String, Object> body = new HashMap<>(fields);
     body.put("orderNumber", number);
     return kabar.shop().orders().call("POST", path, body);

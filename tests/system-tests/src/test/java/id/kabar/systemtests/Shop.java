@@ -1,7 +1,7 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -26,12 +26,12 @@ record Shop(ServiceClient orders) {
   Purchase place(String name) {
     String email = "%s-%s@%s".formatted(name, CUSTOMER.incrementAndGet(), CUSTOMERS);
     long amount = 15_000_000;
-    Answer placed =
+    Response placed =
         orders.call("POST", "/orders", Map.of("customerEmail", email, "totalAmount", amount));
     return new Purchase(placed.expect(201).json().required("id").asString(), email, amount);
   }
 
-  Answer tryToPay(Purchase purchase) {
+  Response tryToPay(Purchase purchase) {
     return orders.call("POST", "/orders/%s/pay".formatted(purchase.orderId()), null);
   }
 

@@ -9,7 +9,7 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
 import java.io.IOException;

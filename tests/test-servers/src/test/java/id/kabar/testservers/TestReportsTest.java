@@ -24,7 +24,7 @@ class TestReportsTest {
     "FAILED, notification-service, failsafe, error, " + TIMEOUT,
     "FAILED, order-service, surefire, error, " + TIMEOUT,
     "FAILED, system-tests, failsafe, failure, 2 emails " + TestReports.HISTORY_INTACT,
-    "FAILED, system-tests, failsafe, error, id.kabar.localstack.servers.ServerFailed: HTTP 500"
+    "FAILED, system-tests, failsafe, error, id.kabar.serviceclient.ServerFailed: HTTP 500"
   })
   void retriesOnlyFailedStartsAndTimeoutsThatHideNoLostEmail(
       String outcome, String module, String plugin, String tag, String trace, @TempDir Path root)

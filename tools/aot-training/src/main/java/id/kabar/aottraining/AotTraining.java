@@ -2,7 +2,7 @@ package id.kabar.aottraining;
 
 import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.Programs;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package id.kabar.aottraining;
 
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ final class TrainingLoad {
 
   /** A cold service on a busy machine may respond with 503, which means that nothing changed. */
   private JsonNode post(String path, @Nullable Object body) {
-    ServiceClient.Answer response = orders.call("POST", path, body);
+    ServiceClient.Response response = orders.call("POST", path, body);
     for (int retry = 0; retry < MAX_RETRIES && response.status() == 503; retry++) {
       Polling.pause(Duration.ofSeconds(1));
       response = orders.call("POST", path, body);

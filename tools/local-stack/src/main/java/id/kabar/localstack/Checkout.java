@@ -2,7 +2,7 @@ package id.kabar.localstack;
 
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.Java;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

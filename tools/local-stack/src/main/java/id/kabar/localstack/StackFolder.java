@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

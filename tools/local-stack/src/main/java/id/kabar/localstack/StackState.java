@@ -1,8 +1,8 @@
 package id.kabar.localstack;
 
 import id.kabar.localstack.servers.OsProcess;
-import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package id.kabar.localstack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
 
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

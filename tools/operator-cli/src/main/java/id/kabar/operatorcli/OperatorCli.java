@@ -1,6 +1,5 @@
 package id.kabar.operatorcli;
 
-import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.operatorcli.deployment.Context;
 import id.kabar.operatorcli.deployment.Doctor;
 import id.kabar.operatorcli.deployment.GlobalOptions;
@@ -16,6 +15,7 @@ import id.kabar.operatorcli.orders.RejectedReports;
 import id.kabar.operatorcli.outbox.Outbox;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.PointInTime;
+import id.kabar.serviceclient.ServerFailed;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -2,10 +2,10 @@ package id.kabar.benchmarks.payments;
 
 import id.kabar.benchmarks.CpuTime;
 import id.kabar.benchmarks.report.Latencies;
-import id.kabar.localstack.servers.Polling;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.Provisioning;
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;

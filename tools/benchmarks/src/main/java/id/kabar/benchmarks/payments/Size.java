@@ -5,7 +5,7 @@ import id.kabar.benchmarks.Workload;
 import id.kabar.benchmarks.report.Latencies;
 import id.kabar.benchmarks.report.Sample;
 import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,5 +1,6 @@
 package id.kabar.localstack.servers;
 
+import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

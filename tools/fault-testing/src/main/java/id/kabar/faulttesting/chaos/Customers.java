@@ -5,10 +5,10 @@ import id.kabar.faulttesting.history.Fact;
 import id.kabar.faulttesting.history.Fact.Action;
 import id.kabar.faulttesting.history.Fact.Operation;
 import id.kabar.faulttesting.history.Fact.Outcome;
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
-import id.kabar.localstack.servers.ServiceClient.Answer;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
@@ -215,7 +215,7 @@ final class Customers {
     Outcome outcome = Outcome.UNKNOWN; // as a 5xx is: it may have taken effect
     String answer;
     try {
-      Answer response =
+      Response response =
           new ServiceClient(orders, call.headers(), TIMEOUT).call("POST", call.path(), call.body());
       answer = Integer.toString(response.status());
       if (response.status() / 100 == 2) {

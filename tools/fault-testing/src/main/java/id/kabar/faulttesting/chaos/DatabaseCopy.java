@@ -1,7 +1,7 @@
 package id.kabar.faulttesting.chaos;
 
 import id.kabar.faulttesting.history.Sources;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

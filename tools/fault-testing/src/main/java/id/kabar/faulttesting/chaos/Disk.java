@@ -1,7 +1,7 @@
 package id.kabar.faulttesting.chaos;
 
 import id.kabar.localstack.servers.Programs;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import id.kabar.faulttesting.history.Fact.Operation;
 import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.Sources;
-import id.kabar.localstack.servers.Polling;
+import id.kabar.serviceclient.Polling;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;

@@ -3,7 +3,7 @@ package id.kabar.faulttesting.chaos;
 import static java.util.stream.Collectors.toMap;
 
 import id.kabar.faulttesting.history.Topics;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;

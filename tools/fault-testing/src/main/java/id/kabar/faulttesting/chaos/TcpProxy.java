@@ -1,7 +1,7 @@
 package id.kabar.faulttesting.chaos;
 
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

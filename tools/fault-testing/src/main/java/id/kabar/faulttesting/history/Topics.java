@@ -2,7 +2,7 @@ package id.kabar.faulttesting.history;
 
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.localstack.TopicReader;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.faulttesting.chaos.Experiment.Options;
 import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

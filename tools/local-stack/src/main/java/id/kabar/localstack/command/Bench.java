@@ -2,7 +2,7 @@ package id.kabar.localstack.command;
 
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.servers.Java;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

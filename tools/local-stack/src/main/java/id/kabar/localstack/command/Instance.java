@@ -2,9 +2,9 @@ package id.kabar.localstack.command;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.OsProcess;
-import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,9 +1,9 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.deployment.LocalDeployment;
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServerFailed;
 import java.time.Duration;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;

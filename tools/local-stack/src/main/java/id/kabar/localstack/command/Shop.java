@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.Service;
 import id.kabar.localstack.deployment.LocalDeployment;
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;

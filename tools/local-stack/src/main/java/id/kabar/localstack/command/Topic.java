@@ -4,8 +4,8 @@ import static java.util.Comparator.comparingLong;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.localstack.TopicReader;
-import id.kabar.localstack.servers.Polling;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.Polling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

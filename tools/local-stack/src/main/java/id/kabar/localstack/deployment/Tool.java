@@ -1,7 +1,7 @@
 package id.kabar.localstack.deployment;
 
 import id.kabar.localstack.servers.Programs;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.Service;
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package id.kabar.operatorcli.deployment;
 
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.localstack.servers.ServerFailed;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package id.kabar.operatorcli.deployment;
 
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 
 /** A running Kabar, local or remote, as operator commands see it: only its HTTP APIs. */

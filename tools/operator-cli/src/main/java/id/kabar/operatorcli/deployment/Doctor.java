@@ -1,8 +1,8 @@
 package id.kabar.operatorcli.deployment;
 
-import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServerFailed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,8 +2,8 @@ package id.kabar.operatorcli.deployment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;

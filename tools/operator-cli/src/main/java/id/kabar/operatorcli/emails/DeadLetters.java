@@ -7,14 +7,14 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

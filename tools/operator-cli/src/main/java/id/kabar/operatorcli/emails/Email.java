@@ -2,9 +2,9 @@ package id.kabar.operatorcli.emails;
 
 import static id.kabar.operatorcli.output.Table.text;
 
-import id.kabar.localstack.servers.ServerFailed;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

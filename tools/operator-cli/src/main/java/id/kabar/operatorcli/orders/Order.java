@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,9 +1,9 @@
 package id.kabar.operatorcli.orders;
 
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;

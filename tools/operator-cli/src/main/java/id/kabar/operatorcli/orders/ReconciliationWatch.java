@@ -1,8 +1,8 @@
 package id.kabar.operatorcli.orders;
 
-import id.kabar.localstack.servers.Polling;
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

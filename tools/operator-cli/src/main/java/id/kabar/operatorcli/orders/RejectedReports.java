@@ -1,11 +1,11 @@
 package id.kabar.operatorcli.orders;
 
-import id.kabar.localstack.servers.ServerFailed;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.serviceclient.ServiceClient;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -5,12 +5,12 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.localstack.servers.ServiceClient;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServiceClient;
 import java.net.URLEncoder;
 import java.util.function.Consumer;
 import java.util.function.Function;

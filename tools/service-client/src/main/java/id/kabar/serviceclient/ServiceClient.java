@@ -1,4 +1,4 @@
-package id.kabar.localstack.servers;
+package id.kabar.serviceclient;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -52,7 +52,7 @@ public record ServiceClient(
     return new ServiceClient(service, Map.of(), Duration.ofSeconds(30));
   }
 
-  /** With the password that management ports ask the user {@code operator} for. */
+  /** A client that authenticates as the user {@code operator}. */
   public static ServiceClient asOperator(URI service, String password) {
     return of(service).as("operator", password);
   }
@@ -81,8 +81,8 @@ public record ServiceClient(
     return new ServiceClient(service, all, timeout, http);
   }
 
-  /** An answer, whatever its status. */
-  public record Answer(String call, int status, HttpHeaders headers, String text) {
+  /** A response, whatever its status. */
+  public record Response(String call, int status, HttpHeaders headers, String text) {
 
     public JsonNode json() {
       try {
@@ -94,27 +94,27 @@ public record ServiceClient(
     }
 
     /**
-     * The same answer, if it is one of success.
+     * This response, if it is successful.
      *
-     * @throws ServerFailed with what the service says is wrong
+     * @throws ServerFailed with the problem that the service reports
      */
-    public Answer orFail() {
+    public Response orFail() {
       return expect(status / 100 == 2 ? status : 200);
     }
 
     /**
-     * The same answer, if it has this status.
+     * This response, if it has this status.
      *
-     * @throws ServerFailed with what the service says instead
+     * @throws ServerFailed with the problem that the service reports
      */
-    public Answer expect(int hoped) {
-      if (status != hoped) {
+    public Response expect(int expected) {
+      if (status != expected) {
         throw new ServerFailed("%s returned HTTP %s: %s".formatted(call, status, problem()));
       }
       return this;
     }
 
-    /** What a problem says in words, and of which fields; else the answer as it is. */
+    /** The detail and field errors of a problem; otherwise the body. */
     private String problem() {
       if (status / 100 == 3) {
         return "redirected to " + headers.firstValue("Location").orElse("another URL");
@@ -133,7 +133,7 @@ public record ServiceClient(
     }
   }
 
-  /** Whether a path answers 200 within 3 s. */
+  /** Whether a path returns 200 within 3 s. */
   public boolean isHealthy(String path) {
     try {
       return withTimeout(Duration.ofSeconds(3)).call("GET", path, null).status() == 200;
@@ -154,9 +154,9 @@ public record ServiceClient(
    * Any call.
    *
    * @param body JSON as text, or what is to be written as JSON; null for none
-   * @throws ServerFailed if nobody answers, with the reason as its cause
+   * @throws ServerFailed if there is no response, with the reason as its cause
    */
-  public Answer call(String method, String path, @Nullable Object body) {
+  public Response call(String method, String path, @Nullable Object body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(service + path))
             .timeout(timeout)
@@ -173,7 +173,7 @@ public record ServiceClient(
     String call = "%s %s%s".formatted(method, service, path);
     try {
       HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-      return new Answer(call, response.statusCode(), response.headers(), response.body());
+      return new Response(call, response.statusCode(), response.headers(), response.body());
     } catch (IOException e) {
       throw new ServerFailed("%s failed: %s.".formatted(call, describe(e)), e);
     } catch (InterruptedException e) {

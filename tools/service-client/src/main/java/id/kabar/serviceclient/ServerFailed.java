@@ -1,8 +1,8 @@
-package id.kabar.localstack.servers;
+package id.kabar.serviceclient;
 
 import org.jspecify.annotations.Nullable;
 
-/** A server did not do what was asked; the message says what happened and what to do. */
+/** A request to a server failed; the message gives the cause and the fix. */
 public class ServerFailed extends RuntimeException {
 
   public ServerFailed(String message) {

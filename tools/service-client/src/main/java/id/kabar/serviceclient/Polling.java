@@ -1,9 +1,9 @@
-package id.kabar.localstack.servers;
+package id.kabar.serviceclient;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition that nobody tells of, by asking again and again. */
+/** Waits for a condition by polling it. */
 public final class Polling {
 
   private Polling() {}
