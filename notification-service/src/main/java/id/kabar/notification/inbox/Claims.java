@@ -1,20 +1,28 @@
 package id.kabar.notification.inbox;
 
+import static java.util.stream.Collectors.toSet;
+
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +35,13 @@ import org.springframework.stereotype.Component;
 public class Claims {
 
   private static final Logger log = LoggerFactory.getLogger(Claims.class);
+
+  private static final String CLAIM = SqlFile.read(Claims.class, "claim.sql");
+  private static final String UNTRIED_DUE_AT = SqlFile.read(Claims.class, "untried-due-at.sql");
+  private static final String MARK_MAY_BE_SENT = SqlFile.read(Claims.class, "mark-may-be-sent.sql");
+
+  private static final String INSTANCE =
+      "notification-service:" + ProcessHandle.current().pid() + "/";
 
   /** Due emails among which a probe is chosen. A failed probe moves to the end of the queue. */
   private static final int PROBE_CANDIDATES = 200;
@@ -61,24 +76,29 @@ public class Claims {
   private final Results results;
   private final QueueMetrics metrics;
   private final LedgerCheckpoints checkpoints;
-  private final Map<String, Object> orderingRules;
+  private final Duration lifetime;
+  private final Map<String, Object> rules;
 
   Claims(
       QueueStatements statements,
       Results results,
       QueueMetrics metrics,
       LedgerCheckpoints checkpoints,
+      EmailProviders providers,
       OrderingSettings ordering,
       NotificationSettings settings) {
     this.statements = statements;
     this.results = results;
     this.metrics = metrics;
     this.checkpoints = checkpoints;
-    this.orderingRules =
+    this.lifetime = providers.claimLifetime();
+    this.rules =
         Map.of(
+            "keyWindows",
+            KeyWindows.of(providers),
             "maxWait",
             ordering.maxWait().toString(),
-            "redrives",
+            "maxRedrives",
             settings.redrive().enabled() ? settings.redrive().maxAttempts() : 0);
   }
 
@@ -102,7 +122,7 @@ public class Claims {
   public List<ClaimedEmail> claimUntriedProbe(ClaimRequest request) {
     List<OffsetDateTime> dueAt =
         statements.query(
-            ClaimSql.UNTRIED_DUE_AT,
+            UNTRIED_DUE_AT,
             Map.of("window", PROBE_CANDIDATES),
             (row, _) -> row.getObject("due_at", OffsetDateTime.class));
     return dueAt.isEmpty()
@@ -116,21 +136,41 @@ public class Claims {
   }
 
   /**
-   * Records that the provider is about to receive the email. From here on a crash leaves an unknown
-   * outcome.
+   * Records in one commit that the provider is about to receive the emails. From here on a crash
+   * leaves unknown outcomes.
    *
-   * @return false if the claim was lost or has expired, or the ledger is not verified: the email
-   *     must not be sent
+   * @return the emails that may be sent: not those whose claim was lost or has expired, and none
+   *     while the ledger is not verified. An event id would be ambiguous, because this instance may
+   *     have claimed an email again whose expired claim it still holds.
    */
-  public boolean markMayBeSent(ClaimedEmail email, String provider) {
-    return checkpoints.markMayBeSent(email.eventId(), email.claim(), provider);
+  public Set<ClaimedEmail> markMayBeSent(List<ClaimedEmail> emails, String provider) {
+    Map<String, Object> parameters = new HashMap<>(checkpoints.advanceParameters());
+    parameters.put("events", emails.stream().map(ClaimedEmail::eventId).toArray(UUID[]::new));
+    parameters.put("claims", emails.stream().map(Claims::eventAndClaim).toArray(String[]::new));
+    parameters.put("provider", provider);
+    parameters.put("lifetime", lifetime.toString());
+    record Mark(String eventAndClaim, long position) {}
+    List<Mark> marks =
+        statements.query(
+            MARK_MAY_BE_SENT,
+            parameters,
+            (row, _) -> new Mark(row.getString("claim"), row.getLong("position")));
+    marks.forEach(mark -> checkpoints.noteAdvanced(mark.position()));
+    Set<String> marked = marks.stream().map(Mark::eventAndClaim).collect(toSet());
+    return emails.stream().filter(each -> marked.contains(eventAndClaim(each))).collect(toSet());
+  }
+
+  private static String eventAndClaim(ClaimedEmail email) {
+    return email.eventId() + email.claim();
   }
 
   private List<ClaimedEmail> claimDue(
       ClaimRequest request, Mode mode, String fallback, OffsetDateTime dueFrom) {
-    String token = ClaimRequest.newToken();
-    Map<String, Object> parameters = request.parameters(token);
-    parameters.putAll(orderingRules);
+    String token = INSTANCE + UUID.randomUUID();
+    Map<String, Object> parameters = new HashMap<>(rules);
+    parameters.put("claim", token);
+    parameters.put("lifetime", request.lifetime().toString());
+    parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
     parameters.put("mode", mode.name());
     parameters.put("fallback", fallback);
     parameters.put("dueFrom", dueFrom);
@@ -143,11 +183,13 @@ public class Claims {
       parameters.put("window", window);
       List<Inspected> rows =
           statements.query(
-              ClaimSql.CLAIM,
+              CLAIM,
               parameters,
               (row, _) ->
                   new Inspected(
-                      row.getBoolean("claimed") ? email(row, token, mode, now) : null,
+                      row.getString("status").equals("CLAIMED")
+                          ? email(row, token, mode, now)
+                          : null,
                       row.getString("status").equals("FINISHED"),
                       row.getBoolean("reported")));
       claimed.addAll(sendable(rows));
@@ -179,7 +221,8 @@ public class Claims {
                 since,
                 Duration.ofMillis(row.getLong("unknown_millis")),
                 row.getInt("unknown_attempts"),
-                row.getString("unknown_provider"));
+                row.getString("unknown_provider"),
+                row.getBoolean("key_valid"));
     return new ClaimedEmail(
         envelope,
         token,

@@ -5,6 +5,7 @@ import id.kabar.notification.event.Rows;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -19,6 +20,12 @@ import org.springframework.stereotype.Component;
 /** Records the outcomes of claims, many per statement. No outcome undoes a recorded acceptance. */
 @Component
 public class Results {
+
+  private static final String MARK_SENT = SqlFile.read(Results.class, "mark-sent.sql");
+  private static final String MARK_SENT_BY_EVIDENCE =
+      SqlFile.read(Results.class, "mark-sent-by-evidence.sql");
+  private static final String MARK_ERASED = SqlFile.read(Results.class, "mark-erased.sql");
+  private static final String RELEASE = SqlFile.read(Results.class, "release.sql");
 
   /** PostgreSQL rejects these; in one server's reply they would fail the whole batch. */
   private static final Pattern UNSTORABLE = Pattern.compile("[\\x00\\p{Cs}]");
@@ -57,7 +64,7 @@ public class Results {
                         storableId(each.messageId()),
                         Duration.ofNanos(now - each.at())))
             .toList();
-    statements.update(ResultSql.MARK_SENT, Map.of("results", Rows.of(rows)));
+    statements.update(MARK_SENT, Map.of("results", Rows.of(rows)));
     metrics.finished();
   }
 
@@ -77,14 +84,14 @@ public class Results {
             "at",
             acceptedAt.atOffset(ZoneOffset.UTC));
     return !statements
-        .query(ResultSql.MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getString(1))
+        .query(MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getString(1))
         .isEmpty();
   }
 
   /** Closes the emails of erased customers without sending them. */
   public void markErased(List<Erased> results) {
     UUID[] events = results.stream().map(each -> each.email().eventId()).toArray(UUID[]::new);
-    statements.update(ResultSql.MARK_ERASED, Map.of("events", events));
+    statements.update(MARK_ERASED, Map.of("events", events));
     metrics.finished();
   }
 
@@ -104,7 +111,7 @@ public class Results {
   private void release(List<ReleaseRow> rows) {
     statements
         .query(
-            ResultSql.RELEASE,
+            RELEASE,
             Map.of("results", Rows.of(rows)),
             (row, _) -> Cause.valueOf(row.getString("cause")))
         .forEach(cause -> metrics.deadLettered(cause, 1));

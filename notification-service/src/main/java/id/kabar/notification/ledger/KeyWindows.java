@@ -2,6 +2,7 @@ package id.kabar.notification.ledger;
 
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,14 +13,20 @@ public final class KeyWindows {
   private KeyWindows() {}
 
   /**
-   * Returns a JSON object from provider identity to the interval within which an attempt can be
-   * safely repeated. The empty name stands for attempts of version 0.1.0.
+   * Returns the argument of {@code idempotency_key_is_valid}. Each window is shortened by the
+   * lifetime of a claim, because the key must stay valid until the repeated call ends.
    */
   public static String of(EmailProviders providers) {
+    Map<String, SelectedProvider> byIdentity = new HashMap<>();
+    byIdentity.put("", providers.primary());
+    providers.all().forEach(each -> byIdentity.put(each.identity(), each));
     Map<String, Duration> windows = new HashMap<>();
-    windows.put("", providers.primary().keyWindow());
-    providers.all().forEach(each -> windows.put(each.identity(), each.keyWindow()));
-    windows.replaceAll((_, window) -> window.minus(providers.claimLifetime()));
+    byIdentity.forEach(
+        (identity, provider) -> {
+          if (provider.supportsIdempotencyKeys()) {
+            windows.put(identity, provider.keyWindow().minus(providers.claimLifetime()));
+          }
+        });
     return Rows.of(windows);
   }
 }

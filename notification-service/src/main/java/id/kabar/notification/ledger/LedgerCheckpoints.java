@@ -2,11 +2,10 @@ package id.kabar.notification.ledger;
 
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -18,65 +17,18 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public class LedgerCheckpoints {
 
-  /** Does nothing on a ledger that went back, which would otherwise overtake the evidence. */
-  private static final String ADVANCE =
-      """
-      update ledger_checkpoint
-      set position = greatest(position + 1, (extract(epoch from now()) * 1000000)::bigint), provider = :inUse
-      where server = ledger_server() and position >= :seen
-      returning position
-      """;
-
-  /** One statement, so that the mark and the checkpoint are lost together or not at all. */
-  private static final String MARK_MAY_BE_SENT =
-      "with advanced as ("
-          + ADVANCE
-          + """
-      )
-      update processed_event
-      set unsent_claim = null,
-          unknown_since = coalesce(unknown_since, now()),
-          unknown_provider = case when unknown_since is null then :provider else unknown_provider end
-      where event_id = :event and owner = :claim and claim_expires_at > now()
-        and (exists (select from advanced) or (select server is null from ledger_checkpoint))
-      returning (select position from advanced) as position
-      """;
+  private static final String ADVANCE = "select advance_checkpoint(:seen, :providerInUse)";
 
   private static final String READ =
       "select position, ledger_server() as server, coalesce(server, '') as verified from ledger_checkpoint";
 
   private static final String STATE =
-      """
-      select case when server is null then 'RECONCILIATION_OFF'
-                  when server = ledger_server() and position >= :seen then 'VERIFIED'
-                  else 'UNVERIFIED'
-             end
-      from ledger_checkpoint
-      """;
+      "select ledger_status(server, position, :seen) from ledger_checkpoint";
 
   private static final String CONFIRM =
-      """
-      update ledger_checkpoint
-      set server = :server,
-          restarted_at = greatest(restarted_at, case when :mayHaveLost then now() + cast(:skew as interval) end),
-          doubt_provider = case
-              when provider <> :inUse then 'unknown'
-              -- events of an earlier loss can still arrive
-              when doubt_provider <> :inUse and lost_until > now() - cast(:keyWindow as interval) then 'unknown'
-              else :inUse
-          end
-      where position = :position and coalesce(server, '') = :verified and ledger_server() = :server
-      """;
+      SqlFile.read(LedgerCheckpoints.class, "confirm-checkpoint.sql");
 
-  /** A reliable copy is also the time of the last send: later events cannot have been sent. */
-  private static final String REWIND =
-      """
-      update ledger_checkpoint
-      set position = greatest(position, :copy),
-          rewound_at = now(),
-          lost_until = greatest(lost_until,
-            least(now(), case when :reliable then to_timestamp(:copy / 1000000.0) end) + cast(:skew as interval))
-      """;
+  private static final String REWIND = SqlFile.read(LedgerCheckpoints.class, "record-rewind.sql");
 
   private final QueueStatements statements;
   private final TransactionTemplate transaction;
@@ -118,7 +70,7 @@ public class LedgerCheckpoints {
 
   /** From now on this instance claims only from a ledger that has reached this position. */
   public void noteCopy(long position) {
-    highestSeen.accumulateAndGet(position, Math::max);
+    noteAdvanced(position);
     awaitingCopy = false;
   }
 
@@ -152,25 +104,19 @@ public class LedgerCheckpoints {
                         row.getString("verified")))
             .getFirst();
     if (stored.isVerified()) {
-      highestSeen.accumulateAndGet(stored.position(), Math::max);
+      noteAdvanced(stored.position());
     }
     return stored;
   }
 
-  public boolean markMayBeSent(UUID event, String claim, String provider) {
-    return advance(
-        MARK_MAY_BE_SENT,
-        Map.of(
-            "event",
-            event,
-            "claim",
-            claim,
-            "provider",
-            provider,
-            "inUse",
-            providerInUse,
-            "seen",
-            highestSeen()));
+  /** The arguments of {@code advance_checkpoint}. Pass its result to {@link #noteAdvanced}. */
+  public Map<String, Object> advanceParameters() {
+    return Map.of("seen", highestSeen(), "providerInUse", providerInUse);
+  }
+
+  /** Records a position that has been committed. */
+  public void noteAdvanced(long position) {
+    highestSeen.accumulateAndGet(position, Math::max);
   }
 
   /**
@@ -184,7 +130,13 @@ public class LedgerCheckpoints {
   /** Advances the checkpoint for the emails with an idempotency key since the last call. */
   public void advanceIfPending() {
     long pending = pendingClaims.get();
-    if (pending > 0 && advance(ADVANCE, Map.of("inUse", providerInUse, "seen", highestSeen()))) {
+    if (pending == 0) {
+      return;
+    }
+    long position =
+        statements.query(ADVANCE, advanceParameters(), (row, _) -> row.getLong(1)).getFirst();
+    if (position > 0) {
+      noteAdvanced(position);
       pendingClaims.addAndGet(-pending);
     }
   }
@@ -210,7 +162,7 @@ public class LedgerCheckpoints {
                 clockSkew.toString(),
                 "keyWindow",
                 keyWindow.toString(),
-                "inUse",
+                "providerInUse",
                 providerInUse))
         == 1;
   }
@@ -236,11 +188,5 @@ public class LedgerCheckpoints {
               REWIND, Map.of("copy", copy, "reliable", reliable, "skew", clockSkew.toString()));
           return OptionalInt.of(possiblySent.markAllUnsent(stored.time()));
         });
-  }
-
-  private boolean advance(String sql, Map<String, ?> parameters) {
-    List<Long> positions = statements.query(sql, parameters, (row, _) -> row.getLong("position"));
-    positions.forEach(position -> highestSeen.accumulateAndGet(position, Math::max));
-    return !positions.isEmpty();
   }
 }

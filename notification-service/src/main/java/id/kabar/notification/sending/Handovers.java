@@ -4,6 +4,7 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.store.DatabaseErrors;
+import java.util.List;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
@@ -27,7 +28,8 @@ class Handovers {
    */
   void record(ClaimedEmail email, String provider) {
     try {
-      if (routes.markedAtClaim() == null && !claims.markMayBeSent(email, provider)) {
+      if (routes.markedAtClaim() == null
+          && claims.markMayBeSent(List.of(email), provider).isEmpty()) {
         throw new HandoverDenied("the claim expired or the email was discarded", null);
       }
     } catch (DataAccessException | TransactionException e) {

@@ -52,8 +52,7 @@ class RetryPolicy {
     String obstacle;
     if (!earlier.equals(provider.identity())) {
       obstacle = "it cannot be repeated safely through " + provider.identity();
-    } else if (provider.supportsIdempotencyKeys()
-        && unknown.ago().plus(claimLifetime).compareTo(provider.keyWindow()) < 0) {
+    } else if (unknown.keyValid()) {
       return Optional.empty();
     } else if (retryUnknownAfter != null && unknown.count() == 1) {
       // Not for a count of zero: after a restore, most of those emails have been sent.

@@ -5,7 +5,6 @@ import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.refundAfter;
 import static id.kabar.notification.store.GivenStore.shopCopyOf;
-import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.deadletter.ReplayKind;
@@ -20,6 +19,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An order's emails are claimed in sequence, and none waits forever. */
 class OrderingIT {
@@ -35,11 +36,67 @@ class OrderingIT {
     store.empty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # the receipt        | the refund waits | and after the maximum wait
+          NOT_ARRIVED          | true             | false
+          WAITING              | true             | true
+          IN_A_REPLAY_JOB      | true             | false
+          UNDER_ANOTHER_ORDER  | true             | false
+          AWAITING_REDRIVE     | true             | true
+          UNKNOWN_REDRIVE      | true             | false
+          OUT_OF_REDRIVES      | false            | false
+          REJECTED             | false            | false
+          UNREADABLE           | false            | false
+          SENT                 | false            | false
+          """)
+  void laterEmailWaitsForTheEarlierOne(String earlier, boolean waits, boolean waitsAfterMaxWait) {
+    store.enqueue(receipt);
+    switch (earlier) {
+      case "NOT_ARRIVED" -> store.empty();
+      case "WAITING" -> store.claimOnly(receipt);
+      case "IN_A_REPLAY_JOB" -> store.run("update inbox set job_id = 1");
+      case "UNDER_ANOTHER_ORDER" -> store.run("update inbox set order_id = gen_random_uuid()");
+      case "AWAITING_REDRIVE" -> store.expiry.deadLetterWaiting();
+      case "UNKNOWN_REDRIVE" -> {
+        store.expiry.deadLetterWaiting();
+        store.run("update processed_event set unknown_since = now()");
+      }
+      case "OUT_OF_REDRIVES" -> {
+        store.expiry.deadLetterWaiting();
+        store.run("update dead_letter set redrives = 3");
+      }
+      case "REJECTED" -> store.deadLetter(store.claimOnly(receipt), Cause.REJECTED);
+      case "UNREADABLE" -> {
+        store.deadLetter(store.claimOnly(receipt), Cause.POISON);
+        store.run("delete from processed_event; update dead_letter set event_id = null");
+      }
+      case "SENT" -> store.markSent(store.claimOnly(receipt));
+      default -> throw new IllegalArgumentException(earlier);
+    }
+    store.enqueue(refund);
+
+    assertThat(refundWaits("15 minutes")).isEqualTo(waits);
+    assertThat(refundWaits("0")).isEqualTo(waitsAfterMaxWait);
+  }
+
+  private boolean refundWaits(String maxWait) {
+    return store
+        .jdbc
+        .sql("select waits_for_earlier_email(?, cast(? as interval), 3)")
+        .params(id(refund), maxWait)
+        .query(Boolean.class)
+        .single();
+  }
+
   @Test
   void eventsThatArriveInReverseAreSentInSequence() {
     NewEmail second = refundAfter(refund);
     for (NewEmail early : List.of(second, refund)) {
-      assertThat(store.inbox.enqueue(new Batch(List.of(early)), upTo(10)).claimed()).isEmpty();
+      store.enqueue(early);
       assertThat(store.claim()).isEmpty();
     }
     store.enqueue(receipt);

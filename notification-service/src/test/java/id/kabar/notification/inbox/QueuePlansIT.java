@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
+import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,7 @@ class QueuePlansIT {
                 assertThat(read).as(name).isBetween(1L, (long) BATCH * MAX_BUFFERS_PER_EMAIL));
     assertThat(
             store.texts(
-                "select custom_plans from pg_prepared_statements where statement ~ 'with (fresh|due|result)'"))
+                "select custom_plans from pg_prepared_statements where statement ~ 'with (arrived|due|result)'"))
         .hasSize(5)
         .containsOnly("0");
   }
@@ -106,12 +107,14 @@ class QueuePlansIT {
   private void runEachStatement(List<NewEmail> arrivals) {
     List<ClaimedEmail> first = new ArrayList<>();
     List<ClaimedEmail> second = new ArrayList<>();
-    measure(
-        "enqueue",
-        () -> first.addAll(store.inbox.enqueue(new Batch(arrivals), upTo(BATCH)).claimed()));
+    measure("enqueue", () -> store.inbox.enqueue(arrivals));
     measure("claim", () -> second.addAll(store.claims.claim(upTo(BATCH))));
+    store.run(
+        "update inbox set due_at = now() - interval '1 hour' where event_id = any(?)",
+        (Object) arrivals.stream().map(GivenStore::id).toArray(UUID[]::new));
+    measure("claim of new emails", () -> first.addAll(store.claims.claim(upTo(BATCH))));
     assertThat(first).hasSameSizeAs(second).hasSameSizeAs(arrivals);
-    measure("markMayBeSent", () -> first.forEach(each -> store.claims.markMayBeSent(each, "smtp")));
+    measure("markMayBeSent", () -> store.claims.markMayBeSent(first, "smtp"));
     measure(
         "deadLetter",
         () ->
@@ -140,7 +143,11 @@ class QueuePlansIT {
     store.run("update provider set shut_until = now(), untried_probe_at = now()");
     measure(
         "search for an untried email",
-        () -> store.statements.query(ClaimSql.UNTRIED_DUE_AT, Map.of("window", 200), (_, _) -> 1));
+        () ->
+            store.statements.query(
+                SqlFile.read(Claims.class, "untried-due-at.sql"),
+                Map.of("window", 200),
+                (_, _) -> 1));
     store.run("update provider set shut_until = null");
     measure("expiry", store.expiry::deadLetterWaiting);
     measure("backlog", store.inbox::backlog);

@@ -43,7 +43,7 @@ class TransitionsIT {
 
   @Test
   void onlyOneOfManyContendersTakesOverAnExpiredClaim() throws Exception {
-    store.claims.markMayBeSent(store.claimOnly(email), "smtp");
+    store.markMayBeSent(store.claimOnly(email), "smtp");
     store.expireClaims();
     int contenders = 16;
     var start = new CyclicBarrier(contenders);
@@ -68,13 +68,27 @@ class TransitionsIT {
   }
 
   @Test
+  void marksOnlyTheCurrentClaimOfAnEmailThatThisInstanceClaimedTwice() {
+    ClaimedEmail stale = store.claimOnly(email);
+    store.expireClaims();
+    store.enqueue(receipt());
+    List<ClaimedEmail> current = store.claim();
+
+    assertThat(
+            store.claims.markMayBeSent(
+                Stream.concat(Stream.of(stale), current.stream()).toList(), "smtp"))
+        .hasSize(2)
+        .containsExactlyInAnyOrderElementsOf(current);
+  }
+
+  @Test
   void crashBeforeTheHandoverLeavesNoUnknownOutcome() {
     ClaimedEmail stale = store.claimOnly(email);
     assertThat(store.claim()).isEmpty();
     store.expireClaims();
 
     assertThat(store.claimOnly(email).unknown()).isNull();
-    assertThat(store.claims.markMayBeSent(stale, "smtp")).isFalse();
+    assertThat(store.markMayBeSent(stale, "smtp")).isFalse();
     store.deadLetter(stale, Cause.REJECTED);
     assertThat(store.texts("select cause from attempt union all select cause from dead_letter"))
         .isEmpty();
@@ -92,7 +106,7 @@ class TransitionsIT {
             Cause.REJECTED)) {
       ClaimedEmail claimed = store.claimOnly(email);
       counts.add(claimed.unknown() == null ? 0 : claimed.unknown().count());
-      store.claims.markMayBeSent(claimed, "smtp");
+      store.markMayBeSent(claimed, "smtp");
       store.retry(claimed, cause);
     }
     assertThat(counts).containsExactly(0, 0, 1, 1, 2);
@@ -154,7 +168,7 @@ class TransitionsIT {
   @Test
   void evidenceBeforeTheSendReturnsSurvivesALateFailure() {
     ClaimedEmail claimed = store.claimOnly(email);
-    store.claims.markMayBeSent(claimed, "ses");
+    store.markMayBeSent(claimed, "ses");
 
     assertThat(store.results.markSentByEvidence(id(email), "m", Instant.now())).isTrue();
     store.deadLetter(claimed, Cause.OUTCOME_UNKNOWN);
@@ -174,7 +188,7 @@ class TransitionsIT {
     assertThat(store.waiting.discard(id(email), "operator", "test order"))
         .isEqualTo(DiscardOutcome.DISCARDED);
 
-    assertThat(store.claims.markMayBeSent(claimed, "smtp")).isFalse();
+    assertThat(store.markMayBeSent(claimed, "smtp")).isFalse();
     assertThat(store.enqueue(email)).isZero();
     assertThat(store.waiting.discard(id(email), "operator", "again"))
         .isEqualTo(DiscardOutcome.NOT_WAITING);
@@ -182,7 +196,7 @@ class TransitionsIT {
 
   @Test
   void emailThatAProviderIsReceivingCannotBeDiscarded() {
-    store.claims.markMayBeSent(store.claimOnly(email), "smtp");
+    store.markMayBeSent(store.claimOnly(email), "smtp");
 
     assertThat(store.waiting.discard(id(email), "operator", "late"))
         .isEqualTo(DiscardOutcome.IN_FLIGHT);

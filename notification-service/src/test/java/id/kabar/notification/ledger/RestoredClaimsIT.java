@@ -35,14 +35,14 @@ class RestoredClaimsIT {
 
     detectRestore();
 
-    assertThat(store.claims.markMayBeSent(stale, "smtp")).isFalse();
+    assertThat(store.markMayBeSent(stale, "smtp")).isFalse();
     store.retry(stale, Cause.PROVIDER_UNAVAILABLE);
     assertThat(store.claimOnly(email).unknown()).isNotNull();
   }
 
   @Test
   void callThatWasInFlightInTheBackupCountsAsAnAttempt() {
-    store.claims.markMayBeSent(store.claimOnly(email), "smtp");
+    store.markMayBeSent(store.claimOnly(email), "smtp");
 
     detectRestore();
     store.expireClaims();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.reset;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -28,7 +29,9 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +54,8 @@ class DeliveryTest {
   void everythingWorks() {
     when(composer.compose(any()))
         .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
-    when(claims.markMayBeSent(any(), any())).thenReturn(true);
+    when(claims.markMayBeSent(any(), any()))
+        .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
     when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
   }
 
@@ -65,10 +69,11 @@ class DeliveryTest {
 
   @Test
   void sendsNothingUnlessMayBeSentWasRecorded() {
+    reset(claims);
     when(claims.markMayBeSent(any(), any()))
-        .thenReturn(false)
+        .thenReturn(Set.of())
         .thenThrow(new DataAccessResourceFailureException("down"))
-        .thenReturn(true);
+        .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
     assertThat(((Retry) deliver(accepting)).attempt()).isNull();
     assertThat(((Retry) deliver(accepting)).attempt()).isNull();
     assertThat(((Sent) deliver(accepting)).messageId()).isEqualTo("id-1");

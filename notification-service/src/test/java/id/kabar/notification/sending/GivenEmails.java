@@ -23,7 +23,11 @@ final class GivenEmails {
   }
 
   static UnknownAttempts unknown(String provider, int count, Duration ago) {
-    return new UnknownAttempts(OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, provider);
+    boolean keyValid =
+        (provider == null || provider.startsWith("http@"))
+            && ago.compareTo(Duration.ofHours(23)) <= 0;
+    return new UnknownAttempts(
+        OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, provider, keyValid);
   }
 
   /** Only the one named {@code http} supports idempotency keys. */

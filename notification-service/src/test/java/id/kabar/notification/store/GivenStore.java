@@ -173,6 +173,10 @@ public final class GivenStore implements AutoCloseable {
     return claimed.getFirst();
   }
 
+  public boolean markMayBeSent(ClaimedEmail email, String provider) {
+    return claims.markMayBeSent(List.of(email), provider).contains(email);
+  }
+
   public void markSent(ClaimedEmail email) {
     results.markSent(List.of(new Sent(email, "smtp", "message", System.nanoTime())));
   }

@@ -89,7 +89,7 @@ class DeliveryReportsIT {
   @Test
   void ignoresAndCountsOnceAReportAboutARejectedEmail() {
     ClaimedEmail claimed = store.claimOnly(email);
-    store.claims.markMayBeSent(claimed, "smtp");
+    store.markMayBeSent(claimed, "smtp");
     store.deadLetter(claimed, Cause.REJECTED);
 
     report(email, DELIVERED, "staging");
@@ -104,7 +104,7 @@ class DeliveryReportsIT {
   void reportFromBeforeTheAttemptNeverBecomesEvidence() {
     report(email, BOUNCED, "staging");
     ClaimedEmail claimed = store.claimOnly(email);
-    store.claims.markMayBeSent(claimed, "smtp");
+    store.markMayBeSent(claimed, "smtp");
 
     reports.match(Duration.ofHours(1));
     assertThat(states()).containsExactly("SENDING");

@@ -1,0 +1,55 @@
+-- Locks the emails that have been due longest, decides the status of each, and claims those that are ready.
+with due as materialized (
+    select *
+    from inbox
+    where due_at between cast(:dueFrom as timestamptz) and now()
+      and (select case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
+           from provider_permission)
+      and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
+    order by due_at
+    limit :window
+    for update skip locked
+), inspected as materialized (
+    select i.*, p.claim_expires_at, p.last_failed_at,
+           case when p.state in ('SENT', 'ERASED') then 'FINISHED'
+                when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
+                when :mode = 'FALLBACK' and p.unknown_since is not null
+                     and p.unknown_provider is distinct from :fallback then 'BLOCKED'
+                when waits_for_earlier_email(i.event_id, cast(:maxWait as interval), :maxRedrives) then 'BLOCKED'
+                else 'READY'
+           end as status
+    from due i
+    left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
+), probe as ( -- one probe at a time across all instances
+    update provider
+    set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
+    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes'
+                     when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
+          end
+      and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
+    returning true
+), ready as materialized (
+    select *
+    from inspected
+    where status = 'READY' and (:mode in ('ACTIVE', 'FALLBACK') or exists (select from probe))
+    order by last_failed_at nulls first, due_at
+    limit :limit
+), postponed as ( -- so that the next claim does not read them again
+    update inbox i
+    set due_at = (select case status when 'HELD' then claim_expires_at
+                                     else now() + least(greatest((now() - since) / 8, interval '200 ms'), interval '15 s')
+                         end
+                  from inspected where event_id = i.event_id)
+    where event_id = any(array(select event_id from inspected where status in ('HELD', 'BLOCKED')))
+), removed as (
+    delete from inbox
+    where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
+)
+select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, c.*,
+       (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
+       idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
+from ready, claim_email(event_id, :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
+union all
+select status, event_id, null, null, null, null, null, null, null, null, null, null, null
+from inspected
+where status <> 'READY'

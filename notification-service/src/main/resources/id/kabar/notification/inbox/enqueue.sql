@@ -1,0 +1,52 @@
+-- Adds the emails that are not waiting, sent, dead-lettered or discarded. The shop's copy follows its original.
+with arrived as materialized (
+    select n.*, p.state,
+           p.state is not null and exists ( -- order-service had lost the order, and the shop has reported it again
+               select from dead_letter
+               where event_id = n.event_id and state = 'OPEN' and cause = 'UNEXPECTED' and order_id <> n.order_id
+               offset 0) as order_was_lost
+    from json_to_recordset(cast(:emails as json)) as n (
+        place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz,
+        sequence integer, follows uuid, copy_of uuid, replayed boolean,
+        origin json, record_key text, payload text, headers text)
+    left join lateral (
+        select state from processed_event where event_id = coalesce(n.copy_of, n.event_id) offset 0) p on true
+    where not exists (select from inbox where event_id = coalesce(n.copy_of, n.event_id) offset 0)
+), fresh as materialized (
+    select *
+    from arrived n
+    where case when state is null or order_was_lost then true
+               when copy_of is not null then false
+               when state = 'UNSENT' then replayed or not exists (
+                   select from dead_letter
+                   where event_id = n.event_id and state in ('OPEN', 'DISCARDED') and payload is distinct from ''
+                   offset 0)
+               else state = 'SENDING'
+          end
+), replayed as ( -- the dead letter of an event or order that order-service had lost
+    update dead_letter d
+    set state = 'REPLAYED', replayed_at = now(), settled_at = null,
+        (order_id, payload, headers) = (
+            select order_id, decode(payload, 'base64'), cast(headers as json)
+            from fresh where event_id = d.event_id limit 1)
+    where event_id = any(array(select event_id from fresh where state = 'UNSENT'))
+      and (payload = '' or event_id = any(array(select event_id from fresh where order_was_lost)))
+), added as (
+    insert into inbox
+        (event_id, order_id, since, due_at, type, occurred_at, sequence, follows, copy_of,
+         origin_topic, origin_partition, origin_offset, origin_at, record_key, payload, headers)
+    select event_id, order_id, now(), now(), type, occurred_at, sequence, follows, copy_of,
+           origin ->> 'topic', cast(origin ->> 'partition' as integer),
+           cast(origin ->> 'offset' as bigint), cast(origin ->> 'at' as timestamptz),
+           decode(record_key, 'base64'), decode(payload, 'base64'), cast(headers as json)
+    from fresh
+    order by place
+    on conflict (event_id) do nothing
+    returning event_id, copy_of, occurred_at
+), in_doubt as materialized ( -- redelivered after the ledger lost the period in which it may have been sent
+    select mark_possibly_sent(event_id, earliest.at)
+    from added a, first_occurrence(coalesce(copy_of, event_id), occurred_at) earliest
+    where earliest.at <= (select lost_until from ledger_checkpoint)
+      and not exists (select from processed_event where event_id = a.event_id offset 0)
+)
+select (select count(*) from added) as added, (select count(*) from in_doubt) as in_doubt

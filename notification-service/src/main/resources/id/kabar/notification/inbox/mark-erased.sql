@@ -1,0 +1,15 @@
+with erased as (
+    update processed_event
+    set state = 'ERASED', owner = null, claim_expires_at = null, unsent_claim = null,
+        unknown_since = null, unknown_provider = null, closed_at = now()
+    where event_id = any(:events)
+      and state <> 'SENT'
+    returning event_id
+), removed as (
+    delete from inbox
+    where event_id = any(array(select event_id from erased))
+)
+update dead_letter
+set state = 'RESOLVED', settled_at = now()
+where event_id = any(array(select event_id from erased))
+  and state in ('OPEN', 'REPLAYED')

@@ -1,0 +1,41 @@
+-- Releases the claims that the caller still holds. An email with a delay is retried, one without becomes a dead letter.
+with result as materialized (
+    select * from json_to_recordset(cast(:results as json)) as r (
+        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval,
+        cause text, detail text, provider text, provider_status integer, outcome_unknown boolean)
+), released as (
+    update processed_event e
+    set state = 'UNSENT', owner = null, claim_expires_at = null, unsent_claim = null,
+        attempts = e.attempts - case when r.cause is null then 1 else 0 end,
+        unknown_since = case when r.outcome_unknown then coalesce(e.unknown_since, now()) else r.unknown_before end,
+        unknown_provider = case when r.unknown_before is not null then e.unknown_provider
+                                when r.outcome_unknown then coalesce(e.unknown_provider, r.provider)
+                           end,
+        last_failure = coalesce(r.detail, e.last_failure),
+        first_failed_at = case when r.cause is null then e.first_failed_at else coalesce(e.first_failed_at, now()) end,
+        last_failed_at = case when r.cause is null then e.last_failed_at else now() end
+    from result r
+    where e.event_id = any(array(select event_id from result))
+      and e.event_id = r.event_id
+      and e.owner = r.claim
+    returning r.*, e.attempts
+), recorded as (
+    insert into attempt (event_id, number, at, cause, detail, provider, provider_status, outcome_unknown)
+    select event_id, attempts, now(), cause, detail, provider, provider_status, outcome_unknown
+    from released
+    where cause is not null
+    on conflict do nothing
+), trimmed as (
+    -- an outage may repeat a failure for days, so only the latest 100 are kept
+    delete from attempt a
+    where event_id = any(array(select event_id from released where attempts > 100))
+      and number <= (select attempts - 100 from released r where r.event_id = a.event_id)
+      and not outcome_unknown
+), retried as (
+    update inbox i
+    set (due_at, failures) = (select now() + delay, failures from released r where r.event_id = i.event_id)
+    where event_id = any(array(select event_id from released where delay is not null))
+)
+select cause
+from released
+where case when delay is null then move_to_dead_letters(event_id, cause, detail, reopen => true) end

@@ -1,0 +1,6 @@
+-- Dead letters may have been replayed in the period that was lost.
+update processed_event e
+set unknown_since = least(now(), greatest(last_failed_at, cast(:intactUntil as timestamptz))),
+    unknown_provider = (select doubt_provider from ledger_checkpoint)
+where event_id = any(:events) and state not in ('SENT', 'ERASED') and unknown_since is null
+  and exists (select from dead_letter where event_id = e.event_id and state in ('OPEN', 'REPLAYED') offset 0)
