@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Counts the transitions that this instance has made. */
 @Component
-public class QueueMetrics {
+public final class QueueMetrics {
 
   private final MeterRegistry meters;
   private final Clock clock;
