@@ -311,7 +311,7 @@ class ComposeIT {
             () -> {
               stack.replayDeadLetters(); // an outage may outlast the patience with one record
               latest.set(stack.verdict());
-              assertThat(latest.get().isSettled()).as(latest.toString()).isTrue();
+              assertThat(latest.get().isCleanAndAtRest()).as(latest.toString()).isTrue();
               assertThat(latest.get().figures().mailed()).isEqualTo(payments);
             });
     return latest.get();

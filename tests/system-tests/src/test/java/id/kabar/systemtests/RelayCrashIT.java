@@ -57,7 +57,7 @@ class RelayCrashIT {
 
   @Test
   void relaysThatComeAndGoInOrderNeverPublishAnEventTwice(Kabar kabar) {
-    int repeats = kabar.figures().repeats();
+    int repeats = kabar.figures().duplicates();
     int before = kabar.figures().records();
 
     Load load = new Load(kabar.shop(), 40);
@@ -75,7 +75,7 @@ class RelayCrashIT {
     kabar.awaitConsumed();
 
     assertThat(kabar.figures().records()).isGreaterThanOrEqualTo(before + 300);
-    assertThat(kabar.figures().repeats()).isEqualTo(repeats);
+    assertThat(kabar.figures().duplicates()).isEqualTo(repeats);
   }
 
   /** That has just settled an event, so it will not try whether it can before it sends the next. */

@@ -115,7 +115,7 @@ class RollingUpgradeIT {
                 event.run();
                 provider.works();
               });
-      assertThat(verdict.isSettled()).as("%s", verdict).isTrue();
+      assertThat(verdict.isCleanAndAtRest()).as("%s", verdict).isTrue();
     }
   }
 

@@ -34,7 +34,7 @@ class ShutdownIT {
     }
 
     kabar.awaitConsumed();
-    assertThat(kabar.figures().repeats()).as("published twice").isEqualTo(before.repeats());
+    assertThat(kabar.figures().duplicates()).as("published twice").isEqualTo(before.duplicates());
     assertThat(kabar.figures().repeatedCalls()).isEqualTo(before.repeatedCalls());
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/** One kabar command, run in this JVM, and what it said. */
+/** One kabar command, run in this JVM, and its output. */
 record CommandRun(int code, String output, String errors) {
 
   static CommandRun kabar(Path data, int portOffset, String... words) {

@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A stack whose services are this JVM: it notes what they are asked. Of those that may run more
- * than once the first is down, and the second is still starting.
+ * A stack whose services are this JVM: it records their requests. Of those that may run more than
+ * once the first is down, and the second is still starting.
  */
 final class FakeStack implements AutoCloseable {
 
@@ -28,18 +28,18 @@ final class FakeStack implements AutoCloseable {
   private final HttpServer server;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /** It always answers the same. */
-  FakeStack(Path data, String answer) throws IOException {
-    this(data, _ -> answer);
+  /** Returns the same response to every request. */
+  FakeStack(Path data, String response) throws IOException {
+    this(data, _ -> response);
   }
 
   /**
-   * @param answers to requests like {@code GET /provider}
+   * @param responses to requests like {@code GET /provider}
    */
-  FakeStack(Path data, UnaryOperator<String> answers) throws IOException {
+  FakeStack(Path data, UnaryOperator<String> responses) throws IOException {
     this.data = data;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", exchange -> answer(exchange, answers));
+    server.createContext("/", exchange -> respond(exchange, responses));
     server.createContext(
         "/actuator/health",
         exchange -> {
@@ -78,12 +78,12 @@ final class FakeStack implements AutoCloseable {
     return CommandRun.kabar(data, 0, here.toArray(String[]::new));
   }
 
-  /** Of the operator; others are refused, but by the email stub. */
+  /** All requests. Except at the email stub, only the operator's are accepted. */
   List<String> requests() {
     return requests;
   }
 
-  private void answer(HttpExchange exchange, UnaryOperator<String> answers) throws IOException {
+  private void respond(HttpExchange exchange, UnaryOperator<String> responses) throws IOException {
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       String path = exchange.getRequestURI().toString();
@@ -94,7 +94,7 @@ final class FakeStack implements AutoCloseable {
           path.startsWith("/__admin/")
               || "Basic b3BlcmF0b3I6c2VjcmV0"
                   .equals(exchange.getRequestHeaders().getFirst("Authorization"));
-      byte[] bytes = answers.apply(request).getBytes(UTF_8);
+      byte[] bytes = responses.apply(request).getBytes(UTF_8);
       exchange.sendResponseHeaders(known ? 200 : 401, bytes.length);
       exchange.getResponseBody().write(bytes);
     }

@@ -103,7 +103,7 @@ class KabarIT {
   }
 
   @Test
-  void whatTheStackDoesNotHaveIsRefused() {
+  void rejectsWhatTheStackDoesNotHave() {
     CommandRun scale = kabar("scale", "kafka=2");
     assertThat(scale.code()).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(scale.errors()).contains("kafka cannot be scaled.");
@@ -114,7 +114,7 @@ class KabarIT {
   }
 
   @Test
-  void secondUpIsRefusedAndSaysWhatToDo() {
+  void secondUpIsRejectedWithAFix() {
     CommandRun up = kabar("up", "-d");
 
     assertThat(up.code()).isEqualTo(1);

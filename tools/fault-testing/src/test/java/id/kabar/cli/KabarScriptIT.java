@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script in front of the command, in checkouts as people have them. */
+/** The script that starts the command, in fresh, edited and unusual checkouts. */
 @Tag("slow")
 class KabarScriptIT {
 
@@ -97,7 +97,7 @@ class KabarScriptIT {
     assertThat(run(clone, Map.of(), "./kabar --help").code()).isZero();
   }
 
-  /** What the script needs of a checkout, with a build that only says that it was started. */
+  /** What the script needs of a checkout, with a build that only prints that it was started. */
   private Path checkout(String name) throws IOException {
     Path checkout = Files.createDirectory(folder.resolve(name));
     Files.copy(

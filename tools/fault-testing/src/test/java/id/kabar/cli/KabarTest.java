@@ -20,7 +20,7 @@ class KabarTest {
   @TempDir Path data;
 
   @Test
-  void unknownCommandIsAnsweredWithTheNearest() {
+  void unknownCommandSuggestsTheNearest() {
     CommandRun result = kabar("statsu");
 
     assertThat(result.code()).isEqualTo(CommandLine.ExitCode.USAGE);
@@ -28,7 +28,7 @@ class KabarTest {
   }
 
   @Test
-  void withoutAStackEveryCommandThatNeedsOneSaysHowToStartIt() {
+  void withoutAStackEveryCommandThatNeedsOneShowsHowToStartIt() {
     for (String command :
         new String[] {
           "demo", "kill kafka", "scale outbox-relay=4", "psql orders", "topic order.paid", "status"
@@ -79,7 +79,7 @@ class KabarTest {
   }
 
   @Test
-  void countThatIsNoNumberIsRefusedBeforeAnythingHappens() {
+  void rejectsACountThatIsNoNumber() {
     assertThat(kabar("scale", "outbox-relay=many").code()).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(kabar("scale", "outbox-relay").code()).isEqualTo(CommandLine.ExitCode.USAGE);
   }
@@ -96,11 +96,11 @@ class KabarTest {
         "chaos --seed 7 --only killl        | expected one of [KILL, FREEZE,",
         "status --port-offset 50000         | The port offset must be between 0 and 40000, not 50000.",
       })
-  void whatCannotBeReadIsAnsweredWithAnExampleAndNoClass(String command, String answer) {
+  void invalidValueIsExplainedWithoutAClassName(String command, String message) {
     CommandRun result = kabar(command.split(" +", -1));
 
     assertThat(result.code()).isEqualTo(CommandLine.ExitCode.USAGE);
-    assertThat(result.errors()).contains(answer).doesNotContain("java", "Exception", "Instant");
+    assertThat(result.errors()).contains(message).doesNotContain("java", "Exception", "Instant");
   }
 
   private CommandRun kabar(String... words) {

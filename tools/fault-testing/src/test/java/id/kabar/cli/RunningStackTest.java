@@ -43,16 +43,16 @@ class RunningStackTest {
           {"gate":"SHUT","reason":"THROTTLED","since":"10:00","throttledMillis":15000} | the provider's rate quota is exceeded; the next call is in 15 s
           {"manual":"PAUSED","manualBy":"budi","manualReason":"wrong template"} | paused by budi: wrong template
           """)
-  void startWhoseEmailsAreHeldBackNamesWhoHoldsThem(String answer, String told) throws IOException {
-    try (var _ = new FakeStack(data, answer)) {
-      Runnable prove = () -> Up.proveFlow(new StackDeployment(LocalStack.at(data, 0)));
+  void upReportsWhySendingIsSuspended(String response, String expected) throws IOException {
+    try (var _ = new FakeStack(data, response)) {
+      Runnable verify = () -> Up.verifyFlow(new StackDeployment(LocalStack.at(data, 0)));
 
-      assertThat(CommandRun.of(prove).output()).contains(told);
+      assertThat(CommandRun.of(verify).output()).contains(expected);
     }
   }
 
   @Test
-  void accountOfTheProviderIsReadToItsLastKey() throws IOException {
+  void readsTheStubsKeysToTheLastPage() throws IOException {
     UnaryOperator<String> stub =
         request ->
             switch (request) {
@@ -74,7 +74,7 @@ class RunningStackTest {
   }
 
   @Test
-  void withoutAStackItIsSaidHowToStartOne() {
+  void withoutAStackShowsHowToStartOne() {
     CommandRun run = CommandRun.kabar(data, 0, "dead-letters", "list", "--on", "local");
 
     assertThat(run.code()).isEqualTo(NotRunning.EXIT_CODE);

@@ -28,7 +28,7 @@ class TestOrdersTest {
   void upAndPayPlaceNoOrder() throws IOException {
     new StackFolder(data).externalProvider("EMAIL_PROVIDER");
     try (var stack = new FakeStack(data, "{}")) {
-      Runnable verify = () -> Up.proveFlow(new StackDeployment(LocalStack.at(data, 0)));
+      Runnable verify = () -> Up.verifyFlow(new StackDeployment(LocalStack.at(data, 0)));
 
       assertThat(CommandRun.of(verify).output()).contains("no test order was placed");
       assertThat(stack.kabar("pay", "--timeout=0").errors()).contains("no test orders were placed");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
-/** Starts that fail: each says why and leaves nothing running. */
+/** Starts that fail: each reports why and leaves nothing running. */
 @ResourceLock(Resources.SYSTEM_OUT)
 @Tag("slow")
 class UpIT {
@@ -36,7 +36,7 @@ class UpIT {
   }
 
   @Test
-  void crashOfOneServiceEndsAllAndIsToldWithItsLog() {
+  void crashOfOneServiceEndsAllAndIsReportedWithItsLog() {
     CommandRun up = kabar("up", "-d");
 
     assertThat(up.code()).isEqualTo(1);
@@ -47,7 +47,7 @@ class UpIT {
   }
 
   @Test
-  void missingJarIsToldWithTheCommandThatBuildsIt() throws IOException {
+  void missingJarIsReportedWithTheCommandThatBuildsIt() throws IOException {
     Files.delete(checkout.resolve("email-stub/target/email-stub.jar"));
 
     CommandRun up = kabar("up", "-d");

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** What operators type is what services are asked, and their answers are told to people. */
+/** The requests that operator commands send, and how they print the responses. */
 @ResourceLock(Resources.SYSTEM_OUT)
 class OperatorCommandsTest {
 
@@ -40,7 +40,7 @@ class OperatorCommandsTest {
           outbox pause --reason=moving           | POST /outbox/pause {"reason":"moving"}
           outbox retry --type=OrderPaid --all    | POST /outbox/parked/retry {"all":true,"dryRun":false,"eventType":"OrderPaid"}
           """)
-  void whatIsTypedIsWhatAServiceIsAsked(String words, String request) throws IOException {
+  void sendsTheOptionsAsARequest(String words, String request) throws IOException {
     try (var deployment = new FakeDeployment("{}")) {
       assertThat(deployment.kabar(words.replace("ID", ID).split(" +", -1)).code()).isZero();
 
@@ -60,8 +60,7 @@ class OperatorCommandsTest {
     "dead-letters replay --all --force, --reason",
     "dead-letters discard --all, --reason"
   })
-  void whatSaysTooLittleIsRefusedBeforeAServiceHearsOfIt(String words, String missing)
-      throws IOException {
+  void rejectsIncompleteCommandsWithoutARequest(String words, String missing) throws IOException {
     try (var deployment = new FakeDeployment("{}")) {
       CommandRun run = deployment.kabar(words.split(" ", -1));
 
@@ -88,19 +87,19 @@ class OperatorCommandsTest {
           {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Sending is suspended since 2026-11-30T12:00:00Z: credentials refused with 401; check email.http.credentials. Sending resumes automatically once this is fixed.
           {"gate":"OPEN","waiting":3,"oldestMillis":4200} | Sending is active. / Waiting emails: 3; the oldest is 4 s overdue.
           """)
-  void whetherEmailsAreSentIsASentence(String provider, String told) throws IOException {
-    assertThat(told(provider, "notifications", "status").strip().replace("\n", " / "))
-        .isEqualTo(told);
+  void whetherEmailsAreSentIsASentence(String provider, String expected) throws IOException {
+    assertThat(output(provider, "notifications", "status").strip().replace("\n", " / "))
+        .isEqualTo(expected);
   }
 
   @Test
   void listsAreTables() throws IOException {
-    String letters =
+    String deadLetters =
         """
         {"letters":[{"id":7,"orderId":"o-1","cause":"REJECTED","eventId":null,"attempts":6,
           "lastFailedAt":"2026-11-30T12:00:00.5Z","origin":{"topic":"order.paid"}}],"next":7}
         """;
-    String table = told(letters, "dead-letters", "list");
+    String table = output(deadLetters, "dead-letters", "list");
 
     assertThat(table.lines().map(line -> line.strip().replaceAll(" {2,}", "|")))
         .contains(
@@ -109,20 +108,20 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void aDryRunSaysWhatWouldBeRefusedAndWhy() throws IOException {
-    String answer =
+  void dryRunListsRejectionsWithTheirReasons() throws IOException {
+    String response =
         """
         {"dryRun":true,"matched":3,"refusals":{"TOO_MANY_REPLAYS":1},"job":null,
           "refused":[{"id":9,"reason":"TOO_MANY_REPLAYS","explanation":"It came back."}]}
         """;
-    assertThat(told(answer, "dead-letters", "replay", "7", "9", "--dry-run"))
+    assertThat(output(response, "dead-letters", "replay", "7", "9", "--dry-run"))
         .containsPattern("dryRun +true\nmatched +3\nrefusals.TOO_MANY_REPLAYS +1\n")
         .contains("9  TOO_MANY_REPLAYS  It came back.");
   }
 
   @Test
-  void openLettersAreCountedAndDiscardedByTheServiceHoweverMany() throws IOException {
-    Iterator<String> answers =
+  void countsAndDiscardsAnyNumberOfOpenDeadLetters() throws IOException {
+    Iterator<String> responses =
         Stream.of(
                 "{'matched':12001}",
                 "{'BOUNCED':{'RESOLVED':4},'POISON':{'OPEN':1},'REJECTED':{'OPEN':12000}}",
@@ -131,9 +130,9 @@ class OperatorCommandsTest {
                 "{'matched':12000}",
                 "{'discarded':9999,'notLookedAt':2001}", // one was sent again meanwhile
                 "{'discarded':2001,'notLookedAt':0}")
-            .map(answer -> answer.replace('\'', '"'))
+            .map(response -> response.replace('\'', '"'))
             .iterator();
-    try (var deployment = new FakeDeployment(_ -> answers.next())) {
+    try (var deployment = new FakeDeployment(_ -> responses.next())) {
       CommandRun run =
           deployment.kabar("dead-letters", "--await=3", "--order=o-1", "--discard=test");
 
@@ -158,11 +157,12 @@ class OperatorCommandsTest {
     "REPLAYED, Dead letter 7 is queued for sending.",
     "OPEN, Dead letter 7 is still open: no JSON"
   })
-  void replayByForceTellsWhatBecameOfTheLetter(String state, String told) throws IOException {
-    String letter = "{\"id\":7,\"state\":\"%s\",\"detail\":\"no JSON\"}".formatted(state);
+  void forcedReplayShowsTheStateOfTheDeadLetter(String state, String expected) throws IOException {
+    String deadLetter = "{\"id\":7,\"state\":\"%s\",\"detail\":\"no JSON\"}".formatted(state);
 
-    assertThat(told(letter, "dead-letters", "replay", "7", "--force", "--reason=mended").strip())
-        .isEqualTo(told);
+    assertThat(
+            output(deadLetter, "dead-letters", "replay", "7", "--force", "--reason=fixed").strip())
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -185,18 +185,18 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void theWayOfAnEmailIsAListWithWhatItWaitsFor() throws IOException {
-    String answer =
+  void orderHistoryListsStepsAndWaits() throws IOException {
+    String response =
         """
         {"orderId":"o","customer":"a***@example.com","steps":[{"at":"2026-12-20T05:27:51.7Z","text":"ordered"}],
          "waits":[{"why":"its payment","until":null}],"note":null}
         """;
-    assertThat(told(answer, "order", ID))
+    assertThat(output(response, "order", ID))
         .contains("Order o of a***@example.com", ":27:51  ordered", "Waiting for its payment");
   }
 
-  private String told(String answer, String... words) throws IOException {
-    try (var deployment = new FakeDeployment(answer)) {
+  private String output(String response, String... words) throws IOException {
+    try (var deployment = new FakeDeployment(response)) {
       return deployment.kabar(words).output();
     }
   }

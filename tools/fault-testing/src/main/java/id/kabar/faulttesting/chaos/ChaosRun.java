@@ -88,16 +88,16 @@ public final class ChaosRun {
     Fault fault = injection.fault();
     Polling.pauseUntil(begun + injection.at().toNanos());
     if (!injector.allows(fault)) {
-      say("skipped (not supported on this machine): " + fault);
+      log("skipped (not supported on this machine): " + fault);
       return;
     }
     Instant from = Instant.now();
-    say("%s, for %s s".formatted(fault, injection.lasts().toMillis() / 1e3));
+    log("%s, for %s s".formatted(fault, injection.lasts().toMillis() / 1e3));
     attempt(fault, fault.inject());
     Polling.pause(injection.lasts());
     attempt(fault, fault.revert());
     experiment.notes().add(new Disturbance(fault.toString(), fault.parties(), from, Instant.now()));
-    say("  reverted: " + fault);
+    log("  reverted: " + fault);
   }
 
   /** A fault that cannot be injected is reported, but is not a failure of Kabar. */
@@ -106,11 +106,11 @@ public final class ChaosRun {
       action.accept(injector);
     } catch (ServerFailed e) {
       String problem = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-      say("  (injection failed: %s: %s)".formatted(fault, problem));
+      log("  (injection failed: %s: %s)".formatted(fault, problem));
     }
   }
 
-  private void say(String line) {
+  private void log(String line) {
     live.accept(String.format(Locale.ROOT, "%7.1f s  %s", (System.nanoTime() - begun) / 1e9, line));
   }
 

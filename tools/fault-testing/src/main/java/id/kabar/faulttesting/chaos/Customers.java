@@ -123,18 +123,18 @@ final class Customers {
 
   /** Retries until the response is final; returns the order id if it is known. */
   private @Nullable String retry(boolean givesUp, Call call) {
-    Operation answered = make(call);
-    for (int again = 0; !givesUp && again < MAX_RETRIES && !isFinal(answered); again++) {
+    Operation result = make(call);
+    for (int again = 0; !givesUp && again < MAX_RETRIES && !isFinal(result); again++) {
       Polling.pause(Duration.ofMillis(300));
-      answered = make(call);
+      result = make(call);
     }
-    return answered.subject();
+    return result.subject();
   }
 
   private static boolean isFinal(Operation call) {
-    String answer = call.answer();
-    boolean passes = answer.endsWith("order-changed") || answer.endsWith("request-in-progress");
-    return call.outcome() == Outcome.OK || (answer.startsWith("4") && !passes);
+    String response = call.response();
+    boolean passes = response.endsWith("order-changed") || response.endsWith("request-in-progress");
+    return call.outcome() == Outcome.OK || (response.startsWith("4") && !passes);
   }
 
   private void atOnce(Call one, Call other) {
@@ -211,26 +211,26 @@ final class Customers {
 
   private Operation make(Call call) {
     String id = call.order();
-    Instant asked = Instant.now();
+    Instant requestedAt = Instant.now();
     Outcome outcome = Outcome.UNKNOWN; // as a 5xx is: it may have taken effect
-    String answer;
+    String summary;
     try {
       Response response =
           new ServiceClient(orders, call.headers(), TIMEOUT).call("POST", call.path(), call.body());
-      answer = Integer.toString(response.status());
+      summary = Integer.toString(response.status());
       if (response.status() / 100 == 2) {
         outcome = Outcome.OK;
         id = id != null ? id : response.json().required("id").asString();
       } else if (response.status() / 100 == 4) {
         outcome = Outcome.FAIL;
-        answer += " " + response.json().path("type").asString("");
+        summary += " " + response.json().path("type").asString("");
       }
     } catch (ServerFailed e) {
       Throwable cause = e.getCause();
       if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
         outcome = Outcome.FAIL; // not a byte was sent
       }
-      answer = String.valueOf(cause);
+      summary = String.valueOf(cause);
     }
     Operation operation =
         new Operation(
@@ -239,10 +239,10 @@ final class Customers {
             call.key(),
             id,
             call.amount(),
-            asked,
+            requestedAt,
             Instant.now(),
             outcome,
-            answer);
+            summary);
     notes.add(operation);
     return operation;
   }

@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
 public final class Experiment {
 
   private static final String MARK = "chaos-run";
-  private static final Duration LONGEST_REST = Duration.ofMinutes(10);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(10);
 
   private final LocalStack stack;
   private final Options options;
@@ -97,7 +97,7 @@ public final class Experiment {
     stack.with(Service.NOTIFICATION_SERVICE, Schedule.USUAL).start();
     Instant begun = Instant.now();
     Instant healed;
-    Duration settled;
+    Duration drained;
     try (Topics topics = new Topics(stack.bootstrapServers());
         ExecutorService sampling = Executors.newVirtualThreadPerTaskExecutor()) {
       sampling.execute(
@@ -114,9 +114,9 @@ public final class Experiment {
         healed = Instant.now();
         healedNanos = System.nanoTime();
       }
-      settled = settle(healedNanos);
+      drained = drain(healedNanos);
     }
-    return judge(new Run(options.seed(), begun, healed, settled));
+    return judge(new Run(options.seed(), begun, healed, drained));
   }
 
   /** Records the consumer offsets if Kafka is available. */
@@ -142,22 +142,22 @@ public final class Experiment {
    *
    * @return how long it took until nothing was in flight; null on timeout
    */
-  private @Nullable Duration settle(long healed) {
+  private @Nullable Duration drain(long healed) {
     live.accept("Waiting until all events are processed ...");
     // Until reconciliation has caught up, a lost event looks like a finished one.
     if (!new ReconciliationWatch(operator(), "").awaitCaughtUp(Duration.ofMinutes(3))) {
       live.accept("Reconciliation has not caught up.");
     }
-    Duration settled = null;
+    Duration drained = null;
     int sent = 0;
     boolean open = true;
     int emptyReplays = 0; // the first may have lost a race with an automatic retry
-    while (open && emptyReplays < 2 && System.nanoTime() - healed < LONGEST_REST.toNanos()) {
+    while (open && emptyReplays < 2 && System.nanoTime() - healed < DRAIN_TIMEOUT.toNanos()) {
       Polling.pause(Duration.ofMillis(500));
       try {
         History history = history();
         if (HistoryCheck.judge(history).isAtRest()) {
-          settled = settled == null ? Duration.ofNanos(System.nanoTime() - healed) : settled;
+          drained = drained == null ? Duration.ofNanos(System.nanoTime() - healed) : drained;
           open = history.all(DeadLetter.class).stream().anyMatch(it -> it.is("OPEN"));
           int replayed = open ? replay() : 0;
           sent += replayed;
@@ -168,7 +168,7 @@ public final class Experiment {
       }
     }
     live.accept("Replayed %s dead letters.".formatted(sent));
-    return settled;
+    return drained;
   }
 
   /** Replays all open dead letters and returns how many the service accepted. */
@@ -193,9 +193,9 @@ public final class Experiment {
     Verdict verdict = HistoryCheck.judge(history);
     live.accept("%sHistory: %s".formatted(verdict, file));
     String logs = stack.home().resolve("logs").toString();
-    Programs.Result telling = Programs.run(List.of("grep", "-rlaF", Customers.DOMAIN, logs));
-    if (telling.code() != 1) { // which says that there is none
-      throw new ServerFailed("A log contains a customer's address: " + telling.text());
+    Programs.Result matches = Programs.run(List.of("grep", "-rlaF", Customers.DOMAIN, logs));
+    if (matches.code() != 1) { // 1 means no match
+      throw new ServerFailed("A log contains a customer's address: " + matches.text());
     }
     return verdict;
   }

@@ -99,7 +99,7 @@ record Gauges(LocalStack stack, Map<Figure, NavigableMap<Duration, Double>> read
 
   /**
    * What a JVM's heap holds, in bytes. The JDK's own {@code jcmd} has it collected first: else its
-   * size tells when it was collected last, and not whether it leaks.
+   * size shows when it was collected last, and not whether it leaks.
    */
   private static OptionalLong heap(OsProcess process) {
     String jcmd = Java.program("jcmd").toString();
@@ -107,7 +107,7 @@ record Gauges(LocalStack stack, Map<Figure, NavigableMap<Duration, Double>> read
     return total(Programs.run(List.of(jcmd, pid, "GC.class_histogram")).output());
   }
 
-  /** The total of a class histogram; empty if the JVM does not answer. */
+  /** The total of a class histogram; empty if the JVM does not respond. */
   static OptionalLong total(String histogram) {
     return histogram
         .lines()

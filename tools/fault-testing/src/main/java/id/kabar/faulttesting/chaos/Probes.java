@@ -58,9 +58,9 @@ record Probes(Sources sources, Queue<Fact> notes) {
     boolean commits = random.nextInt(8) != 0;
     int late = random.nextInt(10) == 0 ? random.nextInt(4_000) : random.nextInt(20);
     List<UUID> events = Stream.generate(UUID::randomUUID).limit(1 + random.nextInt(3)).toList();
-    Instant asked = Instant.now();
+    Instant requestedAt = Instant.now();
     Outcome outcome = Outcome.FAIL;
-    String answer = "not committed";
+    String response = "not committed";
     String url =
         sources.orders() + "?connectTimeout=2&socketTimeout=40&ApplicationName=chaos-probe";
     try (Connection connection =
@@ -78,14 +78,14 @@ record Probes(Sources sources, Queue<Fact> notes) {
       }
       Polling.pause(Duration.ofMillis(late));
       if (commits) {
-        outcome = Outcome.UNKNOWN; // until the database says more
-        answer = "no response to the commit";
+        outcome = Outcome.UNKNOWN; // until the database responds
+        response = "no response to the commit";
         connection.commit();
         outcome = Outcome.OK;
-        answer = "committed";
+        response = "committed";
       } else {
         connection.rollback();
-        answer = "rolled back";
+        response = "rolled back";
       }
     } catch (SQLException broken) {
       // On purpose; what it means is written down.
@@ -93,7 +93,8 @@ record Probes(Sources sources, Queue<Fact> notes) {
     for (UUID event : events) {
       String id = event.toString();
       notes.add(
-          new Operation(name, Action.APPEND, id, id, 0, asked, Instant.now(), outcome, answer));
+          new Operation(
+              name, Action.APPEND, id, id, 0, requestedAt, Instant.now(), outcome, response));
     }
   }
 }

@@ -27,7 +27,7 @@ public record SoakRun(LocalStack stack, Options options, Consumer<String> live) 
   /**
    * Writes {@code soak.md} and {@code soak.csv} into the stack's folder.
    *
-   * @return whether all is flat, and no promise was broken
+   * @return whether all is flat, and no guarantee was violated
    */
   public boolean run() throws IOException {
     Experiment experiment = new Experiment(stack, options, live);
@@ -49,7 +49,7 @@ public record SoakRun(LocalStack stack, Options options, Consumer<String> live) 
       List<String> growing = write(stack.home(), circumstances, gauges.readings());
       growing.forEach(row -> live.accept("grows, or has too few readings: " + row));
       live.accept("Report: " + stack.home().resolve("soak.md"));
-      return growing.isEmpty() && verdict.isSettled();
+      return growing.isEmpty() && verdict.isCleanAndAtRest();
     }
   }
 
@@ -67,7 +67,7 @@ public record SoakRun(LocalStack stack, Options options, Consumer<String> live) 
               (at, value) -> csv.add(String.format(Locale.ROOT, line, at.toMillis() / 1e3, value)));
         });
     Files.write(folder.resolve("soak.csv"), csv);
-    // A table that nobody writes to needs no row of the report.
+    // A table without writes needs no row of the report.
     List<String> rows =
         trends.stream()
             .filter(it -> !it.figure().subject().contains(".") || it.early() != it.late())

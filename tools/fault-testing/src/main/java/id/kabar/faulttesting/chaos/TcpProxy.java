@@ -112,13 +112,13 @@ final class TcpProxy implements AutoCloseable {
         caller.setTcpNoDelay(true);
         called.setTcpNoDelay(true);
         called.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target), 2_000);
-        var answers =
+        var responses =
             CompletableFuture.runAsync(
                 () -> pump(called, caller, connection, false), Thread::startVirtualThread);
         pump(caller, called, connection, true);
-        answers.join();
+        responses.join();
       }
-    } catch (IOException refused) {
+    } catch (IOException rejected) {
       // The target is down; the client gets the reset below.
     } finally {
       connection.reset();

@@ -27,11 +27,11 @@ record Trend(Figure figure, double early, double late, double perHour, String ve
   static final String KEPT = "kept";
 
   /** The first third of the readings, but not more than this, is warm-up. */
-  private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(10);
+  private static final Duration MAX_WARM_UP = Duration.ofMinutes(10);
 
   static Trend of(Figure figure, NavigableMap<Duration, Double> readings) {
     Duration third = readings.lastKey().minus(readings.firstKey()).dividedBy(3);
-    Duration warm = readings.firstKey().plus(Collections.min(List.of(third, LONGEST_WARM_UP)));
+    Duration warm = readings.firstKey().plus(Collections.min(List.of(third, MAX_WARM_UP)));
     var judged = readings.tailMap(warm, true);
     double[] values = judged.values().stream().mapToDouble(Double::doubleValue).toArray();
     int quarter = Math.max(1, values.length / 4);

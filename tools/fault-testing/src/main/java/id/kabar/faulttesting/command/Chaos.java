@@ -50,7 +50,9 @@ public final class Chaos implements Callable<Integer> {
     Path home = kabar.dataOr(Checkout.find().dataOf("chaos-" + seed));
     Terminal.title(
         "Seed %s: injecting faults for %.1f minutes; logs and history in %s", seed, minutes, home);
-    if (new ChaosRun(LocalStack.onFreePorts(home), options, Terminal::say).run().isSettled()) {
+    if (new ChaosRun(LocalStack.onFreePorts(home), options, Terminal::info)
+        .run()
+        .isCleanAndAtRest()) {
       Terminal.good("seed %s: all guarantees held", seed);
       return 0;
     }

@@ -49,7 +49,7 @@ public final class Check implements Callable<Integer> {
   @Option(
       names = {"--duplicates", "--repeats"},
       description = "Require at least this many duplicate records.")
-  private int repeats;
+  private int duplicates;
 
   @Option(
       names = "--all-mailed",
@@ -62,7 +62,7 @@ public final class Check implements Callable<Integer> {
   @Option(
       names = {"--allow-in-flight", "--midway"},
       description = "Allow pending emails and an unavailable provider.")
-  private boolean midway;
+  private boolean allowInFlight;
 
   @Option(
       names = "--account",
@@ -83,18 +83,20 @@ public final class Check implements Callable<Integer> {
   public Integer call() throws IOException {
     if (history != null) {
       Verdict verdict = HistoryCheck.judge(History.read(history));
-      Terminal.say(verdict.toString().stripTrailing());
-      return verdict.isSettled() ? 0 : 1;
+      Terminal.info(verdict.toString().stripTrailing());
+      return verdict.isCleanAndAtRest() ? 0 : 1;
     }
     if (account != null) {
       Terminal.caution("--account is ignored: the email stub keeps a journal instead.");
     }
-    try (LocalDeployment site = on.localDeployment()) {
-      if (!site.usesStub()) {
+    try (LocalDeployment deployment = on.localDeployment()) {
+      if (!deployment.usesStub()) {
         throw new ServerFailed(
             "This command compares the ledger with the email stub, but this deployment sends through your email provider. Use `./kabar reconcile` instead.");
       }
-      return await(Sources.of(site.endpoints()), site.operator(OperatorApi.NOTIFICATION_SERVICE));
+      return await(
+          Sources.of(deployment.endpoints()),
+          deployment.operator(OperatorApi.NOTIFICATION_SERVICE));
     }
   }
 
@@ -108,7 +110,7 @@ public final class Check implements Callable<Integer> {
         List<String> missing = missing(verdict);
         boolean lasts = verdict.isAtRest() && !verdict.isClean() && verdict.equals(before);
         if (missing.isEmpty() || lasts || late) {
-          Terminal.say(verdict.toString().stripTrailing());
+          Terminal.info(verdict.toString().stripTrailing());
           if (!missing.isEmpty()) {
             Terminal.error("%s.", String.join("; ", missing));
           }
@@ -135,7 +137,7 @@ public final class Check implements Callable<Integer> {
     try {
       inbox = sources.inbox();
     } catch (ServerFailed unavailable) {
-      if (!midway) {
+      if (!allowInFlight) {
         throw unavailable;
       }
     }
@@ -149,7 +151,7 @@ public final class Check implements Callable<Integer> {
     if (!verdict.isClean()) {
       missing.add("guarantees are violated");
     }
-    if (!midway && !verdict.isAtRest()) {
+    if (!allowInFlight && !verdict.isAtRest()) {
       missing.add(
           "%s emails are still pending and %s in flight"
               .formatted(figures.pending(), figures.sending()));
@@ -158,9 +160,10 @@ public final class Check implements Callable<Integer> {
       missing.add(
           "found %s payments, expected at least %s".formatted(figures.payments(), payments));
     }
-    if (figures.repeats() < repeats) {
+    if (figures.duplicates() < duplicates) {
       missing.add(
-          "found %s duplicate records, expected at least %s".formatted(figures.repeats(), repeats));
+          "found %s duplicate records, expected at least %s"
+              .formatted(figures.duplicates(), duplicates));
     }
     int expected = figures.emails() - (allMailed ? 0 : figures.withheld());
     if ((allMailed || replay) && figures.mailed() < expected) {

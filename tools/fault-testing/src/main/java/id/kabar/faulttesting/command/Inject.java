@@ -45,8 +45,9 @@ public final class Inject {
               required = true,
               description = "Published at or after this time: " + PointInTime.EXAMPLES + ".")
           Instant since) {
-    try (LocalDeployment site = on.localDeployment()) {
-      String kafka = site.endpoints().kafka(); // asked once: a cluster's port is forwarded for it
+    try (LocalDeployment deployment = on.localDeployment()) {
+      String kafka =
+          deployment.endpoints().kafka(); // asked once: a cluster's port is forwarded for it
       List<TopicRecord> all;
       try (Topics topics = new Topics(kafka)) {
         all = topics.records();
@@ -58,7 +59,7 @@ public final class Inject {
                   .filter(it -> it.topic().equals(History.TOPIC))
                   .filter(it -> !it.timestamp().isBefore(since))
                   .map(it -> record(it.partition(), it.key(), it.headers(), it.value())));
-      Terminal.say("Published %s duplicate records.", count);
+      Terminal.info("Published %s duplicate records.", count);
     }
   }
 
@@ -75,9 +76,9 @@ public final class Inject {
               defaultValue = "4",
               description = "Number of records (default: ${DEFAULT-VALUE}).")
           int count) {
-    try (LocalDeployment site = on.localDeployment()) {
-      write(site.endpoints().kafka(), IntStream.range(0, count).mapToObj(Inject::unreadable));
-      Terminal.say("Published %s malformed records.", count);
+    try (LocalDeployment deployment = on.localDeployment()) {
+      write(deployment.endpoints().kafka(), IntStream.range(0, count).mapToObj(Inject::unreadable));
+      Terminal.info("Published %s malformed records.", count);
     }
   }
 
@@ -86,9 +87,9 @@ public final class Inject {
       description = "Delete all records of the event topics, read or not.")
   void dropRecords(@Mixin LocalDeploymentOption on, @Mixin Confirmation confirmation) {
     confirmation.require();
-    try (LocalDeployment site = on.localDeployment()) {
-      RecordLoss.dropAll(site.endpoints().kafka());
-      Terminal.say("Deleted all records of the event topics.");
+    try (LocalDeployment deployment = on.localDeployment()) {
+      RecordLoss.dropAll(deployment.endpoints().kafka());
+      Terminal.info("Deleted all records of the event topics.");
     }
   }
 
@@ -96,9 +97,9 @@ public final class Inject {
       name = "copy-database",
       description = "Copy the notifications database for restore-database.")
   void copyDatabase(@Mixin LocalDeploymentOption on) {
-    try (LocalDeployment site = on.localDeployment()) {
-      new DatabaseCopy(Sources.of(site.endpoints())).take();
-      Terminal.say("Copied the notifications database.");
+    try (LocalDeployment deployment = on.localDeployment()) {
+      new DatabaseCopy(Sources.of(deployment.endpoints())).take();
+      Terminal.info("Copied the notifications database.");
     }
   }
 
@@ -107,9 +108,9 @@ public final class Inject {
       description = "Replace the notifications database with its older copy.")
   void restoreDatabase(@Mixin LocalDeploymentOption on, @Mixin Confirmation confirmation) {
     confirmation.require();
-    try (LocalDeployment site = on.localDeployment()) {
-      new DatabaseCopy(Sources.of(site.endpoints())).restore();
-      Terminal.say("Replaced the notifications database with its copy.");
+    try (LocalDeployment deployment = on.localDeployment()) {
+      new DatabaseCopy(Sources.of(deployment.endpoints())).restore();
+      Terminal.info("Replaced the notifications database with its copy.");
     }
   }
 
@@ -136,7 +137,7 @@ public final class Inject {
           case 0 -> "this is no JSON";
           case 1 -> "";
           case 2 -> "{\"eventId\":\"%s\"}".formatted(event);
-          default -> "{}"; // of a type that nobody knows
+          default -> "{}"; // of an unknown type
         };
     String type = "id.kabar.OrderPaid.v" + (number % 4 == 3 ? 99 : 1);
     return record(

@@ -97,19 +97,20 @@ public final class Prove implements Callable<Integer> {
     Terminal.title(
         "About %s minutes on two cores:", chosen.stream().mapToInt(Proof::minutes).sum());
     chosen.forEach(
-        proof -> Terminal.say("  %-14s %3d min  %s", proof.name(), proof.minutes(), proof.claim()));
+        proof ->
+            Terminal.info("  %-14s %3d min  %s", proof.name(), proof.minutes(), proof.claim()));
     if (listing) {
       return 0;
     }
     Path folder = Files.createDirectories(Checkout.find().sources().resolve("target/prove"));
-    Terminal.say("%nSeed %s (--seed repeats it); logs in %s%n", seed, folder);
+    Terminal.info("%nSeed %s (--seed repeats it); logs in %s%n", seed, folder);
     Table table = new Table("PROOF", "", "MIN:S", "DETAILS");
     boolean all = true;
     for (Proof proof : chosen) {
-      Terminal.say("%s ...", proof.name());
+      Terminal.info("%s ...", proof.name());
       all &= run(proof, folder.resolve(proof.name() + ".log"), table);
     }
-    Terminal.say("");
+    Terminal.info("");
     table.print();
     return all ? 0 : 1;
   }

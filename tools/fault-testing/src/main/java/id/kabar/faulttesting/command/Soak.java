@@ -47,7 +47,7 @@ public final class Soak implements Callable<Integer> {
     Options options = customers.options(1, minutes, Set.of());
     Path home = kabar.dataOr(Checkout.find().dataOf("soak"));
     Terminal.title("Soaking for %.1f minutes; logs and report in %s", minutes, home);
-    if (new SoakRun(LocalStack.onFreePorts(home), options, Terminal::say).run()) {
+    if (new SoakRun(LocalStack.onFreePorts(home), options, Terminal::info).run()) {
       Terminal.good("Resource usage is stable and all guarantees held.");
       return 0;
     }

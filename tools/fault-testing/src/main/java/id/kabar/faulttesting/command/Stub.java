@@ -39,7 +39,7 @@ public final class Stub {
               names = {"--await", "--until-felt"},
               paramLabel = "N",
               description = "Wait until the stub has received this many requests.")
-          int felt,
+          int awaited,
       @Option(
               names = {"--timeout", "--patience"},
               paramLabel = "SECONDS",
@@ -52,32 +52,32 @@ public final class Stub {
       throw new IllegalArgumentException(
           "The fault is not valid JSON: " + e.getOriginalMessage(), e);
     }
-    try (LocalDeployment site = on.localDeployment()) {
-      ServiceClient stub = ServiceClient.of(site.url(Service.EMAIL_STUB));
+    try (LocalDeployment deployment = on.localDeployment()) {
+      ServiceClient stub = ServiceClient.of(deployment.url(Service.EMAIL_STUB));
       long before = calls(stub);
       stub.call("PUT", FAULTS, fault).orFail();
-      Terminal.say("Fault enabled: %s", fault);
+      Terminal.info("Fault enabled: %s", fault);
       boolean enough =
           Polling.until(
               Duration.ofSeconds(timeoutSeconds),
               Duration.ofMillis(100),
-              () -> felt == 0 || calls(stub) - before >= felt);
+              () -> awaited == 0 || calls(stub) - before >= awaited);
       if (!enough) {
         throw new ServerFailed(
             "Within %s s the stub received fewer than %s requests."
-                .formatted(timeoutSeconds, felt));
+                .formatted(timeoutSeconds, awaited));
       }
-      if (felt > 0) {
-        Terminal.say("The stub received %s requests.", calls(stub) - before);
+      if (awaited > 0) {
+        Terminal.info("The stub received %s requests.", calls(stub) - before);
       }
     }
   }
 
   @Command(aliases = "works", description = "Disable all faults.")
   void reset(@Mixin LocalDeploymentOption on) {
-    try (LocalDeployment site = on.localDeployment()) {
-      ServiceClient.of(site.url(Service.EMAIL_STUB)).call("DELETE", FAULTS, null).orFail();
-      Terminal.say("All faults are disabled.");
+    try (LocalDeployment deployment = on.localDeployment()) {
+      ServiceClient.of(deployment.url(Service.EMAIL_STUB)).call("DELETE", FAULTS, null).orFail();
+      Terminal.info("All faults are disabled.");
     }
   }
 
@@ -85,8 +85,8 @@ public final class Stub {
       aliases = "account",
       description = "Print the stub's counts per idempotency key as JSON lines.")
   void deliveries(@Mixin LocalDeploymentOption on) {
-    try (LocalDeployment site = on.localDeployment()) {
-      Terminal.say(String.join("\n", Sources.account(site.url(Service.EMAIL_STUB))));
+    try (LocalDeployment deployment = on.localDeployment()) {
+      Terminal.info(String.join("\n", Sources.keyCounts(deployment.url(Service.EMAIL_STUB))));
     }
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.faulttesting.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * An observation: a row, a record, an accepted email, and in a chaos run also a request or a fault.
- * Each is one line of {@code history.jsonl}.
+ * Each is one line of {@code history.jsonl}, whose released field names must not change.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
 @JsonSubTypes({
@@ -71,12 +72,16 @@ public sealed interface Fact {
    *
    * @param seed from which everything broken was drawn
    * @param healedAt when nothing was broken any more
-   * @param settledAfter from then until nothing was on its way; null if that was never seen
+   * @param drainedAfter from then until nothing was in flight; null if that was never seen
    */
-  record Run(long seed, Instant begunAt, Instant healedAt, @Nullable Duration settledAfter)
+  record Run(
+      long seed,
+      Instant begunAt,
+      Instant healedAt,
+      @JsonProperty("settledAfter") @Nullable Duration drainedAfter)
       implements Fact {}
 
-  /** What a customer may ask for. */
+  /** What a customer can request. */
   enum Action {
     PLACE,
     /** Places an order that is confirmed, and may be shipped, before it is paid. */
@@ -94,18 +99,18 @@ public sealed interface Fact {
   /** What a customer knows afterwards. */
   enum Outcome {
     OK,
-    /** Refused, and nothing was done. */
+    /** Rejected, and nothing was done. */
     FAIL,
-    /** No answer, or none that tells. */
+    /** No response, or an inconclusive one. */
     UNKNOWN
   }
 
   /**
-   * One call of a customer. Calls with one key ask for the same thing.
+   * One call of a customer. Calls with the same key are the same request.
    *
    * @param subject the order, or the event to be appended; null while an order has no id
    * @param amount of the order, which no other order shares
-   * @param answer what the call was answered, or why it was not
+   * @param response the response, or why there was none
    */
   record Operation(
       String customer,
@@ -113,10 +118,10 @@ public sealed interface Fact {
       String key,
       @Nullable String subject,
       long amount,
-      Instant askedAt,
-      Instant answeredAt,
+      @JsonProperty("askedAt") Instant requestedAt,
+      @JsonProperty("answeredAt") Instant respondedAt,
       Outcome outcome,
-      String answer)
+      @JsonProperty("answer") String response)
       implements Fact {
 
     /** The subject, or the key while that is not known. */
@@ -144,7 +149,7 @@ public sealed interface Fact {
   /**
    * A row of {@code orders}.
    *
-   * @param amount in the currency's minor unit; where customers are recorded, no two ask the same
+   * @param amount in the currency's minor unit; where customers are recorded, no two are equal
    */
   record Order(String id, String status, long amount, Instant createdAt, @Nullable Instant paidAt)
       implements Fact {

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * @param emails expected for payments, refunds, shipments, cancellations, resends and shop copies
  * @param withheld discarded by an operator, or addressed to an erased customer
  * @param records in the event topics
- * @param repeats duplicate records
+ * @param duplicates records that were published more than once
  * @param sending claimed by a consumer that has not finished
  * @param repeatedCalls duplicate requests that the provider recognized
  * @param unpublished events in the outbox that are not parked
@@ -36,7 +36,7 @@ public record Figures(
     int vanished,
     int parked,
     int records,
-    int repeats,
+    int duplicates,
     int deadLetters,
     int sending,
     int repeatedCalls,
@@ -96,7 +96,7 @@ public record Figures(
         parked,
         vanished,
         records,
-        repeats,
+        duplicates,
         deadLetters,
         sending,
         repeatedCalls);

@@ -52,7 +52,7 @@ public final class History {
           PROBE,
           PROBE_TOPIC);
 
-  /** The header in which a dead letter says why it is one. */
+  /** The header with the cause of a dead letter. */
   static final String CAUSE = "dead-letter-cause";
 
   /** The header of a record that an experiment has written and no relay; dead letters keep it. */

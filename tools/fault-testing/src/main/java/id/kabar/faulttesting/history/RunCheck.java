@@ -75,7 +75,7 @@ record RunCheck(History history, HistoryCheck check) {
               .map(Request::of)
               .collect(toSet()));
     }
-    Duration hold = longestHold();
+    Duration hold = maxHold();
     if (hold.compareTo(MAX_BLOCKED_TIME) > 0) {
       check.violated(
           Kind.HELD,
@@ -83,7 +83,7 @@ record RunCheck(History history, HistoryCheck check) {
           "a record blocked its partition for %s s".formatted(hold.toSeconds()));
     }
     for (Run run : history.all(Run.class)) {
-      if (run.settledAfter() == null || run.settledAfter().compareTo(MAX_DRAIN_TIME) > 0) {
+      if (run.drainedAfter() == null || run.drainedAfter().compareTo(MAX_DRAIN_TIME) > 0) {
         check.violated(
             Kind.UNSETTLED,
             History.TOPIC,
@@ -118,7 +118,7 @@ record RunCheck(History history, HistoryCheck check) {
   }
 
   /**
-   * @param granted what was not refused each time
+   * @param granted what was not rejected each time
    */
   private void everyChangeWasRequested(Set<Request> granted) {
     Set<Long> amounts = new HashSet<>();
@@ -178,14 +178,14 @@ record RunCheck(History history, HistoryCheck check) {
     }
   }
 
-  /** What was done while the history was made, in numbers; empty where nobody wrote it down. */
+  /** What was done while the history was made, in numbers; empty if it was not recorded. */
   String inNumbers() {
     return history.all(Run.class).stream().map(this::inNumbers).collect(joining());
   }
 
   private String inNumbers(Run run) {
     List<Operation> calls = history.all(Operation.class);
-    Duration settled = run.settledAfter();
+    Duration drained = run.drainedAfter();
     return String.format(
         Locale.ROOT,
         """
@@ -200,15 +200,15 @@ record RunCheck(History history, HistoryCheck check) {
         calls.stream().filter(it -> it.outcome() == Outcome.FAIL).count(),
         calls.stream().filter(it -> it.outcome() == Outcome.UNKNOWN).count(),
         shippedBeforePayment(),
-        longestHold().toMillis() / 1e3,
+        maxHold().toMillis() / 1e3,
         history.all(Sample.class).size(),
-        settled == null ? "timed out" : settled.toSeconds() + " s");
+        drained == null ? "timed out" : drained.toSeconds() + " s");
   }
 
   /** How long a record held its partition at most while consumers and their servers were well. */
-  private Duration longestHold() {
+  private Duration maxHold() {
     Predicate<Instant> excused = disturbed(CONSUMERS);
-    Duration longest = Duration.ZERO;
+    Duration max = Duration.ZERO;
     for (List<Sample> samples :
         history.all(Sample.class).stream().collect(groupingBy(Sample::partition)).values()) {
       Sample first = samples.getFirst();
@@ -221,13 +221,13 @@ record RunCheck(History history, HistoryCheck check) {
                 && !excused.test(sample.at());
         first = sameRecordHeld ? first : sample;
         Duration held = Duration.between(first.at(), sample.at());
-        if (sample.end() > sample.next() && held.compareTo(longest) > 0) {
-          longest = held;
+        if (sample.end() > sample.next() && held.compareTo(max) > 0) {
+          max = held;
         }
         before = sample;
       }
     }
-    return longest;
+    return max;
   }
 
   private void noDuplicatesOutsideFaults() {

@@ -47,8 +47,9 @@ public record Sources(
       from orders
       """;
 
-  // One statement, so that an event which is being settled is seen once and not in neither place.
-  // What an operator put back from the archive is told of by its first publication.
+  // One statement, so that an event which is being marked published is seen once and not in neither
+  // place.
+  // An event that an operator replayed from the archive is represented by its first publication.
   private static final String EVENTS =
       """
       select id, position, aggregate_id as "aggregateId", event_type as type,
@@ -140,25 +141,25 @@ public record Sources(
         endpoints.provider());
   }
 
-  /** What the provider did under each key; a stub without a journal forgets it when it dies. */
+  /** What the provider did under each key; a stub without a journal loses it when it dies. */
   public List<Delivery> inbox() {
-    return account(URI.create(provider)).stream()
+    return keyCounts(URI.create(provider)).stream()
         .map(line -> (Delivery) JSON.readValue("{\"delivery\":%s}".formatted(line), Fact.class))
         .toList();
   }
 
-  /** The same as the email stub tells it: a line of JSON for each key, which it gives in pages. */
-  public static List<String> account(URI emailStub) {
-    List<String> account = new ArrayList<>();
+  /** The email stub's counts, read page by page: a line of JSON for each key. */
+  public static List<String> keyCounts(URI emailStub) {
+    List<String> keyCounts = new ArrayList<>();
     String path = "/__admin/inbox/keys";
     String next = path;
     while (true) {
       String page = ServiceClient.of(emailStub).call("GET", next, null).orFail().text();
       if (page.isEmpty()) {
-        return account;
+        return keyCounts;
       }
-      account.addAll(page.lines().toList());
-      String last = JSON.readTree(account.getLast()).required("key").asString();
+      keyCounts.addAll(page.lines().toList());
+      String last = JSON.readTree(keyCounts.getLast()).required("key").asString();
       next = path + "?after=" + URLEncoder.encode(last, UTF_8);
     }
   }

@@ -29,7 +29,7 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
   }
 
   /** Whether it is clean and nothing is in flight any more. */
-  public boolean isSettled() {
+  public boolean isCleanAndAtRest() {
     return isClean() && isAtRest();
   }
 

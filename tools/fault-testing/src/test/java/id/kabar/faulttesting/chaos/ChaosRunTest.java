@@ -19,8 +19,8 @@ class ChaosRunTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   @Test
-  void folderWithSomebodysDataIsLeftAlone(@TempDir Path folder) throws IOException {
-    Path kept = Files.writeString(folder.resolve("kabar-stack"), "a stack of somebody's");
+  void folderWithExistingDataIsLeftAlone(@TempDir Path folder) throws IOException {
+    Path kept = Files.writeString(folder.resolve("kabar-stack"), "an existing stack");
     Options options = new Options(1, MINUTE, Set.of(), 1, 1);
 
     assertThatThrownBy(() -> new ChaosRun(LocalStack.at(folder, 0), options, _ -> {}).run())
@@ -30,7 +30,7 @@ class ChaosRunTest {
   }
 
   @Test
-  void runThatBreaksNothingOrNeverEndsIsRefused() {
+  void runThatBreaksNothingOrNeverEndsIsRejected() {
     assertThatThrownBy(() -> new Options(1, Duration.ZERO, Set.of(), 1, 1))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Options(1, Duration.ofDays(2), Set.of(), 1, 1))

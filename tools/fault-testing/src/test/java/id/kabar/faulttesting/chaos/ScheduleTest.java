@@ -38,7 +38,7 @@ class ScheduleTest {
 
   /** Which must find something wherever the provider ignores keys. */
   @Test
-  void seedOfTheControlRunLosesAnswers() {
+  void seedOfTheControlRunLosesResponses() {
     assertThat(Schedule.of(266, Duration.ofSeconds(12)).getFirst())
         .singleElement()
         .satisfies(it -> assertThat(it.fault().toString()).contains("503", "afterAccepting"))
@@ -116,7 +116,7 @@ class ScheduleTest {
         .contains("scale outbox-relay to 1, then 5", "SIGKILL every notification-service");
   }
 
-  /** It forgets them when it dies. */
+  /** It loses them when it dies. */
   @Test
   void providerIsNotKilledWhileItHasAFaultInForce() {
     assertThat(Fault.provider("{}").claims())

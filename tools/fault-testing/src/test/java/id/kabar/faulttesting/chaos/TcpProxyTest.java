@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A proxy to a server that answers each byte by the next one. */
+/** A proxy to a server that responds to each byte with the next one. */
 class TcpProxyTest {
 
   private static final int SOON = 400;
@@ -27,7 +27,7 @@ class TcpProxyTest {
   void serve() throws IOException {
     server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     proxy = TcpProxy.to(server.getLocalPort());
-    Thread.ofVirtual().start(this::answerAll);
+    Thread.ofVirtual().start(this::serveAll);
   }
 
   @AfterEach
@@ -40,14 +40,15 @@ class TcpProxyTest {
   @EnumSource(names = {"DROP", "ONE_WAY"})
   void whatIsHeldBackComesOnceTheWireIsWhole(TcpProxy.Condition condition) throws IOException {
     try (Socket before = call()) {
-      assertThat(ask(before, 1, IN_TIME)).isEqualTo(2);
+      assertThat(exchange(before, 1, IN_TIME)).isEqualTo(2);
       proxy.become(condition);
-      try (Socket now = call()) { // which is not told either
-        assertThatThrownBy(() -> ask(before, 5, SOON)).isInstanceOf(SocketTimeoutException.class);
-        assertThatThrownBy(() -> ask(now, 7, SOON)).isInstanceOf(SocketTimeoutException.class);
+      try (Socket now = call()) { // which gets no response either
+        assertThatThrownBy(() -> exchange(before, 5, SOON))
+            .isInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> exchange(now, 7, SOON)).isInstanceOf(SocketTimeoutException.class);
         proxy.become(TcpProxy.Condition.WHOLE);
-        assertThat(answer(before, IN_TIME)).isEqualTo(6);
-        assertThat(answer(now, IN_TIME)).isEqualTo(8);
+        assertThat(receive(before, IN_TIME)).isEqualTo(6);
+        assertThat(receive(now, IN_TIME)).isEqualTo(8);
       }
     }
   }
@@ -57,7 +58,7 @@ class TcpProxyTest {
     try (Socket caller = call()) {
       proxy.become(TcpProxy.Condition.DELAY);
       long begun = System.nanoTime();
-      assertThat(ask(caller, 1, IN_TIME)).isEqualTo(2);
+      assertThat(exchange(caller, 1, IN_TIME)).isEqualTo(2);
       assertThat((System.nanoTime() - begun) / 1_000_000).isGreaterThan(1_900);
     }
   }
@@ -65,27 +66,28 @@ class TcpProxyTest {
   @Test
   void halfOpenConnectionIsSilentAndThenReset() throws IOException {
     try (Socket caller = call()) {
-      assertThat(ask(caller, 1, IN_TIME)).isEqualTo(2);
+      assertThat(exchange(caller, 1, IN_TIME)).isEqualTo(2);
       proxy.become(TcpProxy.Condition.HALF_OPEN);
-      assertThatThrownBy(() -> ask(caller, 1, SOON)).isInstanceOf(SocketTimeoutException.class);
+      assertThatThrownBy(() -> exchange(caller, 1, SOON))
+          .isInstanceOf(SocketTimeoutException.class);
       proxy.become(TcpProxy.Condition.WHOLE);
-      assertThatThrownBy(() -> requireAnswer(caller)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> requireResponse(caller)).isInstanceOf(IOException.class);
     }
   }
 
   @Test
   void resetEndsTheConnectionsThereAreAndThoseToCome() throws IOException {
     try (Socket caller = call()) {
-      assertThat(ask(caller, 1, IN_TIME)).isEqualTo(2);
+      assertThat(exchange(caller, 1, IN_TIME)).isEqualTo(2);
       proxy.become(TcpProxy.Condition.RESET);
-      assertThatThrownBy(() -> requireAnswer(caller)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> requireResponse(caller)).isInstanceOf(IOException.class);
     }
     try (Socket caller = call()) {
-      assertThatThrownBy(() -> requireAnswer(caller)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> requireResponse(caller)).isInstanceOf(IOException.class);
     }
     proxy.become(TcpProxy.Condition.WHOLE);
     try (Socket caller = call()) {
-      assertThat(ask(caller, 3, IN_TIME)).isEqualTo(4);
+      assertThat(exchange(caller, 3, IN_TIME)).isEqualTo(4);
     }
   }
 
@@ -93,34 +95,34 @@ class TcpProxyTest {
     return new Socket(InetAddress.getLoopbackAddress(), proxy.port());
   }
 
-  private static int ask(Socket caller, int question, int patience) throws IOException {
-    caller.getOutputStream().write(question);
-    return answer(caller, patience);
+  private static int exchange(Socket caller, int request, int timeoutMillis) throws IOException {
+    caller.getOutputStream().write(request);
+    return receive(caller, timeoutMillis);
   }
 
-  private static int answer(Socket caller, int patience) throws IOException {
-    caller.setSoTimeout(patience);
+  private static int receive(Socket caller, int timeoutMillis) throws IOException {
+    caller.setSoTimeout(timeoutMillis);
     return caller.getInputStream().read();
   }
 
-  private static void requireAnswer(Socket caller) throws IOException {
-    if (ask(caller, 1, IN_TIME) < 0) {
+  private static void requireResponse(Socket caller) throws IOException {
+    if (exchange(caller, 1, IN_TIME) < 0) {
       throw new IOException("the connection has ended");
     }
   }
 
-  private void answerAll() {
+  private void serveAll() {
     while (!server.isClosed()) {
       try {
         Socket caller = server.accept();
-        Thread.ofVirtual().start(() -> answerOne(caller));
+        Thread.ofVirtual().start(() -> serveOne(caller));
       } catch (IOException e) {
         return;
       }
     }
   }
 
-  private static void answerOne(Socket caller) {
+  private static void serveOne(Socket caller) {
     try (caller) {
       for (int read = caller.getInputStream().read();
           read >= 0;

@@ -66,7 +66,7 @@ class TrendTest {
   }
 
   @Test
-  void fewReadingsTellNothing() {
+  void fewReadingsShowNoTrend() {
     assertThat(trend("it", "threads", 6, _ -> 40).verdict()).isEqualTo(TOO_FEW);
   }
 

@@ -29,7 +29,7 @@ class EmailCheckTest {
     past.consumersAreAt(History.EVENTS_TOPIC, 0);
     assertThat(past.judge().figures().pending()).isOne();
     past.mailed("r");
-    assertThat(past.judge().isSettled()).isTrue();
+    assertThat(past.judge().isCleanAndAtRest()).isTrue();
     assertThat(past.judge().figures().mailed()).isEqualTo(2);
   }
 
@@ -53,8 +53,8 @@ class EmailCheckTest {
 
   @Test
   void refundsMatchTheResponsesToTheirRequests() {
-    past.told(Action.PLACE_AND_PAY, null, 0, Outcome.UNKNOWN);
-    past.told(Action.REFUND, "a", 0, Outcome.OK);
+    past.responded(Action.PLACE_AND_PAY, null, 0, Outcome.UNKNOWN);
+    past.responded(Action.REFUND, "a", 0, Outcome.OK);
     assertThat(past.kinds()).containsExactly(Kind.LOST);
     refund("REFUND-0");
     past.mailed("REFUND-0");
@@ -95,7 +95,7 @@ class EmailCheckTest {
 
   @Test
   void eventThatKafkaDeletedIsCheckedByItsEmail() {
-    past.forget(TopicRecord.class, "event-a");
+    past.remove(TopicRecord.class, "event-a");
     past.facts.add(new LogStart(History.TOPIC, 0, 1));
     assertThat(past.kinds()).isEmpty();
     past.neverMailed("event-a");

@@ -26,7 +26,7 @@ class HistoryCheckTest {
 
   private static final Map<String, String> CAUSE = Map.of(History.CAUSE, "400 from the provider");
 
-  /** What may happen to the paid orders a and b, and the promises it breaks, if any. */
+  /** What may happen to the paid orders a and b, and the guarantees it violates, if any. */
   static Stream<Arguments> changes() {
     return Stream.of(
         change("nothing", _ -> {}),
@@ -45,9 +45,9 @@ class HistoryCheckTest {
               past.facts.add(new DeadLetter("event-b", "OPEN", "REJECTED", NOON));
             }),
         change(
-            "an email whose answer was lost, so that it is a dead letter too",
+            "an email whose response was lost, so that it is a dead letter too",
             past -> {
-              past.forget(ProcessedEvent.class, "event-a");
+              past.remove(ProcessedEvent.class, "event-a");
               past.facts.add(new DeadLetter("event-a", "OPEN", "OUTCOME_UNKNOWN", NOON));
             }),
         change(
@@ -66,13 +66,13 @@ class HistoryCheckTest {
             Kind.LOST),
         change("a payment without an event", past -> past.ordered("c", "PAID"), Kind.LOST),
         change(
-            "a settled event that is not in its topic",
-            past -> past.forget(TopicRecord.class, "event-b"),
+            "a published event that is not in its topic",
+            past -> past.remove(TopicRecord.class, "event-b"),
             Kind.LOST),
         change(
             "two events of one payment",
             past -> {
-              past.settled("a", "event-a2");
+              past.published("a", "event-a2");
               past.mailed("event-a2");
             },
             Kind.SEVERAL_EVENTS),
@@ -88,7 +88,7 @@ class HistoryCheckTest {
             },
             Kind.GHOST),
         change(
-            "an email nobody has paid for",
+            "an email without a payment",
             past -> past.facts.add(new Delivery("event-c", 1, 0)),
             Kind.GHOST),
         change(
@@ -129,7 +129,7 @@ class HistoryCheckTest {
             Kind.VANISHED),
         change(
             "an email that was sent, and the provider does not know it",
-            past -> past.forget(Delivery.class, "event-b"),
+            past -> past.remove(Delivery.class, "event-b"),
             Kind.VANISHED),
         change(
             "a dead letter that never reached its list",
@@ -139,16 +139,16 @@ class HistoryCheckTest {
             },
             Kind.VANISHED),
         change(
-            "an email under way that nobody will finish",
+            "an email in flight that no instance will finish",
             past -> {
-              past.forget(ProcessedEvent.class, "event-b");
+              past.remove(ProcessedEvent.class, "event-b");
               past.facts.add(new ProcessedEvent("event-b", "SENDING", null));
             },
             Kind.UNFINISHED),
         change(
-            "a replay that nobody finished",
+            "a replay that never finished",
             past -> {
-              past.forget(ProcessedEvent.class, "event-a");
+              past.remove(ProcessedEvent.class, "event-a");
               past.facts.add(new DeadLetter("event-a", "REPLAYED", "REJECTED", NOON));
             },
             Kind.REPLAY_WITHOUT_END),
@@ -173,11 +173,11 @@ class HistoryCheckTest {
     change.accept(past);
 
     assertThat(past.kinds()).isEqualTo(kinds);
-    assertThat(past.judge().isSettled()).isEqualTo(kinds.isEmpty());
+    assertThat(past.judge().isCleanAndAtRest()).isEqualTo(kinds.isEmpty());
   }
 
   @Test
-  void newsOnItsWayIsPendingAndNoViolation() {
+  void eventInFlightIsPendingAndNoViolation() {
     Past past = Past.of("a", "b");
     past.ordered("c", "PAID");
     past.append("c", "OrderPaid", "event-c", PENDING);
@@ -190,13 +190,13 @@ class HistoryCheckTest {
     Verdict verdict = past.judge();
 
     assertThat(verdict.violations()).isEmpty();
-    assertThat(verdict.isSettled()).isFalse();
+    assertThat(verdict.isCleanAndAtRest()).isFalse();
     assertThat(verdict.figures())
         .isEqualTo(new Figures(4, 4, 4, 1, 0, 0, 3, 0, 1, 2, 0, 0, 0, 0, 1));
   }
 
   @Test
-  void verdictTellsTheStoryOfOneOfEachKindAndNoPayload() {
+  void verdictShowsOneExampleOfEachKindAndNoPayload() {
     Past past = Past.of("a", "b");
     past.change(Delivery.class, it -> new Delivery(it.key(), 2, 0));
 
@@ -213,7 +213,7 @@ class HistoryCheckTest {
   void ordersOfEarlierDaysAreLeftOutWithAllThatBelongsToThem() {
     Past past = Past.of("a", "b");
     past.neverMailed("event-a");
-    past.facts.add(new Delivery("nobody's", 1, 0));
+    past.facts.add(new Delivery("unknown", 1, 0));
 
     assertThat(kindsSince(past, NOON)).containsExactlyInAnyOrder(Kind.VANISHED, Kind.GHOST);
     assertThat(kindsSince(past, NOON.plusSeconds(1))).containsExactly(Kind.GHOST);

@@ -42,7 +42,7 @@ final class Past {
     Past past = new Past();
     for (String order : orders) {
       past.ordered(order, "PAID");
-      past.settled(order, "event-" + order);
+      past.published(order, "event-" + order);
       past.mailed("event-" + order);
     }
     return past;
@@ -57,7 +57,7 @@ final class Past {
         new OutboxEvent(event, events++, order, type, payload(event), NOON.plusMillis(10), stage));
   }
 
-  void settled(String order, String event) {
+  void published(String order, String event) {
     TopicRecord record = publish(History.TOPIC, order, event, Map.of());
     append(order, "OrderPaid", event, at(record));
   }
@@ -89,27 +89,27 @@ final class Past {
     facts.add(new Delivery(event, 1, 0));
   }
 
-  void forget(Class<? extends Fact> kind, String id) {
+  void remove(Class<? extends Fact> kind, String id) {
     facts.removeIf(fact -> kind.isInstance(fact) && fact.ids().contains(id));
   }
 
   void neverMailed(String event) {
-    forget(ProcessedEvent.class, event);
-    forget(Delivery.class, event);
+    remove(ProcessedEvent.class, event);
+    remove(Delivery.class, event);
   }
 
   <T extends Fact> void change(Class<T> kind, UnaryOperator<T> change) {
     facts.replaceAll(fact -> kind.isInstance(fact) ? change.apply(kind.cast(fact)) : fact);
   }
 
-  // What was noted while a chaos run went on
+  // What was recorded while a chaos run went on
 
-  void run(@Nullable Duration settledAfter) {
-    facts.addFirst(new Run(42, NOON, NOON, settledAfter));
+  void run(@Nullable Duration drainedAfter) {
+    facts.addFirst(new Run(42, NOON, NOON, drainedAfter));
   }
 
-  /** What a customer was told of a call, made once for each answer. */
-  void told(Action action, @Nullable String order, long amount, Outcome... outcomes) {
+  /** A call that was made once for each outcome. */
+  void responded(Action action, @Nullable String order, long amount, Outcome... outcomes) {
     for (Outcome outcome : outcomes) {
       facts.add(
           new Operation(
@@ -131,7 +131,7 @@ final class Past {
     facts.add(
         new OutboxEvent(
             event, position, "probe-1", History.PROBE, payload(event), NOON, at(record)));
-    told(Action.APPEND, event, 0, outcome);
+    responded(Action.APPEND, event, 0, outcome);
   }
 
   /** From one second to another the consumers go on from {@code next} of {@code end} records. */

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,72 +27,72 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What customers were told and how long things took is judged too, and survives being written. */
+/** The responses and durations of a run are checked too, also after saving and reading them. */
 class RunCheckTest {
 
-  /** What customers were told of the paid order a, of the amount 0, and of what else there is. */
-  static Stream<Arguments> told() {
+  /** Responses about the paid order a, whose amount is 0, and about other orders. */
+  static Stream<Arguments> responses() {
     return Stream.of(
-        told(
+        scenario(
             "the truth",
             past -> {
-              past.told(PLACE, "a", 0, UNKNOWN, OK);
-              past.told(PAY, "a", 0, FAIL, OK);
+              past.responded(PLACE, "a", 0, UNKNOWN, OK);
+              past.responded(PAY, "a", 0, FAIL, OK);
             }),
-        told(
+        scenario(
             "nothing, and either is right",
             past -> {
-              past.told(PLACE, "a", 0, UNKNOWN);
-              past.told(PAY, "a", 0, UNKNOWN);
-              past.told(PLACE, null, 7, UNKNOWN);
-              past.told(CANCEL, "a", 0, UNKNOWN);
+              past.responded(PLACE, "a", 0, UNKNOWN);
+              past.responded(PAY, "a", 0, UNKNOWN);
+              past.responded(PLACE, null, 7, UNKNOWN);
+              past.responded(CANCEL, "a", 0, UNKNOWN);
             }),
-        told(
+        scenario(
             "that an order is paid, and it is not",
             past -> {
               paid(past);
               past.ordered("b", "PENDING");
-              past.told(PLACE, "b", 1, OK);
-              past.told(PAY, "b", 1, OK);
+              past.responded(PLACE, "b", 1, OK);
+              past.responded(PAY, "b", 1, OK);
             },
             Kind.LOST),
-        told(
+        scenario(
             "that an order is placed, and it is not",
             past -> {
               paid(past);
-              past.told(PLACE, "b", 1, OK);
+              past.responded(PLACE, "b", 1, OK);
             },
             Kind.LOST),
-        told(
-            "that a payment is refused, and it happened",
+        scenario(
+            "that a payment is rejected, and it happened",
             past -> {
-              past.told(PLACE, "a", 0, OK);
-              past.told(PAY, "a", 0, FAIL, FAIL);
+              past.responded(PLACE, "a", 0, OK);
+              past.responded(PAY, "a", 0, FAIL, FAIL);
             },
             Kind.GHOST),
-        told(
-            "that an order is refused, and it is there",
-            past -> {
-              paid(past);
-              past.ordered("b", "PENDING");
-              past.told(PLACE, null, 1, FAIL);
-            },
-            Kind.GHOST),
-        told(
-            "nothing of an order that nobody asked for",
+        scenario(
+            "that an order is rejected, and it is there",
             past -> {
               paid(past);
               past.ordered("b", "PENDING");
+              past.responded(PLACE, null, 1, FAIL);
             },
             Kind.GHOST),
-        told(
+        scenario(
+            "nothing of an order that was never requested",
+            past -> {
+              paid(past);
+              past.ordered("b", "PENDING");
+            },
+            Kind.GHOST),
+        scenario(
             "of one order, and there are two",
             past -> {
               paid(past);
               past.facts.add(new Order("b", "PENDING", 0, Past.NOON, null));
             },
             Kind.SEVERAL_EVENTS),
-        told(
+        scenario(
             "that events of one aggregate are committed, and a later one came first",
             past -> {
               paid(past);
@@ -99,7 +100,7 @@ class RunCheckTest {
               past.probe("two", 99, OK);
             },
             Kind.OUT_OF_ORDER),
-        told(
+        scenario(
             "that an event is rolled back, and it is there",
             past -> {
               paid(past);
@@ -109,17 +110,17 @@ class RunCheckTest {
   }
 
   private static void paid(Past past) {
-    past.told(PLACE, "a", 0, OK);
-    past.told(PAY, "a", 0, OK);
+    past.responded(PLACE, "a", 0, OK);
+    past.responded(PAY, "a", 0, OK);
   }
 
-  private static Arguments told(String name, Consumer<Past> change, Kind... kinds) {
+  private static Arguments scenario(String name, Consumer<Past> change, Kind... kinds) {
     return arguments(name, change, List.of(kinds));
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("told")
-  void whatCustomersWereToldIsCompared(String name, Consumer<Past> change, List<Kind> kinds) {
+  @MethodSource("responses")
+  void responsesAreComparedWithTheDatabase(String name, Consumer<Past> change, List<Kind> kinds) {
     Past past = Past.of("a");
     change.accept(past);
 
@@ -147,7 +148,7 @@ class RunCheckTest {
   }
 
   @Test
-  void repeatIsAViolationOnlyWhereNobodyWasDisturbed() {
+  void duplicateIsAViolationOnlyWithoutAFault() {
     Past past = Past.of("a");
     past.run(Duration.ofSeconds(3));
     past.publish(History.TOPIC, "a", "event-a", Map.of("dead-letter-reference", "event:event-a"));
@@ -160,7 +161,7 @@ class RunCheckTest {
   }
 
   @Test
-  void newsThatNeverArrivedIsUnsettled() {
+  void eventThatNeverArrivedIsAViolation() {
     Past past = Past.of("a");
     past.run(null);
 
@@ -189,6 +190,16 @@ class RunCheckTest {
   }
 
   @Test
+  void operationsKeepTheirReleasedFieldNames() {
+    var operation =
+        new Fact.Operation("c", PAY, "k", "a", 1, Instant.EPOCH, Instant.EPOCH, OK, "200");
+
+    assertThat(History.line(operation))
+        .contains("\"askedAt\":", "\"answeredAt\":")
+        .endsWith("\"outcome\":\"OK\",\"answer\":\"200\"}}");
+  }
+
+  @Test
   void historyOfAnEarlierVersionIsRead(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("history.jsonl");
     Files.writeString(
@@ -204,7 +215,7 @@ class RunCheckTest {
   }
 
   @Test
-  void fileThatIsNoHistoryIsRefusedWithTheLine(@TempDir Path folder) throws IOException {
+  void invalidFileIsRejectedWithTheLine(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("history.jsonl");
     new History(Past.of("a").facts).write(file);
     int lines = Files.readAllLines(file).size();

@@ -40,7 +40,7 @@ final class Demo implements Callable<Integer> {
   private int timeoutSeconds = 60;
 
   /**
-   * One order's way. All but the first time count from the moment of its payment.
+   * The times of one order. All but the first time count from the moment of its payment.
    *
    * @param inKafka when the relay handed its event to Kafka; null if that was not seen
    * @param emailed when the provider accepted its email; null if it did not
@@ -87,7 +87,7 @@ final class Demo implements Callable<Integer> {
       for (int number = 1; number <= orders; number++) {
         Timeline timeline = follow(shop, topics, unread, number);
         timelines.add(timeline);
-        Terminal.say(timeline.line());
+        Terminal.info(timeline.line());
       }
     }
     int emails = timelines.stream().mapToInt(Timeline::emails).sum();
@@ -96,13 +96,13 @@ final class Demo implements Callable<Integer> {
     percentiles("pay to email", timelines.stream().map(Timeline::emailed));
     long without = timelines.stream().filter(each -> each.emails() == 0).count();
     if (without > 0) {
-      Terminal.say(
+      Terminal.info(
           "%s orders have no email yet; their events are queued. Run `./kabar doctor` to find the cause.",
           without);
     }
     long several = timelines.stream().filter(each -> each.emails() > 1).count();
     if (several > 0) {
-      Terminal.say("%s customers got more than one email.", several);
+      Terminal.info("%s customers got more than one email.", several);
     }
     return without + several == 0 ? 0 : 1;
   }
@@ -134,7 +134,7 @@ final class Demo implements Callable<Integer> {
   private static void percentiles(String what, Stream<@Nullable Duration> times) {
     List<Duration> sorted = times.filter(Objects::nonNull).sorted().toList();
     if (!sorted.isEmpty()) {
-      Terminal.say(
+      Terminal.info(
           "%s: p50 %s ms, p99 %s ms",
           what, percentile(sorted, 50).toMillis(), percentile(sorted, 99).toMillis());
     }

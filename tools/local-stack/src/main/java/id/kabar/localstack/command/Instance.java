@@ -25,9 +25,9 @@ final class Instance {
   /**
    * Does something to it while it runs.
    *
-   * @param told what is said then of its name and its process
+   * @param message printed afterwards, with its name and process id
    */
-  void change(Consumer<ServerProcess> change, String told) throws IOException {
+  void change(Consumer<ServerProcess> change, String message) throws IOException {
     LocalStack stack = stack();
     try (var _ = stack.folder().lock()) {
       ServerProcess instance = stack.instance(name);
@@ -41,7 +41,7 @@ final class Instance {
                               .formatted(instance.name())))
               .pid();
       change.accept(instance);
-      Terminal.say(told, instance.name(), pid);
+      Terminal.info(message, instance.name(), pid);
       stack.remember();
     }
   }
@@ -55,7 +55,7 @@ final class Instance {
       if (!ran) {
         stack.start(name);
       }
-      Terminal.say(
+      Terminal.info(
           ran ? "%s is already running (process %s)." : "%s (process %s) is ready after %.1f s.",
           instance.name(),
           instance.process().map(OsProcess::pid).orElse(null),

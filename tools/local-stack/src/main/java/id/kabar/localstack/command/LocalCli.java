@@ -127,19 +127,19 @@ public class LocalCli extends OperatorCli {
       throws IOException {
     LocalStack stack = stack();
     if (!Files.exists(stack.home())) {
-      Terminal.say("There is no stack in %s.", stack.home());
+      Terminal.info("There is no stack in %s.", stack.home());
       return;
     }
     try (var _ = stack.folder().lock()) {
       long running = stack.instances().values().stream().filter(ServerProcess::isAlive).count();
       stack.stop();
-      Terminal.say(
+      Terminal.info(
           running == 0 ? "Nothing was running in %2$s." : "Stopped %1$s processes of %2$s.",
           running,
           stack.home());
       if (wipe) {
         stack.wipe();
-        Terminal.say("Deleted %s.", stack.home());
+        Terminal.info("Deleted %s.", stack.home());
       }
     }
   }
@@ -219,7 +219,7 @@ public class LocalCli extends OperatorCli {
       Runtime.getRuntime().addShutdownHook(new Thread(tail::destroy)); // it would go on for ever
       return tail.waitFor();
     }
-    Terminal.say(Programs.output("tail", "-n", last, log.toString()).stripTrailing());
+    Terminal.info(Programs.output("tail", "-n", last, log.toString()).stripTrailing());
     return 0;
   }
 
@@ -238,13 +238,13 @@ public class LocalCli extends OperatorCli {
       throw new ServerFailed(
           "This stack does not require tokens. Start one that does with `./kabar up --secure`.");
     }
-    Terminal.say(token);
+    Terminal.info(token);
   }
 
   @Command(description = "Print where Kabar is running: local, compose or kind.")
   void where(@Mixin LocalDeploymentOption on) {
-    try (LocalDeployment site = on.localDeployment()) {
-      Terminal.say(site.platform().toString());
+    try (LocalDeployment deployment = on.localDeployment()) {
+      Terminal.info(deployment.platform().toString());
     }
   }
 }

@@ -43,8 +43,8 @@ final class Pay implements Runnable {
           "--orders must be between 1 and 100000 and --per-second at least 1.");
     }
     long begun = System.nanoTime();
-    try (LocalDeployment site = on.localDeployment()) {
-      Shop shop = new Shop(site);
+    try (LocalDeployment deployment = on.localDeployment()) {
+      Shop shop = new Shop(deployment);
       for (int number = 1; number <= orders; number++) {
         int customer = number;
         long turn = begun + (number - 1) * 1_000_000_000L / perSecond;
@@ -53,7 +53,7 @@ final class Pay implements Runnable {
         withRetries(() -> shop.pay(order));
       }
     }
-    Terminal.say(
+    Terminal.info(
         "%s orders paid in %.1f s; %s requests were retried.",
         orders, (System.nanoTime() - begun) / 1e9, retries);
   }

@@ -86,11 +86,11 @@ final class Psql implements Callable<Integer> {
     builder.environment().put("PGPASSWORD", owner);
     Process psql = builder.start();
     // Ctrl-C means a statement of psql's, not us: wait for it even while this JVM is asked to end.
-    Thread patient =
+    Thread awaitExit =
         new Thread(() -> Runtime.getRuntime().halt(psql.onExit().join().exitValue()), "psql");
-    Runtime.getRuntime().addShutdownHook(patient);
+    Runtime.getRuntime().addShutdownHook(awaitExit);
     int code = psql.waitFor();
-    Runtime.getRuntime().removeShutdownHook(patient);
+    Runtime.getRuntime().removeShutdownHook(awaitExit);
     return code;
   }
 
@@ -128,7 +128,7 @@ final class Psql implements Callable<Integer> {
         if (rows) {
           print(statement.getResultSet());
         } else {
-          Terminal.say("rows changed: %s", statement.getUpdateCount());
+          Terminal.info("rows changed: %s", statement.getUpdateCount());
         }
         rows = statement.getMoreResults();
       }
@@ -154,6 +154,6 @@ final class Psql implements Callable<Integer> {
       table.row((Object[]) row);
     }
     table.print();
-    Terminal.say("(rows: %s%s)", rows, result.next() ? ", truncated" : "");
+    Terminal.info("(rows: %s%s)", rows, result.next() ? ", truncated" : "");
   }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A customer's view of the stack: places and pays orders, and looks into the inbox. */
+/** A customer's view of the stack: places and pays orders, and reads the inbox. */
 final class Shop {
 
   private final ServiceClient orders;
@@ -24,25 +24,25 @@ final class Shop {
   private final String visit =
       HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()).substring(8);
 
-  /** A customer of a running Kabar, with the token that its order-service may ask for. */
-  Shop(LocalDeployment site) {
-    if (!site.usesStub()) {
+  /** A customer of a running Kabar, with the token that its order-service may require. */
+  Shop(LocalDeployment deployment) {
+    if (!deployment.usesStub()) {
       throw new ServerFailed(
           "This deployment sends through your email provider, so no test orders were placed. Use `./kabar email test --to ADDRESS`, or restart it without the provider settings.");
     }
-    String token = site.token();
+    String token = deployment.token();
     this.orders =
-        ServiceClient.of(site.url(Service.ORDER_SERVICE))
+        ServiceClient.of(deployment.url(Service.ORDER_SERVICE))
             .with("Authorization", token == null ? null : "Bearer " + token);
-    this.emails = ServiceClient.of(site.url(Service.EMAIL_STUB));
+    this.emails = ServiceClient.of(deployment.url(Service.EMAIL_STUB));
   }
 
   record Order(String id, String address) {}
 
-  /** The order of a customer nobody else has. */
+  /** Places an order for a new customer. */
   Order place(int number) {
     String address = "customer-%s-%s@example.com".formatted(number, visit);
-    // The same call made again, after no or a bad answer, is the same order.
+    // A retry after a lost or failed response returns the same order.
     JsonNode order =
         orders
             .with("Idempotency-Key", "place-%s-%s".formatted(number, visit))
@@ -53,7 +53,7 @@ final class Shop {
     return new Order(order.required("id").asString(), address);
   }
 
-  /** May be called again where the answer was lost. */
+  /** Safe to retry if the response was lost. */
   Order pay(Order order) {
     orders
         .with("Idempotency-Key", "pay-" + order.id())
@@ -61,12 +61,9 @@ final class Shop {
     return order;
   }
 
-  /**
-   * When the order's email was accepted, as the stub's clock says; null if it does not come in
-   * time.
-   */
-  @Nullable Instant awaitEmail(Order order, Duration patience) {
-    Polling.until(patience, Duration.ofMillis(5), () -> emails(order) > 0);
+  /** When the order's email was accepted, by the stub's clock; null if it does not come in time. */
+  @Nullable Instant awaitEmail(Order order, Duration timeout) {
+    Polling.until(timeout, Duration.ofMillis(5), () -> emails(order) > 0);
     JsonNode messages = inboxOf(order).path("messages");
     return messages.isEmpty()
         ? null

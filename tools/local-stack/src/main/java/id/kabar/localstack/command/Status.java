@@ -37,9 +37,9 @@ final class Status implements Callable<Integer> {
 
   /** How a process is. */
   enum Health {
-    /** It says itself that it may be given work. */
+    /** It reports that it is ready. */
     UP(Style.fg_green),
-    /** It runs, and says that it may not, or says nothing. */
+    /** It is running, but is not ready or does not respond. */
     NOT_READY(Style.fg_yellow),
     /** It was stopped by SIGSTOP. */
     FROZEN(Style.fg_cyan),
@@ -85,7 +85,7 @@ final class Status implements Callable<Integer> {
   public Integer call() {
     LocalStack stack = json ? kabar.stack() : kabar.runningStack();
     boolean runs = stack.isRunning();
-    // In parallel, because one that is not well keeps the asker waiting.
+    // In parallel, because the health check of an unhealthy process waits for its timeout.
     List<InstanceStatus> all =
         stack.instances().entrySet().parallelStream()
             .map(each -> status(each.getKey(), each.getValue()))
@@ -93,7 +93,8 @@ final class Status implements Callable<Integer> {
     if (json) {
       var status =
           new StackStatus(stack.home().toString(), runs, runs ? addresses(stack) : Map.of(), all);
-      Terminal.say(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(status));
+      Terminal.info(
+          JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(status));
     } else {
       print(all);
       printAddresses(stack);
@@ -137,10 +138,10 @@ final class Status implements Callable<Integer> {
   }
 
   static void printAddresses(LocalStack stack) {
-    Terminal.say("");
-    addresses(stack).forEach((name, value) -> Terminal.say("  %-22s %s", name, value));
+    Terminal.info("");
+    addresses(stack).forEach((name, value) -> Terminal.info("  %-22s %s", name, value));
     if (stack.folder().token(null) != null) {
-      Terminal.say("`./kabar token` prints a token for the orders API.");
+      Terminal.info("`./kabar token` prints a token for the orders API.");
     }
   }
 
@@ -159,7 +160,7 @@ final class Status implements Callable<Integer> {
           each.startedAt() == null ? null : upFor(each.startedAt()));
     }
     table.print();
-    Terminal.say("%nTotal memory: %.1f GB.", megabytes / 1000.0);
+    Terminal.info("%nTotal memory: %.1f GB.", megabytes / 1000.0);
   }
 
   private static String upFor(Instant startedAt) {

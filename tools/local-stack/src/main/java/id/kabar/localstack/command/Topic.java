@@ -69,20 +69,20 @@ final class Topic implements Runnable {
 
   private void print(ConsumerRecord<String, String> record) {
     String address = "%s@%s".formatted(record.partition(), record.offset());
-    Terminal.say("%s  key %s", Terminal.styled(Style.bold, address), record.key());
-    Terminal.say(
+    Terminal.info("%s  key %s", Terminal.styled(Style.bold, address), record.key());
+    Terminal.info(
         "  %s",
         TopicReader.headers(record).entrySet().stream()
             .map(header -> header.getKey() + "=" + shown(header.getValue()))
             .collect(joining("  ")));
-    Terminal.say("  %s", shown(record.value()));
+    Terminal.info("  %s", shown(record.value()));
   }
 
   private @Nullable String shown(@Nullable String text) {
     return full || text == null ? text : masked(text);
   }
 
-  /** Keeps an address's domain, which tells a tester enough. */
+  /** Keeps an address's domain, which is enough for testing. */
   static String masked(String text) {
     return ADDRESS.matcher(text).replaceAll("***@$1");
   }

@@ -47,7 +47,7 @@ public final class Up implements Callable<Integer> {
         ./kabar down                          stop everything, keep the data\
       """;
 
-  private static final Duration LONGEST_FLOW = Duration.ofSeconds(60);
+  private static final Duration FLOW_TIMEOUT = Duration.ofSeconds(60);
 
   @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
@@ -57,7 +57,7 @@ public final class Up implements Callable<Integer> {
   private boolean detached;
 
   /** How notification-service hands emails to the stub. */
-  private enum Way {
+  private enum Protocol {
     HTTP,
     SMTP
   }
@@ -66,7 +66,7 @@ public final class Up implements Callable<Integer> {
       names = "--email",
       defaultValue = "http",
       description = "Protocol to email-stub: http (default), or smtp with TLS and login.")
-  private Way email = Way.HTTP;
+  private Protocol email = Protocol.HTTP;
 
   @Option(
       names = "--secure",
@@ -80,7 +80,7 @@ public final class Up implements Callable<Integer> {
     long start = System.nanoTime();
     LocalStack stack = kabar.stack();
     Optional<String> provider = kabar.externalProvider();
-    if (provider.isPresent() && email == Way.SMTP) {
+    if (provider.isPresent() && email == Protocol.SMTP) {
       throw new IllegalArgumentException(
           "--email smtp selects email-stub, but %s selects your own provider. Remove one of them."
               .formatted(provider.get()));
@@ -104,7 +104,7 @@ public final class Up implements Callable<Integer> {
         stack.diesWithThisJvm(); // also by SIGKILL, which runs no hook
       }
       Runtime.getRuntime().addShutdownHook(stopHook);
-      stack.folder().mailBySmtp(email == Way.SMTP);
+      stack.folder().mailBySmtp(email == Protocol.SMTP);
       stack.folder().askForTokens(secure);
       stack.folder().externalProvider(provider.orElse(null));
       stack.start(
@@ -112,7 +112,7 @@ public final class Up implements Callable<Integer> {
               Terminal.good(
                   "%-24s %5.1f s   port %s",
                   instance.name(), seconds(start), instance.ports().getFirst()));
-      proveFlow(new StackDeployment(stack));
+      verifyFlow(new StackDeployment(stack));
       if (detached) {
         Runtime.getRuntime().removeShutdownHook(stopHook);
       }
@@ -120,44 +120,44 @@ public final class Up implements Callable<Integer> {
     Terminal.title("%nReady in %.1f s.", seconds(start));
     Status.printAddresses(stack);
     if (provider.isEmpty()) {
-      Terminal.say(NEXT);
+      Terminal.info(NEXT);
     }
     if (!detached) {
-      Terminal.say("\nCtrl-C stops everything.");
+      Terminal.info("\nCtrl-C stops everything.");
       reportUntilStopped(stack);
       if (!stopping) {
         Runtime.getRuntime().removeShutdownHook(stopHook);
-        Terminal.say("All processes have exited.");
+        Terminal.info("All processes have exited.");
       }
     }
     return 0;
   }
 
   /**
-   * Proves a stack that has just started with one order. Processes that are well are a start that
-   * succeeded: where an email does not come, it is told what keeps it back, and how to end that.
+   * Verifies a new stack with one order. A missing email does not fail the start; its cause and the
+   * fix are printed.
    */
-  public static void proveFlow(LocalDeployment site) {
-    if (isHeld(site)) {
+  public static void verifyFlow(LocalDeployment deployment) {
+    if (isSuspended(deployment)) {
       return;
     }
-    if (!site.usesStub()) {
+    if (!deployment.usesStub()) {
       Terminal.caution(
           "Emails go through your own provider, so no test order was placed. Check it with `./kabar doctor` and `./kabar email test --to ADDRESS`.");
       return;
     }
-    Shop shop = new Shop(site);
+    Shop shop = new Shop(deployment);
     Shop.Order order = shop.place(1);
     shop.pay(order);
     long paid = System.nanoTime();
     while (shop.awaitEmail(order, Duration.ofSeconds(3)) == null) {
-      if (isHeld(site)) {
+      if (isSuspended(deployment)) {
         return;
       }
-      if (System.nanoTime() - paid > LONGEST_FLOW.toNanos()) {
+      if (System.nanoTime() - paid > FLOW_TIMEOUT.toNanos()) {
         Terminal.caution(
             "All services are running, but no email arrived within %s s for order %s. Run `./kabar doctor` to find the cause.",
-            LONGEST_FLOW.toSeconds(), order.id());
+            FLOW_TIMEOUT.toSeconds(), order.id());
         return;
       }
     }
@@ -166,9 +166,9 @@ public final class Up implements Callable<Integer> {
         order.id(), Duration.ofNanos(System.nanoTime() - paid).toMillis());
   }
 
-  /** Whether operators or the provider have asked for a pause; then it is said who, and why. */
-  private static boolean isHeld(LocalDeployment site) {
-    JsonNode outbox = site.operator(OperatorApi.OUTBOX_RELAY).get("/outbox");
+  /** Whether an operator or the provider has suspended sending; if so, prints the reason. */
+  private static boolean isSuspended(LocalDeployment deployment) {
+    JsonNode outbox = deployment.operator(OperatorApi.OUTBOX_RELAY).get("/outbox");
     boolean paused = outbox.path("paused").isObject();
     if (paused) {
       Terminal.caution(
@@ -176,19 +176,19 @@ public final class Up implements Callable<Integer> {
               outbox,
               "The outbox was paused at {paused/since} by {paused/operator} ({paused/reason}). Resume it with `./kabar outbox resume`."));
     }
-    JsonNode provider = site.operator(OperatorApi.NOTIFICATION_SERVICE).get("/provider");
-    boolean byOrder = text(provider, "manual").equals("PAUSED");
-    boolean throttled = !byOrder && provider.path("throttledMillis").asLong(0) > 0;
-    if (byOrder || throttled) {
+    JsonNode provider = deployment.operator(OperatorApi.NOTIFICATION_SERVICE).get("/provider");
+    boolean byOperator = text(provider, "manual").equals("PAUSED");
+    boolean throttled = !byOperator && provider.path("throttledMillis").asLong(0) > 0;
+    if (byOperator || throttled) {
       Terminal.caution(
           "%s%s",
           Notifications.state(provider),
-          byOrder ? ". Resume it with `./kabar notifications resume --reason TEXT`." : "");
+          byOperator ? ". Resume it with `./kabar notifications resume --reason TEXT`." : "");
     }
-    return paused || byOrder || throttled;
+    return paused || byOperator || throttled;
   }
 
-  /** Says what comes and goes, as other commands start, kill and scale what this one holds. */
+  /** Reports the processes that start and exit, also through other commands. */
   private void reportUntilStopped(LocalStack stack) {
     Set<String> before = running(stack);
     while (!stopping && !before.isEmpty()) {
@@ -198,14 +198,14 @@ public final class Up implements Callable<Integer> {
       if (!stopping && !now.isEmpty()) {
         for (String name : before) {
           if (!now.contains(name)) {
-            Terminal.say(
+            Terminal.info(
                 "%1$s exited. See `./kabar logs %1$s`, and restart it with `./kabar start %1$s`.",
                 name);
           }
         }
         for (String name : now) {
           if (!before.contains(name)) {
-            Terminal.say("%s started.", name);
+            Terminal.info("%s started.", name);
           }
         }
       }
@@ -218,11 +218,11 @@ public final class Up implements Callable<Integer> {
     stack.adoptOthers();
     int running = running(stack).size();
     if (running > 0) {
-      Terminal.say("\nStopping ...");
+      Terminal.info("\nStopping ...");
     }
     stack.stop();
     if (running > 0) {
-      Terminal.say("Stopped %s processes. The data is kept in %s.", running, stack.home());
+      Terminal.info("Stopped %s processes. The data is kept in %s.", running, stack.home());
     }
   }
 

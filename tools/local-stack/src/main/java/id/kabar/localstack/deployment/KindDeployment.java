@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The cluster of k8s/kind. Two ports of its node are this machine's (cluster.yaml); whatever else
- * is asked for is forwarded by kubectl until the site is closed.
+ * The cluster of k8s/kind. Two ports of its node are this machine's (cluster.yaml); kubectl
+ * forwards any other until {@link #close}.
  */
 final class KindDeployment implements LocalDeployment {
 
-  /** Where this broker says it is reached from outside, so that it must be forwarded from here. */
+  /** The port that the broker advertises, so the forward must use the same one. */
   private static final int KAFKA = 29092;
 
   private final Tool kubectl;

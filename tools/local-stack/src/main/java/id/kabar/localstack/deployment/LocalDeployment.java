@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public interface LocalDeployment extends Deployment {
 
   /**
-   * The one that is asked for, else the only one that runs.
+   * Returns the one on the selected platform, otherwise the only one that is running.
    *
    * @throws NotRunning if it does not run
    */
@@ -35,7 +35,7 @@ public interface LocalDeployment extends Deployment {
                 new StackDeployment(local),
                 new ComposeDeployment(new Tool(folder, List.of("docker"))),
                 new KindDeployment(new Tool(folder, List.of("kubectl"))))
-            .filter(site -> wanted == null || site.platform() == wanted)
+            .filter(deployment -> wanted == null || deployment.platform() == wanted)
             .filter(LocalDeployment::runs)
             .toList();
     if (running.isEmpty()) {
@@ -66,7 +66,7 @@ public interface LocalDeployment extends Deployment {
 
   String operatorPassword();
 
-  /** For the orders API, where it asks for one; null where it does not. */
+  /** A token for the orders API; null if it requires none. */
   default @Nullable String token() {
     return System.getenv("KABAR_TOKEN");
   }

@@ -26,7 +26,7 @@ public record StackDeployment(LocalStack stack) implements LocalDeployment {
     int port =
         stack.instances(service).stream()
             .filter(each -> each.process().filter(it -> !it.isFrozen()).isPresent())
-            .max(Comparator.comparing(ServerProcess::isReady)) // a ready one answers for all
+            .max(Comparator.comparing(ServerProcess::isReady)) // any ready instance will do
             .map(ServerProcess::port)
             .orElseGet(() -> stack.port(service));
     return URI.create("http://localhost:" + port);

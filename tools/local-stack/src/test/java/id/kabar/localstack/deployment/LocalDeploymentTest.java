@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Containers as docker and kubectl tell of them; shell scripts answer in their places. */
+/** Compose and kind, with shell scripts in place of docker and kubectl. */
 class LocalDeploymentTest {
 
   private static final String COMPOSE =
@@ -41,7 +41,7 @@ class LocalDeploymentTest {
       JSON
       """;
 
-  /** Forwards as kubectl does: it says so, and then lasts until it is ended. */
+  /** Forwards as kubectl does: prints the port, and then runs until it is ended. */
   private static final String KUBECTL =
       """
       echo "$@" >>calls
@@ -62,15 +62,17 @@ class LocalDeploymentTest {
 
   @Test
   void addressesAndPasswordsAreThoseThatComposeUses() {
-    LocalDeployment site = new ComposeDeployment(answering(COMPOSE));
+    LocalDeployment deployment = new ComposeDeployment(fakeTool(COMPOSE));
 
-    assertThat(site.url(Service.ORDER_SERVICE)).isEqualTo(URI.create("http://localhost:18080"));
-    assertThat(site.url(Service.NOTIFICATION_SERVICE))
+    assertThat(deployment.url(Service.ORDER_SERVICE))
+        .isEqualTo(URI.create("http://localhost:18080"));
+    assertThat(deployment.url(Service.NOTIFICATION_SERVICE))
         .isEqualTo(URI.create("http://localhost:19082"));
-    assertThat(site.url(Service.OUTBOX_RELAY)) // each of them has a port that Docker has chosen
+    assertThat(
+            deployment.url(Service.OUTBOX_RELAY)) // each of them has a port that Docker has chosen
         .isEqualTo(URI.create("http://127.0.0.1:32768"));
-    assertThat(site.operatorPassword()).isEqualTo("secret");
-    assertThat(site.endpoints())
+    assertThat(deployment.operatorPassword()).isEqualTo("secret");
+    assertThat(deployment.endpoints())
         .isEqualTo(
             new Endpoints(
                 "jdbc:postgresql://localhost:15432/orders",
@@ -83,23 +85,23 @@ class LocalDeploymentTest {
 
   @Test
   void portThatComposeDoesNotPublishIsNamed() {
-    LocalDeployment site = new ComposeDeployment(answering(COMPOSE.replace("29092", "9092")));
+    LocalDeployment deployment = new ComposeDeployment(fakeTool(COMPOSE.replace("29092", "9092")));
 
-    assertThatThrownBy(site::endpoints)
+    assertThatThrownBy(deployment::endpoints)
         .isInstanceOf(ServerFailed.class)
         .hasMessageContaining("port 29092 of kafka");
   }
 
   @Test
-  void databasesAndBrokerOfAClusterAreForwardedUntilTheSiteIsClosed() throws IOException {
-    LocalDeployment site = new KindDeployment(answering(KUBECTL));
+  void databasesAndBrokerOfAClusterAreForwardedUntilClosed() throws IOException {
+    LocalDeployment deployment = new KindDeployment(fakeTool(KUBECTL));
 
-    Endpoints endpoints = site.endpoints();
+    Endpoints endpoints = deployment.endpoints();
     String port = endpoints.orders().replaceAll("\\D", "");
     assertThat(endpoints.orders()).isEqualTo("jdbc:postgresql://localhost:" + port + "/orders");
     assertThat(endpoints.kafka()).isEqualTo("localhost:29092");
     assertThat(endpoints.password()).isEqualTo("superuser-of-kind");
-    assertThat(site.operatorPassword()).isEqualTo("operator=of kind");
+    assertThat(deployment.operatorPassword()).isEqualTo("operator=of kind");
     assertThat(folder.resolve("calls"))
         .content()
         .contains(
@@ -110,34 +112,34 @@ class LocalDeploymentTest {
     await().until(() -> forwards().count() == 3);
     assertThat(forwards()).allMatch(ProcessHandle::isAlive);
 
-    site.close();
+    deployment.close();
     await().untilAsserted(() -> assertThat(forwards()).noneMatch(ProcessHandle::isAlive));
   }
 
   @Test
-  void clusterThatDoesNotAnswerAsHopedIsQuoted() {
-    assertThatThrownBy(new KindDeployment(answering("exit 0"))::operatorPassword)
+  void unexpectedOutputOfKubectlIsReported() {
+    assertThatThrownBy(new KindDeployment(fakeTool("exit 0"))::operatorPassword)
         .isInstanceOf(ServerFailed.class)
         .hasMessageContaining("deployment/notification-service has no OPERATOR_PASSWORD");
     LocalDeployment withoutPods =
-        new KindDeployment(answering("echo 'error: pods not found' >&2; exit 1"));
+        new KindDeployment(fakeTool("echo 'error: pods not found' >&2; exit 1"));
     assertThatThrownBy(() -> withoutPods.url(Service.NOTIFICATION_SERVICE))
         .isInstanceOf(ServerFailed.class)
         .hasMessageContaining("error: pods not found");
   }
 
   @Test
-  void siteRunsWhereItsToolHasSomethingToTell() {
-    for (Function<Tool, LocalDeployment> site :
+  void deploymentRunsIfItsToolPrintsSomething() {
+    for (Function<Tool, LocalDeployment> deployment :
         List.<Function<Tool, LocalDeployment>>of(ComposeDeployment::new, KindDeployment::new)) {
-      assertThat(site.apply(answering("echo 0123456789ab")).runs()).isTrue();
-      assertThat(site.apply(answering(":")).runs()).isFalse();
-      assertThat(site.apply(answering("echo no engine >&2; exit 1")).runs()).isFalse();
-      assertThat(site.apply(new Tool(folder, List.of("no-such-program"))).runs()).isFalse();
+      assertThat(deployment.apply(fakeTool("echo 0123456789ab")).runs()).isTrue();
+      assertThat(deployment.apply(fakeTool(":")).runs()).isFalse();
+      assertThat(deployment.apply(fakeTool("echo no engine >&2; exit 1")).runs()).isFalse();
+      assertThat(deployment.apply(new Tool(folder, List.of("no-such-program"))).runs()).isFalse();
     }
   }
 
-  private Tool answering(String script) {
+  private Tool fakeTool(String script) {
     return new Tool(folder, List.of("sh", "-c", "cd '%s'\n%s".formatted(folder, script), "tool"));
   }
 

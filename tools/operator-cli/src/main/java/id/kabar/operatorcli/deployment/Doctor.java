@@ -54,7 +54,8 @@ public final class Doctor implements Callable<Integer> {
     }
     Report report = new Report(count(findings, "ERROR"), count(findings, "WARNING"), findings);
     if (json) {
-      Terminal.say(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+      Terminal.info(
+          JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
     } else {
       Terminal.title("%nErrors: %s, warnings: %s.", report.errors(), report.warnings());
     }
@@ -130,13 +131,13 @@ public final class Doctor implements Callable<Integer> {
           case "WARNING" -> Style.fg_yellow;
           default -> Style.fg_red;
         };
-    Terminal.say(
+    Terminal.info(
         "  %s  %s: %s",
         Terminal.styled(color, "%-7s".formatted(finding.severity())),
         finding.check(),
         finding.message());
     if (finding.fix() != null) {
-      Terminal.say("           Fix: %s", finding.fix());
+      Terminal.info("           Fix: %s", finding.fix());
     }
   }
 }

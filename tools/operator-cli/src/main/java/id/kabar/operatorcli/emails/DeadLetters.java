@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
     })
 public final class DeadLetters implements Callable<Integer> {
 
-  private static final String LETTERS = "/dead-letters";
+  private static final String PATH = "/dead-letters";
 
   @Mixin private DeploymentOption on = new DeploymentOption();
 
@@ -73,29 +73,29 @@ public final class DeadLetters implements Callable<Integer> {
           Duration.ofMillis(250),
           () -> count(service, filter.cause) >= awaited);
       Map<String, Long> causes = causes(service);
-      long letters = causes.values().stream().mapToLong(Long::longValue).sum();
-      Terminal.say(
+      long open = causes.values().stream().mapToLong(Long::longValue).sum();
+      Terminal.info(
           "%s open dead letters: %s",
-          letters,
+          open,
           causes.entrySet().stream()
               .map(each -> each.getValue() + " " + each.getKey())
               .collect(joining(", ")));
-      if (letters < awaited) {
+      if (open < awaited) {
         Terminal.error("Fewer than %s dead letters after %s s.", awaited, timeoutSeconds);
         return 1;
       }
       if (reason != null) {
-        Terminal.say("%s discarded.", discard(service, reason));
+        Terminal.info("%s discarded.", discard(service, reason));
       }
     }
     return 0;
   }
 
-  /** How many open letters there are of each cause that has any. */
+  /** Counts the open dead letters by cause, omitting causes without any. */
   private Map<String, Long> causes(ServiceClient service) {
     Collection<String> causes =
         filter.cause == null
-            ? service.get(LETTERS + "/causes").propertyNames()
+            ? service.get(PATH + "/causes").propertyNames()
             : List.of(filter.cause);
     Map<String, Long> counts = new TreeMap<>();
     causes.forEach(cause -> counts.put(cause, count(service, cause)));
@@ -108,16 +108,16 @@ public final class DeadLetters implements Callable<Integer> {
     if (cause != null) {
       request.put("cause", cause);
     }
-    request.put("dryRun", true).put("limit", 1); // it counts all, and looks at one
-    return service.post(LETTERS + "/discard", request).required("matched").asLong();
+    request.put("dryRun", true).put("limit", 1); // counts all, but examines only one
+    return service.post(PATH + "/discard", request).required("matched").asLong();
   }
 
-  /** Returns how many; a letter that is sent again meanwhile is left alone. */
+  /** Returns how many; a dead letter that is replayed meanwhile is skipped. */
   private long discard(ServiceClient service, String reason) {
     long discarded = 0;
     JsonNode report;
     do { // the service limits how many one request discards
-      report = service.post(LETTERS + "/discard", request().put("reason", reason));
+      report = service.post(PATH + "/discard", request().put("reason", reason));
       discarded += report.required("discarded").asLong();
     } while (report.required("notLookedAt").asLong() > 0);
     return discarded;
@@ -127,7 +127,7 @@ public final class DeadLetters implements Callable<Integer> {
     return JsonMapper.shared().valueToTree(filter);
   }
 
-  /** Which letters are meant; what is left out does not restrict. */
+  /** Selects dead letters; an omitted option does not restrict them. */
   static class Filter extends OperatorCall.Request {
 
     @Option(names = "--cause", description = "Filter by cause, such as REJECTED.")
@@ -150,7 +150,7 @@ public final class DeadLetters implements Callable<Integer> {
     @Nullable String reason;
   }
 
-  /** A page of letters. */
+  /** A page of dead letters. */
   static final class Page extends Filter {
 
     enum State {
@@ -172,8 +172,8 @@ public final class DeadLetters implements Callable<Integer> {
     @Nullable Long after;
   }
 
-  /** Letters to do something with. Who does not say which ones has to say that it is all. */
-  static class Chosen extends Filter {
+  /** The dead letters to act on. Without ids or a filter, it requires {@code --all}. */
+  static class Selection extends Filter {
 
     @Parameters(paramLabel = "ID", arity = "0..*", description = "Dead letter ids.")
     @Nullable List<Long> ids;
@@ -204,8 +204,8 @@ public final class DeadLetters implements Callable<Integer> {
         OperatorCall call, String route, BiFunction<ServiceClient, JsonNode, JsonNode> followUp) {
       try (Deployment deployment = call.deployment()) {
         ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
-        JsonNode report = service.post(LETTERS + route, this);
-        call.answer(followUp.apply(service, report), Table::print);
+        JsonNode report = service.post(PATH + route, this);
+        call.print(followUp.apply(service, report), Table::print);
         if (requireMatch && report.required("matched").asLong() == 0) {
           Terminal.error("No open dead letter matched.");
           return 1;
@@ -222,7 +222,7 @@ public final class DeadLetters implements Callable<Integer> {
     }
   }
 
-  static final class Replay extends Chosen {
+  static final class Replay extends Selection {
 
     @Option(names = "--rate", description = "Maximum replays per second.")
     @Nullable Integer perSecond;
@@ -236,12 +236,12 @@ public final class DeadLetters implements Callable<Integer> {
 
   @Command(description = "List dead letters, newest first.")
   void list(@Mixin OperatorCall call, @Mixin Page page) {
-    call.get(LETTERS + page.query());
+    call.get(PATH + page.query());
   }
 
   @Command(description = "Count dead letters by cause and state.")
   void counts(@Mixin OperatorCall call) {
-    call.get(LETTERS + "/causes");
+    call.get(PATH + "/causes");
   }
 
   @Command(description = "Show a dead letter with its attempts and audit log.")
@@ -252,7 +252,7 @@ public final class DeadLetters implements Callable<Integer> {
               names = "--full",
               description = "Include the customer's address and the headers. This is audited.")
           boolean full) {
-    call.get(LETTERS + "/" + id + (full ? "?full=true" : ""));
+    call.get(PATH + "/" + id + (full ? "?full=true" : ""));
   }
 
   @Command(description = "List replay jobs, newest first, or show one.")
@@ -260,7 +260,7 @@ public final class DeadLetters implements Callable<Integer> {
       @Mixin OperatorCall call,
       @Parameters(paramLabel = "JOB", arity = "0..1", description = "Replay job id.")
           @Nullable Long job) {
-    call.get(LETTERS + "/jobs" + (job == null ? "" : "/" + job));
+    call.get(PATH + "/jobs" + (job == null ? "" : "/" + job));
   }
 
   @Command(
@@ -301,38 +301,38 @@ public final class DeadLetters implements Callable<Integer> {
    */
   private static void forceOne(OperatorCall call, long id, String reason) {
     call.post(
-        LETTERS + "/%s/replay".formatted(id),
+        PATH + "/%s/replay".formatted(id),
         Map.of("force", true, "reason", reason),
-        letter ->
-            Terminal.say(
-                text(letter, "state").equals("OPEN")
-                    ? sentence(letter, "Dead letter {id} is still open: {detail}")
-                    : sentence(letter, "Dead letter {id} is queued for sending.")));
+        deadLetter ->
+            Terminal.info(
+                text(deadLetter, "state").equals("OPEN")
+                    ? sentence(deadLetter, "Dead letter {id} is still open: {detail}")
+                    : sentence(deadLetter, "Dead letter {id} is queued for sending.")));
   }
 
   private static JsonNode awaitEnd(ServiceClient service, String id) {
-    String told = "";
+    String shown = "";
     while (true) {
-      JsonNode job = service.get(LETTERS + "/jobs/" + id);
+      JsonNode job = service.get(PATH + "/jobs/" + id);
       if (!text(job, "state").equals("RUNNING")) {
         return job;
       }
       String waits = text(job, "waitsFor");
-      if (waits.startsWith("the provider") && !waits.equals(told)) {
+      if (waits.startsWith("the provider") && !waits.equals(shown)) {
         System.err.printf("Replay %s is waiting for %s.%n", id, waits); // stdout may be JSON
       }
-      told = waits;
+      shown = waits;
       Polling.pause(Duration.ofMillis(300));
     }
   }
 
   @Command(description = "Close dead letters permanently without sending their emails.")
-  int discard(@Mixin OperatorCall call, @Mixin Chosen chosen) {
-    if (chosen.reason == null && !chosen.dryRun) {
+  int discard(@Mixin OperatorCall call, @Mixin Selection selection) {
+    if (selection.reason == null && !selection.dryRun) {
       throw new IllegalArgumentException("Discarding dead letters requires --reason.");
     }
-    chosen.require();
-    return chosen.post(call, "/discard", (_, report) -> report);
+    selection.require();
+    return selection.post(call, "/discard", (_, report) -> report);
   }
 
   @Command(description = "Cancel a replay job; its remaining dead letters stay open.")
@@ -340,6 +340,6 @@ public final class DeadLetters implements Callable<Integer> {
       @Mixin OperatorCall call,
       @Parameters(paramLabel = "JOB", description = "Replay job id.") long job,
       @Mixin Reason reason) {
-    call.post(LETTERS + "/jobs/%s/cancel".formatted(job), reason);
+    call.post(PATH + "/jobs/%s/cancel".formatted(job), reason);
   }
 }

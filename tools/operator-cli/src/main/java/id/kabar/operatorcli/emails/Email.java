@@ -90,10 +90,10 @@ public final class Email {
               + "\nEmails use the previous templates until this is fixed.");
     }
     Terminal.title("%s", text(email, "subject"));
-    Terminal.say("%s", email.path("text").asString(""));
+    Terminal.info("%s", email.path("text").asString(""));
     if (html != null) {
       write(html, email.path("html").asString(""));
-      Terminal.say("Open %s", html.toAbsolutePath().toUri());
+      Terminal.info("Open %s", html.toAbsolutePath().toUri());
     }
   }
 
@@ -141,7 +141,7 @@ public final class Email {
     }
     // A receipt may also be directly in its language folder.
     if (Files.exists(file) || Files.exists(root.resolve(name.replace("/receipt/", "/")))) {
-      Terminal.say("Skipped %s: it already exists", name);
+      Terminal.info("Skipped %s: it already exists", name);
     } else {
       write(file, content);
     }

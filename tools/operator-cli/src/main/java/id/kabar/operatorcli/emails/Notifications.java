@@ -55,7 +55,7 @@ public final class Notifications {
         "/waiting-emails?limit=" + limit,
         response -> {
           if (response.path("emails").isEmpty()) {
-            Terminal.say("No emails are waiting.");
+            Terminal.info("No emails are waiting.");
           } else {
             Table.print(response.path("emails"));
           }
@@ -73,7 +73,7 @@ public final class Notifications {
     call.post(
         "/waiting-emails/" + event + "/discard",
         reason,
-        _ -> Terminal.say("Discarded the email of event %s.", event));
+        _ -> Terminal.info("Discarded the email of event %s.", event));
   }
 
   private static void command(OperatorCall call, String command, RequiredReason reason) {
@@ -81,17 +81,17 @@ public final class Notifications {
   }
 
   static void print(JsonNode provider) {
-    Terminal.say("%s", state(provider));
+    Terminal.info("%s", state(provider));
     if (provider.path("lastFailure").isString()
         && !state(provider).contains(text(provider, "lastFailure"))) {
-      Terminal.say("Last failure: %s", text(provider, "lastFailure"));
+      Terminal.info("Last failure: %s", text(provider, "lastFailure"));
     }
     if (provider.at("/fallback/lastFailure").isString()) {
-      Terminal.say(
+      Terminal.info(
           "Last failure of the fallback provider: %s", text(provider, "fallback/lastFailure"));
     }
     if (provider.path("waiting").asLong() > 0) {
-      Terminal.say(
+      Terminal.info(
           "Waiting emails: %s; the oldest is %s s overdue.",
           provider.path("waiting").asLong(), provider.path("oldestMillis").asLong() / 1_000);
     }

@@ -50,7 +50,7 @@ public final class Erase implements Callable<Integer> {
               deployment.operator(OperatorApi.ORDER_SERVICE),
               deployment.operator(OperatorApi.NOTIFICATION_SERVICE));
       boolean matched = COUNTS.stream().anyMatch(count -> result.at(count).asLong(0) > 0);
-      call.answer(result.put("matched", matched), this::print);
+      call.print(result.put("matched", matched), this::print);
       return requireMatch && !matched ? 1 : 0;
     }
   }
@@ -84,12 +84,12 @@ public final class Erase implements Callable<Integer> {
         Table.sentence(
             result,
             "Erased from {orderService/orders} orders, {orderService/events} events, {orderService/answers} stored responses, {notificationService/waiting} waiting emails and {notificationService/letters} dead letters."));
-    Terminal.say("Copies remain until they expire:");
+    Terminal.info("Copies remain until they expire:");
     for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {
-      Terminal.say("  Kafka, %s: %s", topic.getKey(), topic.getValue().asString());
+      Terminal.info("  Kafka, %s: %s", topic.getKey(), topic.getValue().asString());
     }
-    Terminal.say("  the email provider, backups and your own logs: according to their retention");
-    Terminal.say(
+    Terminal.info("  the email provider, backups and your own logs: according to their retention");
+    Terminal.info(
         "If the customer has just paid, an email may be in flight: repeat this command in a minute.");
   }
 }

@@ -100,14 +100,14 @@ public final class Order implements Runnable {
         throw new IllegalArgumentException(
             "--resend requires an order number or id, and --reason.");
       }
-      call.ask(
+      call.execute(
           "/orders",
           service -> service.post(path(service) + "/emails", request),
           this::printResent);
     } else if (correct && request.email == null) {
       var correction =
           Map.of("to", requireNonNull(request.to), "reason", requireNonNull(request.reason));
-      call.ask(
+      call.execute(
           "/orders",
           service -> service.post(path(service) + "/corrections", correction),
           Order::print);
@@ -119,7 +119,7 @@ public final class Order implements Runnable {
           "/orders?customer=" + URLEncoder.encode(query, UTF_8),
           found -> Table.of(found.path("orders")).print());
     } else {
-      call.ask(
+      call.execute(
           "/orders",
           service -> service.get(path(service) + (full ? "?full=true" : "")),
           Order::print);
@@ -168,11 +168,11 @@ public final class Order implements Runnable {
                 ? "Order {orderNumber} ({orderId}) of {customer}"
                 : "Order {orderId} of {customer}"));
     if (order.hasNonNull("verdict")) {
-      Terminal.say("%s%n", text(order, "verdict"));
+      Terminal.info("%s%n", text(order, "verdict"));
     }
     Map<String, String> labels = printEmails(order.path("emails"));
     for (JsonNode step : order.path("steps")) {
-      Terminal.say(
+      Terminal.info(
           "%s  %s%s%s",
           time(step, "at"),
           labels.getOrDefault(text(step, "email"), ""),
@@ -208,7 +208,7 @@ public final class Order implements Runnable {
     }
     if (!emails.isEmpty()) {
       table.print();
-      Terminal.say("");
+      Terminal.info("");
     }
     return labels;
   }

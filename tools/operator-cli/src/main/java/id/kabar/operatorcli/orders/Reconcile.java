@@ -53,7 +53,7 @@ public final class Reconcile implements Callable<Integer> {
     if (waitSeconds < 0) {
       throw new IllegalArgumentException("--wait must not be negative.");
     }
-    call.ask("/reconciliation", this::fetch, this::print);
+    call.execute("/reconciliation", this::fetch, this::print);
     return balanced ? 0 : 1;
   }
 
@@ -71,26 +71,26 @@ public final class Reconcile implements Callable<Integer> {
         "Events from %s to %s",
         balance.path("from").stringValue("the oldest retained"),
         balance.path("to").stringValue("the last run"));
-    Terminal.say("%9s  expected", balance.path("expected"));
-    Terminal.say("%9s  sent", balance.path("sent"));
-    Terminal.say(
+    Terminal.info("%9s  expected", balance.path("expected"));
+    Terminal.info("%9s  sent", balance.path("sent"));
+    Terminal.info(
         "%9s  waiting (%s in the outbox, %s unread in Kafka, %s queued)",
         balance.path("waiting"),
         balance.path("unpublished"),
         balance.path("unread"),
         balance.path("queued"));
-    Terminal.say("%9s  dead letters", balance.path("deadLetters"));
-    Terminal.say(
+    Terminal.info("%9s  dead letters", balance.path("deadLetters"));
+    Terminal.info(
         "%9s  deliberately not sent (%s discarded, %s erased)",
         balance.path("notSent"), balance.path("discarded"), balance.path("erased"));
-    Terminal.say(
+    Terminal.info(
         "%9s  missing (%s were missing and have been recovered)",
         balance.path("missing"), balance.path("recovered"));
     JsonNode rejected = report.path("rejectedReports");
-    Terminal.say(
+    Terminal.info(
         "%9s  rejected reports, which never became events (`kabar rejected`)",
         rejected.path("open").asString("unknown"));
-    Terminal.say(
+    Terminal.info(
         "Reconciled since %s; last run: %s",
         report.path("coveredFrom").asString(), report.path("lastRunAt").stringValue("none"));
     for (JsonNode event : report.path("missingEvents")) {

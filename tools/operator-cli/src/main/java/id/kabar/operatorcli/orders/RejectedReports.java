@@ -33,13 +33,13 @@ public final class RejectedReports implements Runnable {
   @Override
   public void run() {
     if (dismissed.isEmpty()) {
-      call.ask("/reconciliation", RejectedReports::fetch, RejectedReports::printOrNone);
+      call.execute("/reconciliation", RejectedReports::fetch, RejectedReports::printOrNone);
       return;
     }
     try (Deployment deployment = call.deployment()) {
       ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE);
       for (long id : dismissed) {
-        call.answer(
+        call.print(
             orders.post("/rejected-reports/" + id + "/dismiss", Map.of()),
             _ -> Terminal.good("Dismissed rejected report %s.", id));
       }

@@ -58,9 +58,9 @@ public final class Table {
   public void print() {
     List<String> lines = lines();
     Terminal.title(lines.getFirst());
-    lines.stream().skip(1).forEach(Terminal::say);
+    lines.stream().skip(1).forEach(Terminal::info);
     if (lines.size() == 1) {
-      Terminal.say("(none)");
+      Terminal.info("(none)");
     }
   }
 
@@ -89,16 +89,16 @@ public final class Table {
   private static final Pattern FIELD = Pattern.compile("\\{([\\w/]+)}");
 
   /** A line for each field that has a value, and a table for each list. */
-  public static void print(JsonNode answer) {
-    if (answer.isArray()) {
-      Table.of(answer).print();
+  public static void print(JsonNode response) {
+    if (response.isArray()) {
+      Table.of(response).print();
     } else {
-      print("", answer);
+      print("", response);
     }
   }
 
-  private static void print(String within, JsonNode answer) {
-    for (var field : answer.properties()) {
+  private static void print(String within, JsonNode response) {
+    for (var field : response.properties()) {
       String name = within + field.getKey();
       JsonNode value = field.getValue();
       if (value.isObject()) {
@@ -107,21 +107,21 @@ public final class Table {
         Terminal.title("%n%s", name);
         Table.of(value).print();
       } else if (!value.isNull() && (value.isValueNode() || value.isEmpty())) {
-        Terminal.say("%-26s %s", name, value.isValueNode() ? value.asString() : "(none)");
+        Terminal.info("%-26s %s", name, value.isValueNode() ? value.asString() : "(none)");
       }
     }
   }
 
-  /** A field of an answer; {@code request/by} is a field of a field. */
-  public static String text(JsonNode answer, String field) {
-    JsonNode value = answer.at("/" + field);
+  /** A field of a response; {@code request/by} is a field of a field. */
+  public static String text(JsonNode response, String field) {
+    JsonNode value = response.at("/" + field);
     return value.isMissingNode() || value.isNull() ? "-" : value.asString();
   }
 
-  /** Words about an answer, in which {@code {letters}} stands for a field of it. */
-  public static String sentence(JsonNode answer, String words) {
+  /** Fills a template, in which {@code {state}} stands for a field of the response. */
+  public static String sentence(JsonNode response, String words) {
     return FIELD
         .matcher(words)
-        .replaceAll(field -> Matcher.quoteReplacement(text(answer, field.group(1))));
+        .replaceAll(field -> Matcher.quoteReplacement(text(response, field.group(1))));
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
 
-/** Prints for people: colours on a terminal, plain text elsewhere. */
+/** Prints messages: colors on a terminal, plain text elsewhere. */
 public final class Terminal {
 
   /** How messages call the command; in a release it is called otherwise. */
@@ -16,7 +16,7 @@ public final class Terminal {
   private Terminal() {}
 
   /** A line; like all that follow it is a format if there are values for it. */
-  public static void say(String format, @Nullable Object... values) {
+  public static void info(String format, @Nullable Object... values) {
     print(System.out, format, values);
   }
 

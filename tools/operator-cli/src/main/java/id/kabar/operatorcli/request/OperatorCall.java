@@ -28,42 +28,42 @@ public final class OperatorCall extends DeploymentOption {
     get(path, Table::print);
   }
 
-  public void get(String path, Consumer<JsonNode> forPeople) {
-    ask(path, service -> service.get(path), forPeople);
+  public void get(String path, Consumer<JsonNode> asText) {
+    execute(path, service -> service.get(path), asText);
   }
 
   public void post(String path, Object request) {
     post(path, request, Table::print);
   }
 
-  public void post(String path, Object request, Consumer<JsonNode> forPeople) {
-    ask(path, service -> service.post(path, request), forPeople);
+  public void post(String path, Object request, Consumer<JsonNode> asText) {
+    execute(path, service -> service.post(path, request), asText);
   }
 
-  /** Any calls of the service that has this path: a relay, or notification-service. */
-  public void ask(
-      String path, Function<ServiceClient, JsonNode> calls, Consumer<JsonNode> forPeople) {
+  /** Sends any requests to the service that has this path: a relay, or notification-service. */
+  public void execute(
+      String path, Function<ServiceClient, JsonNode> calls, Consumer<JsonNode> asText) {
     try (Deployment deployment = deployment()) {
       OperatorApi service =
           path.startsWith("/outbox") ? OperatorApi.OUTBOX_RELAY : OperatorApi.NOTIFICATION_SERVICE;
-      answer(calls.apply(deployment.operator(service)), forPeople);
+      print(calls.apply(deployment.operator(service)), asText);
     }
   }
 
-  public void answer(JsonNode answer, Consumer<JsonNode> forPeople) {
+  public void print(JsonNode response, Consumer<JsonNode> asText) {
     if (json) {
-      Terminal.say(answer.toPrettyString());
+      Terminal.info(response.toPrettyString());
     } else {
-      forPeople.accept(answer);
+      asText.accept(response);
     }
   }
 
-  /** Options that are what a service is asked: its fields have their names. */
+  /** Options that form a request; the JSON fields have the names of the Java fields. */
   @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public abstract static class Request {
 
-    /** The same as the end of an address. */
+    /** The request as a query string. */
     public final String query() {
       return JsonMapper.shared().<JsonNode>valueToTree(this).properties().stream()
           .map(field -> field.getKey() + "=" + encoded(field.getValue()))

@@ -18,8 +18,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A time as people type it: how long ago it was, a day, or a day and an hour. What has no offset is
- * meant in this machine's time zone, and a day is its first moment.
+ * A time on the command line: how long ago it was, a day, or a day and an hour. What has no offset
+ * is meant in this machine's time zone, and a day is its first moment.
  */
 public record PointInTime(Clock clock) implements ITypeConverter<Instant> {
 

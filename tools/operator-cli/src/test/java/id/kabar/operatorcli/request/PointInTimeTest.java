@@ -33,14 +33,14 @@ class PointInTimeTest {
     "2026-12-18T21:00:00.5+05:30, 2026-12-18T15:30:00.5Z",
     "2026-12-18 21:00 -0300, 2026-12-19T00:00:00Z",
   })
-  void whatPeopleTypeIsUnderstood(String typed, Instant meant) {
+  void parsesEachFormat(String typed, Instant meant) {
     assertThat(times.convert(typed)).isEqualTo(meant);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "last week", "18.12.2026", "2026-13-01", "2026-12-18 25:00", "2", "h"})
-  void whatCannotBeUnderstoodIsAnsweredWithExamples(String typed) {
+  void rejectsInvalidTimesWithExamples(String typed) {
     assertThatThrownBy(() -> times.convert(typed))
         .hasMessageStartingWith(
             "'%s' is not a valid time; try 2h, yesterday, 2026-12-18".formatted(typed))
