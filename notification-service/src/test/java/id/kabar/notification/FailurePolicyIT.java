@@ -2,7 +2,7 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.sending.SuspensionReason;
+import id.kabar.notification.sending.state.SuspensionReason;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;

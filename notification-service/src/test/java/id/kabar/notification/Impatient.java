@@ -1,6 +1,6 @@
 package id.kabar.notification;
 
-import id.kabar.notification.sending.SendingMode;
+import id.kabar.notification.sending.state.SendingMode;
 import java.util.UUID;
 import org.springframework.test.context.TestPropertySource;
 

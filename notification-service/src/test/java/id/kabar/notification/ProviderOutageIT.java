@@ -3,7 +3,7 @@ package id.kabar.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.notification.sending.SendingMode;
+import id.kabar.notification.sending.state.SendingMode;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.provider.FakeProvider;
-import id.kabar.notification.sending.SendingState;
+import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.KafkaBroker;

@@ -1,7 +1,7 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.sending.SendingState;
-import id.kabar.notification.sending.SendingStatus;
+import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
 import java.util.List;
 import org.slf4j.Logger;

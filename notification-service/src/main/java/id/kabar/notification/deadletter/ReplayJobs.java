@@ -1,6 +1,6 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.sending.SendingState;
+import id.kabar.notification.sending.state.SendingState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.sending.Routes;
-import id.kabar.notification.sending.SendingMode;
+import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.settings.NotificationSettings;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package id.kabar.notification.kafka;
 
 import id.kabar.notification.inbox.Backlog;
 import id.kabar.notification.inbox.Inbox;
-import id.kabar.notification.sending.SendingState;
-import id.kabar.notification.sending.SendingStatus;
+import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.QueueMetrics;
 import io.micrometer.core.instrument.Gauge;

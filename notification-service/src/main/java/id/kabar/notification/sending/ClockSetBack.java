@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.settings.NotificationSettings;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

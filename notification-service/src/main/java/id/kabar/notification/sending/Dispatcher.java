@@ -2,6 +2,9 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Result;
+import id.kabar.notification.sending.failure.RetryPolicy;
+import id.kabar.notification.sending.state.Route;
+import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -17,7 +20,7 @@ class Dispatcher {
 
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
-  private final Delivery delivery;
+  private final EmailSender sender;
   private final Routes routes;
   private final ResultWriter writer;
 
@@ -27,8 +30,8 @@ class Dispatcher {
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean running;
 
-  Dispatcher(Delivery delivery, Routes routes, ResultWriter writer) {
-    this.delivery = delivery;
+  Dispatcher(EmailSender sender, Routes routes, ResultWriter writer) {
+    this.sender = sender;
     this.routes = routes;
     this.writer = writer;
   }
@@ -82,7 +85,7 @@ class Dispatcher {
     route.acquirePermit();
     try {
       Result result =
-          running ? delivery.deliver(email, route) : RetryPolicy.notTried(email, Duration.ZERO);
+          running ? sender.send(email, route) : RetryPolicy.notTried(email, Duration.ZERO);
       if (!route.provider().supportsIdempotencyKeys()) {
         return !writer.writeNow(result);
       }

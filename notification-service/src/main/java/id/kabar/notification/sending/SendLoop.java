@@ -2,8 +2,12 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.inbox.Expiry;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendingMode;
+import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.store.DatabaseErrors;
 import java.time.Duration;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,25 +26,25 @@ public class SendLoop implements SmartLifecycle {
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
   private static final Duration MIN_STOP_TIMEOUT = Duration.ofSeconds(8);
 
-  private final Sender sender;
+  private final Claimer claimer;
   private final Dispatcher dispatcher;
   private final SendingState sending;
   private final Routes routes;
   private final Expiry expiry;
   private final EmailProviders providers;
-  private final SenderHealth health;
+  private final SendLoopHealth health;
   private @Nullable Thread thread;
   private long polledAt = System.nanoTime() - POLL_INTERVAL.toNanos();
 
   SendLoop(
-      Sender sender,
+      Claimer claimer,
       Dispatcher dispatcher,
       SendingState sending,
       Routes routes,
       Expiry expiry,
       EmailProviders providers,
-      SenderHealth health) {
-    this.sender = sender;
+      SendLoopHealth health) {
+    this.claimer = claimer;
     this.dispatcher = dispatcher;
     this.sending = sending;
     this.routes = routes;
@@ -51,7 +55,7 @@ public class SendLoop implements SmartLifecycle {
 
   /** Makes the loop claim before its next poll. Call after new emails are committed. */
   public void wakeUp() {
-    sender.onEnqueued();
+    claimer.onEnqueued();
     dispatcher.wakeUp();
   }
 
@@ -86,11 +90,11 @@ public class SendLoop implements SmartLifecycle {
   }
 
   private boolean claim() {
-    if (Durations.since(polledAt).compareTo(POLL_INTERVAL) >= 0) {
+    if (System.nanoTime() - polledAt >= POLL_INTERVAL.toNanos()) {
       polledAt = System.nanoTime();
-      sender.poll();
+      claimer.poll();
     }
-    return sender.claimDue() || expire();
+    return claimer.claimDue() || expire();
   }
 
   private boolean expire() {
@@ -112,7 +116,7 @@ public class SendLoop implements SmartLifecycle {
     Duration timeout =
         providers.all().stream()
             .map(provider -> provider.maxCallTime().plusSeconds(1))
-            .reduce(MIN_STOP_TIMEOUT, Durations::max);
+            .reduce(MIN_STOP_TIMEOUT, BinaryOperator.maxBy(Duration::compareTo));
     try {
       if (thread != null && !thread.join(timeout)) {
         thread.interrupt();

@@ -1,4 +1,8 @@
-/** The send loop, the failure policy, the shared sending state and the rate limit. */
+/**
+ * Takes emails from the inbox to the provider, and records the results. In order: {@code SendLoop},
+ * {@code Claimer}, {@code Dispatcher}, {@code EmailSender}, {@code ProviderCalls}, {@code
+ * MayBeSentWriter}, {@code ResultWriter}. It uses {@code state}, and both use {@code failure}.
+ */
 @NullMarked
 package id.kabar.notification.sending;
 

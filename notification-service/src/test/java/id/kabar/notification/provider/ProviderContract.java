@@ -15,7 +15,7 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -160,7 +160,7 @@ public abstract class ProviderContract {
 
     FailureReport failure = failure();
 
-    assertThat(FailurePolicy.classify(failure)).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure)).isEqualTo(kind);
     assertThat(failure.masked()).contains("HTTP " + status, "Error for").doesNotContain("budi");
     assertThat(failure.settings()).contains(name());
     onlyRequest();
@@ -171,7 +171,7 @@ public abstract class ProviderContract {
   void reportsALostResponseAsUnknownWithoutRepeatingTheRequest(Fault fault) {
     respond(aResponse().withFault(fault));
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(FailureKind.UNKNOWN);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(FailureKind.UNKNOWN);
     onlyRequest();
   }
 
@@ -181,7 +181,7 @@ public abstract class ProviderContract {
     respond(aResponse().withStatus(status).withHeader("Retry-After", "7"));
 
     assertThat(failure().retryAfter()).hasSeconds(7);
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(FailureKind.RATE_LIMIT);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(FailureKind.RATE_LIMIT);
   }
 
   @Test
@@ -193,7 +193,7 @@ public abstract class ProviderContract {
               EmailNotSent.class,
               () -> providerOf(unreachable).send(KEY, EMAIL, () -> begun.set(true)));
 
-      assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.UNAVAILABLE);
+      assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.UNAVAILABLE);
       assertThat(begun).isFalse();
     }
   }

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Claimed emails and providers for unit tests. */
-final class GivenEmails {
+public final class GivenEmails {
 
   private GivenEmails() {}
 
-  static ClaimedEmail claimed(int failures, UnknownAttempts unknown) {
+  public static ClaimedEmail claimed(int failures, UnknownAttempts unknown) {
     var envelope = new Envelope(UUID.randomUUID(), UUID.randomUUID(), "any", new byte[0]);
     return new ClaimedEmail(
         envelope, "claim", Map.of(), failures, unknown, false, false, System.nanoTime());
   }
 
-  static UnknownAttempts unknown(String provider, int count, Duration ago) {
+  public static UnknownAttempts unknown(String provider, int count, Duration ago) {
     boolean keyValid =
         (provider == null || provider.startsWith("http@"))
             && ago.compareTo(Duration.ofHours(23)) <= 0;
@@ -31,7 +31,7 @@ final class GivenEmails {
   }
 
   /** Only the one named {@code http} supports idempotency keys. */
-  static SelectedProvider provider(String name, EmailProvider provider) {
+  public static SelectedProvider provider(String name, EmailProvider provider) {
     return new SelectedProvider(
         name, provider, Duration.ofMinutes(1), Duration.ofHours(name.equals("http") ? 24 : 0));
   }

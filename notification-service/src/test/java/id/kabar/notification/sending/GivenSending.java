@@ -7,6 +7,8 @@ import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendingState;
 import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 
@@ -33,7 +35,7 @@ public final class GivenSending {
   public void send(ClaimedEmail email) {
     service.getBean(SendingState.class).refresh();
     Result result =
-        service.getBean(Delivery.class).deliver(email, service.getBean(Routes.class).choose(email));
+        service.getBean(EmailSender.class).send(email, service.getBean(Routes.class).choose(email));
     if (!service.getBean(ResultWriter.class).writeNow(result)) {
       throw new IllegalStateException("Failed to record " + result);
     }

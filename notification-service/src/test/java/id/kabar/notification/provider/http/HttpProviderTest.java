@@ -15,7 +15,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContract;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.notification.settings.GivenSettings;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +93,7 @@ class HttpProviderTest extends ProviderContract {
   void reportsAStatusWithoutBody(int status, FailureKind kind) {
     respond(status, "");
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
   }
 
   @Test
@@ -132,7 +132,7 @@ class HttpProviderTest extends ProviderContract {
   void reportsASlow2xxBodyAsUnknown() {
     respond(ok(" ".repeat(999)).withChunkedDribbleDelay(999, 50_000));
 
-    assertThat(FailurePolicy.classify(failureAtDeadline(3))).isEqualTo(FailureKind.UNKNOWN);
+    assertThat(FailureClassifier.classify(failureAtDeadline(3))).isEqualTo(FailureKind.UNKNOWN);
   }
 
   @Test
@@ -141,7 +141,7 @@ class HttpProviderTest extends ProviderContract {
       var notSent =
           catchThrowableOfType(EmailNotSent.class, () -> providerOf(tls).send(KEY, EMAIL));
 
-      assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
+      assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
       assertThat(notSent).hasMessageContaining("certific");
     }
   }

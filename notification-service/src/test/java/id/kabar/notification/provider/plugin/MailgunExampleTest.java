@@ -8,7 +8,7 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ class MailgunExampleTest extends ProviderContract {
   void classifiesErrors(int status, String message, FailureKind kind) {
     respond(status, json(Map.of("message", message)));
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
   }
 
   @Test

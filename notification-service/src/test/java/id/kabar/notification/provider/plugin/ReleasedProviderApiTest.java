@@ -14,7 +14,7 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.SelectedProvider;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class ReleasedProviderApiTest {
       var notSent =
           catchThrowableOfType(
               EmailNotSent.class, () -> acme.send(UUID.randomUUID(), EMAIL, Handover.NONE));
-      assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
+      assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
       assertThat(notSent.report().settings()).isEqualTo("acme.token");
     }
   }
@@ -119,7 +119,7 @@ class ReleasedProviderApiTest {
                       .getBean(HttpApi.class)
                       .post(URI.create(url), _ -> {}, EMAIL, errors, "acme.token"));
 
-      assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(kind);
+      assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(kind);
     }
   }
 }

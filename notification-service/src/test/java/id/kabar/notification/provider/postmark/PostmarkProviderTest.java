@@ -15,7 +15,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -102,7 +102,7 @@ class PostmarkProviderTest extends ProviderContract {
   void classifiesErrors(int status, int code, String message, FailureKind kind) {
     respond(status, json(Map.of("ErrorCode", code, "Message", message)));
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
     assertThat(failure().describe()).contains("ErrorCode " + code, message);
   }
 

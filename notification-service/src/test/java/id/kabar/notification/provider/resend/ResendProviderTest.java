@@ -15,7 +15,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ class ResendProviderTest extends ProviderContract {
   void classifiesErrors(int status, String name, String message, FailureKind kind) {
     respond(status, json(Map.of("name", name, "message", message)));
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
     assertThat(failure().describe()).contains(name, message);
   }
 

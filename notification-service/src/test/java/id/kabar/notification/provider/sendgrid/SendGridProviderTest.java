@@ -20,7 +20,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -99,7 +99,7 @@ class SendGridProviderTest extends ProviderContract {
   void classifiesErrors(int status, String field, String message, FailureKind kind) {
     respond(status, json(Map.of("errors", List.of(Map.of("field", field, "message", message)))));
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
     assertThat(failure().text()).isEqualTo(message);
   }
 

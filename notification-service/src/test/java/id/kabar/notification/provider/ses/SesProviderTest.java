@@ -17,7 +17,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.ProviderContract;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.ExternalProgram;
 import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
@@ -179,7 +179,7 @@ class SesProviderTest extends ProviderContract {
             EmailNotSent.class,
             () -> signer.sign(SdkHttpMethod.GET, URI.create(url()), new byte[0]));
 
-    assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.ACCOUNT);
   }
 
   @Test
@@ -238,7 +238,7 @@ class SesProviderTest extends ProviderContract {
   void classifiesErrors(int status, String name, String message, FailureKind kind) {
     respondWithError(status, name, message);
 
-    assertThat(FailurePolicy.classify(failure())).isEqualTo(kind);
+    assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
     assertThat(failure().text()).isEqualTo(message);
   }
 
@@ -259,7 +259,7 @@ class SesProviderTest extends ProviderContract {
             EmailNotSent.class,
             () -> provider.send(KEY, new Email(EMAIL.from(), "saša@example.com", "s", "t", "h")));
 
-    assertThat(FailurePolicy.classify(notSent.report())).isEqualTo(FailureKind.RECIPIENT);
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.RECIPIENT);
     assertThat(server.getAllServeEvents()).isEmpty();
   }
 

@@ -10,7 +10,7 @@ import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
-import id.kabar.notification.sending.FailurePolicy;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.DovecotSasl;
 import id.kabar.testservers.OidcIssuer;
 import id.kabar.testservers.Postfix;
@@ -69,7 +69,7 @@ class XOAuth2IT {
 
     assertThat(report.describe()).contains("535 5.7.8", "login");
     assertThat(report.settings()).contains("email.smtp.oauth2");
-    assertThat(FailurePolicy.classify(report)).isEqualTo(FailureKind.ACCOUNT);
+    assertThat(FailureClassifier.classify(report)).isEqualTo(FailureKind.ACCOUNT);
   }
 
   @Test
@@ -77,7 +77,7 @@ class XOAuth2IT {
     FailureReport report = failureOf(provider("email.smtp.oauth2.client-secret=mistyped"), BUDI);
 
     assertThat(report.describe()).contains("invalid_client").doesNotContain("mistyped");
-    assertThat(FailurePolicy.classify(report)).isEqualTo(FailureKind.ACCOUNT);
+    assertThat(FailureClassifier.classify(report)).isEqualTo(FailureKind.ACCOUNT);
   }
 
   @Test
@@ -85,7 +85,7 @@ class XOAuth2IT {
     EmailProvider provider =
         provider("email.smtp.oauth2.token-uri=http://127.0.0.1:" + Ports.free() + "/token");
 
-    assertThat(FailurePolicy.classify(failureOf(provider, BUDI)))
+    assertThat(FailureClassifier.classify(failureOf(provider, BUDI)))
         .isEqualTo(FailureKind.UNAVAILABLE);
   }
 

@@ -1,0 +1,184 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Erased;
+import id.kabar.notification.inbox.Failed;
+import id.kabar.notification.inbox.FailedAttempt;
+import id.kabar.notification.inbox.Result;
+import id.kabar.notification.inbox.Retry;
+import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.failure.RetryPolicy;
+import id.kabar.notification.sending.state.Route;
+import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.store.Cause;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.ReceiverContext;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Composes and sends one claimed email. It holds no transaction or database connection meanwhile.
+ */
+@Component
+class EmailSender {
+
+  private static final Logger log = LoggerFactory.getLogger(EmailSender.class);
+
+  private static final Duration ORDER_SERVICE_RETRY = Duration.ofSeconds(10);
+
+  /** Keeps an email whose provider is suspended from being claimed in a tight loop. */
+  private static final Duration NOT_CALLED_RETRY = Duration.ofSeconds(1);
+
+  /**
+   * A result with its metric tag.
+   *
+   * @param called whether the provider's state was updated from a call
+   */
+  private record Outcome(String tag, Result result, boolean called) {}
+
+  private final EmailComposer composer;
+  private final ProviderCalls calls;
+  private final RetryPolicy policy;
+  private final SendingState sending;
+  private final EmailProviders providers;
+  private final ObservationRegistry observations;
+  private final Counter sent;
+  private final Counter unaddressed;
+
+  EmailSender(
+      EmailComposer composer,
+      ProviderCalls calls,
+      RetryPolicy policy,
+      SendingState sending,
+      EmailProviders providers,
+      ObservationRegistry observations,
+      MeterRegistry meters) {
+    this.composer = composer;
+    this.calls = calls;
+    this.policy = policy;
+    this.sending = sending;
+    this.providers = providers;
+    this.observations = observations;
+    this.sent = meters.counter("notification.sent");
+    this.unaddressed = meters.counter("notification.unaddressed");
+  }
+
+  Result send(ClaimedEmail email, Route route) {
+    var trace = new ReceiverContext<Map<String, String>>(Map::get);
+    trace.setCarrier(email.trace());
+    Observation observation =
+        Observation.createNotStarted("notification.email", () -> trace, observations);
+    return observation.observe(
+        () -> {
+          Outcome outcome = attempt(email, route);
+          observation.lowCardinalityKeyValue("outcome", outcome.tag());
+          if (email.probe() && !(outcome.called() && route.state().equals(sending))) {
+            sending.onProbeSkipped();
+          }
+          if (outcome.result() instanceof Failed(var _, FailedAttempt attempt)) {
+            log.warn(
+                "Dead-lettered event {} of order {}: {}, {}",
+                email.eventId(),
+                email.envelope().orderId(),
+                attempt.cause(),
+                attempt.detail());
+          }
+          return outcome.result();
+        });
+  }
+
+  private Outcome attempt(ClaimedEmail email, Route route) {
+    Optional<Result> withheld = policy.withhold(email, route.provider(), providers.claimLifetime());
+    if (withheld.isPresent()) {
+      return new Outcome("unknown", withheld.get(), false);
+    }
+    Optional<Email> content;
+    try {
+      content = composer.compose(email.envelope());
+    } catch (RuntimeException e) {
+      return notComposed(email, route, e);
+    }
+    if (content.isEmpty()) {
+      log.info("Skipped the email of event {}: the customer was erased", email.eventId());
+      return new Outcome("erased", new Erased(email), false);
+    }
+    return call(email, content.get(), route);
+  }
+
+  private Outcome notComposed(ClaimedEmail email, Route route, RuntimeException thrown) {
+    String message = String.valueOf(thrown.getMessage());
+    return switch (thrown) {
+      case OrderLookupFailed e -> {
+        unaddressed.increment();
+        var attempt = new FailedAttempt(Cause.UNEXPECTED, message, null, null, false);
+        Result result =
+            e.isPermanent()
+                ? new Failed(email, attempt)
+                : new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY);
+        yield new Outcome("unaddressed", result, false);
+      }
+      case UnreadableRecord e -> {
+        var attempt = new FailedAttempt(Cause.POISON, e.reason(), null, null, false);
+        yield new Outcome("unreadable", new Failed(email, attempt), false);
+      }
+      case RenderFailed _ ->
+          new Outcome(
+              "unexpected", policy.afterError(email, route.provider(), message, false), false);
+      default -> unexpected(email, route, thrown, false);
+    };
+  }
+
+  private Outcome call(ClaimedEmail email, Email content, Route route) {
+    return switch (calls.send(email, content, route)) {
+      case CallOutcome.Accepted(String messageId) -> {
+        sent.increment();
+        log.debug("Sent the email of event {}: message {}", email.eventId(), messageId);
+        yield new Outcome(
+            "accepted",
+            new Sent(email, route.provider().name(), messageId, System.nanoTime()),
+            true);
+      }
+      case CallOutcome.NotAccepted(Failure failure) -> {
+        Result result =
+            policy.afterFailure(
+                email,
+                route.provider(),
+                failure,
+                route.state().isActive(),
+                sending.status().forced());
+        yield new Outcome(failure.outcome(), result, true);
+      }
+      case CallOutcome.AdapterError(RuntimeException e, boolean mayBeSent) ->
+          unexpected(email, route, e, mayBeSent);
+      case CallOutcome.NotCalled _ ->
+          new Outcome("notcalled", RetryPolicy.notTried(email, NOT_CALLED_RETRY), false);
+    };
+  }
+
+  /** The exception's message may contain customer data, so it is not stored. */
+  private Outcome unexpected(
+      ClaimedEmail email, Route route, RuntimeException e, boolean mayBeSent) {
+    log.error("Unexpected error while sending event {}", email.eventId(), e);
+    String detail =
+        "Internal error ("
+            + e.getClass().getSimpleName()
+            + "); search notification-service's log for event "
+            + email.eventId();
+    return new Outcome(
+        "unexpected", policy.afterError(email, route.provider(), detail, mayBeSent), false);
+  }
+}

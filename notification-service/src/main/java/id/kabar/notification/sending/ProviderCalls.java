@@ -1,0 +1,166 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.state.RateLimit;
+import id.kabar.notification.sending.state.Route;
+import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.store.DatabaseErrors;
+import io.github.resilience4j.common.retry.configuration.RetryConfigCustomizer;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryRegistry;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+
+/**
+ * Makes the calls of one attempt. Resilience4j repeats a call only if the provider certainly did
+ * not accept the email; an unknown outcome is stored first, so that its repeats can be limited.
+ */
+@Component
+class ProviderCalls {
+
+  private static final Logger log = LoggerFactory.getLogger(ProviderCalls.class);
+
+  /** For recording the result before the claim expires. */
+  private static final Duration WRITE_MARGIN = Duration.ofSeconds(2);
+
+  private final Routes routes;
+  private final MayBeSentWriter mayBeSent;
+  private final RateLimit rateLimit;
+  private final Retry retry;
+  private final Duration claimLifetime;
+
+  ProviderCalls(
+      Routes routes,
+      MayBeSentWriter mayBeSent,
+      RateLimit rateLimit,
+      RetryRegistry retries,
+      EmailProviders providers) {
+    this.routes = routes;
+    this.mayBeSent = mayBeSent;
+    this.rateLimit = rateLimit;
+    this.retry = retries.retry("email");
+    this.claimLifetime = providers.claimLifetime();
+  }
+
+  /** Counts and waits are settings; what may be retried is not. */
+  @Bean
+  @SuppressWarnings("unchecked") // the customizer passes a raw builder
+  static RetryConfigCustomizer emailRetry() {
+    return RetryConfigCustomizer.of(
+        "email",
+        retry ->
+            retry.retryOnException(
+                thrown -> thrown instanceof CallFailed failed && failed.retryable));
+  }
+
+  CallOutcome send(ClaimedEmail claimed, Email email, Route route) {
+    if (!mayCall(claimed, route)) {
+      return new CallOutcome.NotCalled();
+    }
+    Attempt attempt = new Attempt(claimed, email, route);
+    try {
+      return new CallOutcome.Accepted(retry.executeSupplier(attempt::call));
+    } catch (CallFailed e) {
+      return new CallOutcome.NotAccepted(e.failure);
+    } catch (HandoverDenied e) {
+      log.warn("Did not send event {}: {}", claimed.eventId(), e.getMessage());
+      return new CallOutcome.NotCalled();
+    } catch (RuntimeException e) {
+      return new CallOutcome.AdapterError(e, attempt.handedOver);
+    }
+  }
+
+  /** A call starts only if it will end while the claim is valid. */
+  private boolean mayCall(ClaimedEmail claimed, Route route) {
+    Duration needed =
+        Duration.ofNanos(System.nanoTime() - claimed.claimedAt())
+            .plus(route.provider().maxCallTime())
+            .plus(WRITE_MARGIN);
+    return needed.compareTo(claimLifetime) <= 0 && routes.mayCall(route, claimed);
+  }
+
+  private final class Attempt implements Handover {
+
+    private final ClaimedEmail claimed;
+    private final Email email;
+    private final Route route;
+    private @Nullable Failure lastFailure;
+    private boolean handedOver;
+
+    Attempt(ClaimedEmail claimed, Email email, Route route) {
+      this.claimed = claimed;
+      this.email = email;
+      this.route = route;
+    }
+
+    String call() {
+      handedOver = false;
+      if (lastFailure != null) {
+        prepareRetry(lastFailure);
+      }
+      Call call =
+          Call.start(
+              claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
+      try {
+        String messageId = route.provider().send(claimed.eventId(), email, this);
+        route.state().onSuccess(call);
+        return messageId;
+      } catch (EmailNotSent e) {
+        Failure failure = route.state().onFailure(call, e.report());
+        lastFailure = failure;
+        throw new CallFailed(
+            failure,
+            failure.kind() == FailureKind.UNAVAILABLE
+                && !failure.affectsAll()
+                && failure.retryAfter().isZero());
+      }
+    }
+
+    private void prepareRetry(Failure previous) {
+      if (route.equals(routes.primary())) {
+        try {
+          rateLimit.reserve(1); // later calls wait instead of this one, whose claim is running out
+        } catch (DataAccessException e) {
+          log.warn("Failed to reserve a rate limit slot: {}", DatabaseErrors.describe(e));
+          throw new CallFailed(previous, false);
+        }
+      }
+      if (!mayCall(claimed, route)) {
+        throw new CallFailed(previous, false);
+      }
+    }
+
+    @Override
+    public void begin() {
+      if (!handedOver) {
+        mayBeSent.mark(claimed, route.provider().identity());
+        handedOver = true;
+      }
+    }
+  }
+
+  private static final class CallFailed extends RuntimeException {
+
+    private final transient Failure failure;
+    private final boolean retryable;
+
+    CallFailed(Failure failure, boolean retryable) {
+      super(null, null, false, false);
+      this.failure = failure;
+      this.retryable = retryable;
+    }
+  }
+}

@@ -1,6 +1,0 @@
-package id.kabar.notification.sending;
-
-import java.time.Instant;
-
-/** An audited pause, resume or force. */
-record ProviderCommand(Instant at, String operator, ManualControl manual, String reason) {}

@@ -1,0 +1,18 @@
+package id.kabar.notification.sending.failure;
+
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * One call to a provider.
+ *
+ * @param recipient a hash that tells recipients apart without keeping their addresses in memory
+ * @param startedAt by {@link System#nanoTime()}
+ */
+public record Call(UUID eventId, int recipient, boolean probe, boolean shopCopy, long startedAt) {
+
+  public static Call start(UUID eventId, String address, boolean probe, boolean shopCopy) {
+    int recipient = address.toLowerCase(Locale.ROOT).hashCode();
+    return new Call(eventId, recipient, probe, shopCopy, System.nanoTime());
+  }
+}

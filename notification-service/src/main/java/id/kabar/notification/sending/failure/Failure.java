@@ -1,0 +1,81 @@
+package id.kabar.notification.sending.failure;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.store.Cause;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * A failure, judged together with the provider's other recent calls.
+ *
+ * @param affectsAll whether other emails would fail too, so that sending should be suspended
+ * @param alone whether a quota or rate limit has turned out to apply to this email only
+ */
+public record Failure(FailureReport report, FailureKind kind, boolean affectsAll, boolean alone) {
+
+  static final String SETTINGS_PREFIX = "; check ";
+
+  Failure(FailureReport report, FailureKind kind, boolean affectsAll) {
+    this(report, kind, affectsAll, false);
+  }
+
+  /**
+   * Whether the emails that failed may be at fault after all, and another email can find out at no
+   * risk: the provider has seen the recipient, has not accepted the email, and requests no pause.
+   */
+  public boolean isInDoubt() {
+    if (FailureClassifier.concernsConnection(report) || retryAfter().isPositive()) {
+      return false;
+    }
+    return switch (kind) {
+      case ACCOUNT, QUOTA -> true;
+      // 421 ends the session, for any recipient.
+      case UNAVAILABLE ->
+          report.stage() == Stage.RECIPIENT && report.status() != null && report.status() != 421;
+      default -> false;
+    };
+  }
+
+  /** For history, status and logs. */
+  public String detail() {
+    return kind == FailureKind.ACCOUNT && report.settings() != null
+        ? report.masked() + SETTINGS_PREFIX + report.settings()
+        : report.masked();
+  }
+
+  /** The pause that the provider requested; zero if none. */
+  public Duration retryAfter() {
+    return Objects.requireNonNullElse(report.retryAfter(), Duration.ZERO);
+  }
+
+  /** The released values of the tag {@code outcome} of the metric {@code notification.email}. */
+  public String outcome() {
+    return switch (kind) {
+      case RECIPIENT, REJECTED -> "rejected";
+      case DEFERRED -> "deferred";
+      case ACCOUNT -> isWrongEndpoint() ? "notanapi" : "credentialsrefused";
+      case QUOTA, RATE_LIMIT -> "throttled";
+      case BUSY -> "notcalled";
+      case UNAVAILABLE, UNKNOWN -> "unavailable";
+      case KEY_IN_FLIGHT -> "keyinflight";
+      case KEY_CONFLICT -> "othertext";
+    };
+  }
+
+  public Cause cause() {
+    return switch (kind) {
+      case RECIPIENT, REJECTED, DEFERRED -> Cause.REJECTED;
+      case ACCOUNT -> isWrongEndpoint() ? Cause.REJECTED : Cause.CREDENTIALS_REFUSED;
+      case KEY_CONFLICT -> Cause.OUTCOME_UNKNOWN;
+      case QUOTA, RATE_LIMIT, BUSY, UNAVAILABLE, UNKNOWN, KEY_IN_FLIGHT ->
+          Cause.PROVIDER_UNAVAILABLE;
+    };
+  }
+
+  private boolean isWrongEndpoint() {
+    Integer status = report.status();
+    return status != null && (status == 404 || status == 405 || status / 100 == 3);
+  }
+}

@@ -1,0 +1,69 @@
+package id.kabar.notification.sending.failure;
+
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** How long a provider is not called after a failure that affects all emails. */
+public final class Pauses {
+
+  static final Duration MAX = Duration.ofMinutes(5);
+
+  private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final double JITTER = 0.25;
+
+  private final Duration probeInterval;
+  private final RandomGenerator random;
+
+  public Pauses(CircuitBreaker breaker, RandomGenerator random) {
+    this.probeInterval =
+        Duration.ofMillis(
+            breaker.getCircuitBreakerConfig().getWaitIntervalFunctionInOpenState().apply(1));
+    this.random = random;
+  }
+
+  /**
+   * Returns the pause after a failure.
+   *
+   * @param failingFor time since the provider first failed; null if this is that failure
+   */
+  public Duration after(Failure failure, @Nullable Duration failingFor) {
+    Duration pause =
+        failure.retryAfter().isPositive() ? failure.retryAfter() : byKind(failure, failingFor);
+    return capped(pause);
+  }
+
+  /** No pause is longer than five minutes, whatever the provider requests. */
+  public static Duration capped(Duration pause) {
+    return Durations.min(pause, MAX);
+  }
+
+  private Duration byKind(Failure failure, @Nullable Duration failingFor) {
+    // A first failure may still be this email's alone: let another email find out soon.
+    boolean doubtful =
+        failingFor == null && !FailureClassifier.concernsConnection(failure.report());
+    return switch (failure.kind()) {
+      case ACCOUNT -> doubtful ? SHORT : probeInterval;
+      case QUOTA -> jittered(doubtful ? SHORT : probeInterval.multipliedBy(3));
+      case RATE_LIMIT ->
+          jittered(
+              failingFor == null
+                  ? SHORT
+                  : Durations.min(Durations.max(failingFor, SHORT), probeInterval));
+      // Each such probe leaves an email with an unknown outcome, so they become rarer.
+      case UNKNOWN ->
+          failingFor == null
+              ? probeInterval
+              : Durations.min(
+                  Durations.max(failingFor.dividedBy(4), probeInterval),
+                  probeInterval.multipliedBy(12));
+      default -> probeInterval;
+    };
+  }
+
+  private Duration jittered(Duration pause) {
+    return Duration.ofMillis(
+        Math.round(pause.toMillis() * random.nextDouble(1 - JITTER, 1 + JITTER)));
+  }
+}

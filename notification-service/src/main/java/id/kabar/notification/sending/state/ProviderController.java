@@ -1,0 +1,136 @@
+package id.kabar.notification.sending.state;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.notification.inbox.Backlog;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.provider.EmailProviders;
+import io.swagger.v3.oas.annotations.Operation;
+import java.security.Principal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows the sending state, and lets operators override it and check the providers' logins. */
+@RestController
+@RequestMapping("/provider")
+class ProviderController {
+
+  /**
+   * The sending state of all instances.
+   *
+   * @param verifyingLedger whether no email is sent, whatever the gate, until the ledger is
+   *     verified
+   * @param waiting emails in the inbox
+   * @param oldestMillis how long the oldest of them has waited
+   * @param orderServiceFailure why this instance's latest request to order-service failed
+   */
+  record ProviderStatus(
+      String provider,
+      @JsonUnwrapped SendingStatus status,
+      boolean paused,
+      boolean givingUp,
+      boolean verifyingLedger,
+      long throttledMillis,
+      long waiting,
+      long oldestMillis,
+      @Nullable FallbackStatus fallback,
+      @Nullable String orderServiceFailure,
+      @JsonProperty("orders") List<ProviderCommand> commands) {}
+
+  /** The fallback provider as this instance sees it. */
+  record FallbackStatus(String name, boolean active, @Nullable String lastFailure) {}
+
+  record CommandRequest(@Nullable String reason) {}
+
+  record LoginChecks(List<LoginCheck> providers) {}
+
+  private final ProviderTable table;
+  private final SendingState sending;
+  private final Routes routes;
+  private final EmailProviders providers;
+  private final Inbox inbox;
+  private final LedgerCheckpoints ledger;
+  private final OrderServiceClient orderService;
+
+  ProviderController(
+      ProviderTable table,
+      SendingState sending,
+      Routes routes,
+      EmailProviders providers,
+      Inbox inbox,
+      LedgerCheckpoints ledger,
+      OrderServiceClient orderService) {
+    this.table = table;
+    this.sending = sending;
+    this.routes = routes;
+    this.providers = providers;
+    this.inbox = inbox;
+    this.ledger = ledger;
+    this.orderService = orderService;
+  }
+
+  @Operation(operationId = "getSendingStatus", summary = "Get the sending status")
+  @GetMapping
+  ProviderStatus status() {
+    SendingStatus status = sending.refresh();
+    Backlog backlog = inbox.backlog();
+    boolean givingUp = routes.isGivingUp();
+    boolean verifyingLedger = ledger.state() == LedgerState.UNVERIFIED;
+    return new ProviderStatus(
+        providers.primary().name(),
+        status,
+        verifyingLedger || (status.reason() != null && !givingUp),
+        givingUp,
+        verifyingLedger,
+        status.throttled().toMillis(),
+        backlog.emails(),
+        backlog.oldest().toMillis(),
+        providers
+            .fallback()
+            .map(
+                each ->
+                    new FallbackStatus(
+                        each.name(), routes.isFallbackActive(), routes.fallbackFailure()))
+            .orElse(null),
+        orderService.failure().orElse(null),
+        table.commands());
+  }
+
+  @Operation(summary = "Check the provider logins without sending")
+  @PostMapping("/check")
+  LoginChecks checkLogins() {
+    return new LoginChecks(LoginCheck.runAll(providers));
+  }
+
+  @Operation(operationId = "pauseSending", summary = "Pause sending")
+  @PostMapping("/pause")
+  ProviderStatus pause(@RequestBody CommandRequest request, Principal operator) {
+    return apply(ManualControl.PAUSED, request, operator);
+  }
+
+  @Operation(operationId = "resumeSending", summary = "Resume automatic sending")
+  @PostMapping("/resume")
+  ProviderStatus resume(@RequestBody CommandRequest request, Principal operator) {
+    return apply(ManualControl.AUTOMATIC, request, operator);
+  }
+
+  @Operation(operationId = "forceSending", summary = "Send despite an outage")
+  @PostMapping("/force")
+  ProviderStatus force(@RequestBody CommandRequest request, Principal operator) {
+    return apply(ManualControl.FORCED, request, operator);
+  }
+
+  private ProviderStatus apply(ManualControl manual, CommandRequest request, Principal operator) {
+    table.command(manual, operator.getName(), Problems.reason(request.reason()));
+    return status();
+  }
+}

@@ -1,0 +1,70 @@
+package id.kabar.notification.sending.state;
+
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.operators.diagnostics.Diagnostic;
+import id.kabar.operators.diagnostics.Finding;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reports provider logins and the sending state to {@code kabar doctor}. */
+@Component
+class ProviderDiagnostic implements Diagnostic {
+
+  private final EmailProviders providers;
+  private final SendingState sending;
+
+  ProviderDiagnostic(EmailProviders providers, SendingState sending) {
+    this.providers = providers;
+    this.sending = sending;
+  }
+
+  @Override
+  public String name() {
+    return "provider";
+  }
+
+  @Override
+  public List<Finding> run() {
+    return Stream.concat(
+            LoginCheck.runAll(providers).stream().map(ProviderDiagnostic::login),
+            Stream.of(state(sending.refresh())))
+        .toList();
+  }
+
+  private static Finding login(LoginCheck check) {
+    String message = check.name() + ": " + check.detail();
+    return switch (check.result()) {
+      case OK -> Finding.ok(message);
+      case UNSUPPORTED -> Finding.warning(message, "Run kabar email test --to ADDRESS.");
+      case FAILED ->
+          Finding.error(
+              message,
+              "Check "
+                  + Objects.requireNonNullElse(check.settings(), "the provider's settings")
+                  + ".");
+    };
+  }
+
+  private static Finding state(SendingStatus status) {
+    String suspended = "Sending is suspended: " + status.describe();
+    String resume = "Run kabar notifications resume --reason TEXT.";
+    return switch (status.reason()) {
+      case null ->
+          status.forced()
+              ? Finding.warning("Sending is forced by " + status.manualBy(), resume)
+              : Finding.ok("Sending is active");
+      case MANUAL -> Finding.warning(suspended, resume);
+      case REFUSED ->
+          Finding.error(
+              suspended, "Fix the account or the setting; sending then resumes automatically.");
+      case OUTAGE ->
+          Finding.error(suspended, "Check the provider's status and the network path to it.");
+      case THROTTLED ->
+          Finding.warning(
+              suspended,
+              "Raise the limit at the provider, or set email.rate-limit or email.fallback-provider.");
+    };
+  }
+}

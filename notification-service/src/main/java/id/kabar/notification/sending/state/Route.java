@@ -1,0 +1,65 @@
+package id.kabar.notification.sending.state;
+
+import id.kabar.notification.provider.SelectedProvider;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** A provider with its state, and the permits that bound its concurrent calls. */
+public final class Route {
+
+  private final SelectedProvider provider;
+  private final ProviderState state;
+  private final int maxInFlight;
+  private final ReentrantLock lock = new ReentrantLock(true);
+  private final Condition permitFree = lock.newCondition();
+  private int inFlight;
+
+  Route(SelectedProvider provider, ProviderState state, int maxInFlight) {
+    this.provider = provider;
+    this.state = state;
+    this.maxInFlight = maxInFlight;
+  }
+
+  public SelectedProvider provider() {
+    return provider;
+  }
+
+  public ProviderState state() {
+    return state;
+  }
+
+  /** Concurrent calls allowed now; at least one. It changes, so a semaphore cannot enforce it. */
+  public int limit() {
+    return Math.min(maxInFlight, Math.min(provider.concurrencyLimit(), state.rampLimit()));
+  }
+
+  /** Emails that an instance may hold: the next one is already claimed when a call ends. */
+  public int claimLimit() {
+    return state.isActive() ? 2 * limit() : 0;
+  }
+
+  public void acquirePermit() {
+    lock.lock();
+    try {
+      while (inFlight >= limit()) {
+        permitFree.awaitUninterruptibly();
+      }
+      inFlight++;
+      if (inFlight < limit()) {
+        permitFree.signal(); // the limit may have grown
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public void releasePermit() {
+    lock.lock();
+    try {
+      inFlight--;
+      permitFree.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

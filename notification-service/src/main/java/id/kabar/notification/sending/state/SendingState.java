@@ -1,0 +1,162 @@
+package id.kabar.notification.sending.state;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.failure.FailureDetector;
+import id.kabar.notification.sending.failure.Pauses;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.DatabaseErrors;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import java.time.Duration;
+import java.util.Random;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+
+/** The primary provider's state, which all instances share through the table {@code provider}. */
+@Component
+public class SendingState extends ProviderState {
+
+  private static final Logger log = LoggerFactory.getLogger(SendingState.class);
+
+  private final ProviderTable table;
+  private final FailureDetector detector;
+  private final Pauses pauses;
+  private final NotificationSettings.Hold hold;
+  private volatile SendingStatus status = SendingStatus.ACTIVE;
+
+  SendingState(
+      ProviderTable table, CircuitBreakerRegistry breakers, NotificationSettings settings) {
+    CircuitBreaker breaker = breakers.circuitBreaker("email");
+    this.table = table;
+    this.detector = new FailureDetector(breaker);
+    this.pauses = new Pauses(breaker, new Random());
+    this.hold = settings.outage().deadLetterAfter();
+  }
+
+  /** The state as last read, which the send loop does twice a second. */
+  public SendingStatus status() {
+    return status;
+  }
+
+  /** Reads the state from the database. */
+  public synchronized SendingStatus refresh() {
+    SendingStatus before = status;
+    SendingStatus now = table.read();
+    if (now.mode() != SendingMode.ACTIVE) {
+      restartRamp();
+    }
+    if (before.outage() != null && now.outage() == null) {
+      detector.onRecovery();
+    }
+    status = now;
+    logChange(before, now);
+    return now;
+  }
+
+  private static void logChange(SendingStatus before, SendingStatus now) {
+    if (before.manual() != now.manual()) {
+      log.warn("Sending was set to {} by {}", now.manual(), now.manualBy());
+    } else if (before.reason() != now.reason()) {
+      switch (now.reason()) {
+        case null -> log.info("Sending resumed");
+        case REFUSED -> log.error("Sending suspended: {}", now.describe());
+        default -> log.warn("Sending suspended: {}", now.describe());
+      }
+    }
+  }
+
+  @Override
+  public boolean isActive() {
+    return status.mode() == SendingMode.ACTIVE;
+  }
+
+  /** Whether an outage has outlasted the hold. Account and quota failures wait indefinitely. */
+  boolean isHoldExpired() {
+    SendingStatus now = status;
+    return (now.reason() == SuspensionReason.OUTAGE
+            || (now.reason() == SuspensionReason.THROTTLED && !now.quota()))
+        && now.outage() != null
+        && hold.isOver(now.outage());
+  }
+
+  /** Whether a fallback provider should take over. */
+  boolean needsFallback() {
+    SendingStatus now = status;
+    return now.reason() == SuspensionReason.OUTAGE
+        || (now.reason() == SuspensionReason.THROTTLED && now.quota())
+        || isHoldExpired();
+  }
+
+  boolean isUnavailableFor(UUID eventId) {
+    return detector.isUnavailableFor(eventId);
+  }
+
+  @Override
+  public void onSuccess(Call call) {
+    detector.onSuccess(call);
+    rampUp();
+    if (call.shopCopy() && status.refusal() != null) {
+      share(table::releaseProbe); // only a customer's email proves that the account works
+    } else if (status.outage() != null) {
+      share(() -> table.resume(call.probe() || status.forced()));
+    }
+  }
+
+  @Override
+  public Failure onFailure(Call call, FailureReport report) {
+    SendingStatus before = status;
+    Failure failure = detector.onFailure(call, report, before.rejection());
+    Duration pause = pauses.after(failure, before.outage());
+    if (suspends(failure, call, before)) {
+      share(() -> table.suspend(pause, failure));
+      return failure;
+    }
+    if (failure.affectsAll()
+        && (failure.retryAfter().isPositive() || failure.kind() == FailureKind.RATE_LIMIT)) {
+      share(() -> table.throttle(pause, failure));
+    }
+    if (call.probe()) {
+      share(endsOutage(failure, before) ? () -> table.resume(true) : table::releaseProbe);
+    }
+    return failure;
+  }
+
+  private static boolean suspends(Failure failure, Call call, SendingStatus before) {
+    return failure.affectsAll()
+        && switch (failure.kind()) {
+          case ACCOUNT, QUOTA -> true;
+          // A call that was already in flight must not replace the reason for a suspension.
+          case UNAVAILABLE, UNKNOWN -> call.probe() || before.reason() == null;
+          default -> false;
+        };
+  }
+
+  /** A rejected email proves that the provider is up, but nothing about the account or quota. */
+  private static boolean endsOutage(Failure failure, SendingStatus before) {
+    return before.reason() == SuspensionReason.OUTAGE
+        && failure.report().status() != null
+        && failure.cause() == Cause.REJECTED;
+  }
+
+  /** The probe ended without a response, so the next email takes its place. */
+  public void onProbeSkipped() {
+    share(table::releaseProbe);
+  }
+
+  /** Never fails: the result of the call must be recorded regardless. */
+  private void share(Runnable update) {
+    try {
+      update.run();
+      refresh();
+    } catch (DataAccessException e) {
+      log.warn("Failed to store the sending state: {}", DatabaseErrors.describe(e));
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package id.kabar.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.reset;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.Failed;
+import id.kabar.notification.inbox.Result;
+import id.kabar.notification.inbox.Retry;
+import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.GivenPolicies;
+import id.kabar.notification.sending.state.GivenRoutes;
+import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.store.Cause;
+import io.github.resilience4j.retry.RetryConfig;
+import io.github.resilience4j.retry.RetryRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataAccessResourceFailureException;
+
+/** When an email counts as "may be sent" with a provider that has no idempotency keys. */
+class EmailSenderTest {
+
+  private final Claims claims = mock();
+  private final EmailComposer composer = mock();
+  private final EmailProviders providers = mock();
+  private final GivenRoutes given = new GivenRoutes();
+  private final AtomicInteger calls = new AtomicInteger();
+  private final EmailProvider accepting = (_, _) -> "id-" + calls.incrementAndGet();
+
+  @BeforeEach
+  void everythingWorks() {
+    when(composer.compose(any()))
+        .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
+    when(claims.markMayBeSent(any(), any()))
+        .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
+    when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
+  }
+
+  @Test
+  void claimRecordsMayBeSentOnlyWithIdempotencyKeys() {
+    assertThat(routes("http", accepting).markedAtClaim()).isEqualTo("http@default");
+    assertThat(routes("http", accepting).primary().limit()).isEqualTo(64);
+    assertThat(routes("ses", accepting).markedAtClaim()).isNull();
+    assertThat(routes("ses", accepting).primary().limit()).isEqualTo(10);
+  }
+
+  @Test
+  void sendsNothingUnlessMayBeSentWasRecorded() {
+    reset(claims);
+    when(claims.markMayBeSent(any(), any()))
+        .thenReturn(Set.of())
+        .thenThrow(new DataAccessResourceFailureException("down"))
+        .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
+    assertThat(((Retry) send(accepting)).attempt()).isNull();
+    assertThat(((Retry) send(accepting)).attempt()).isNull();
+    assertThat(((Sent) send(accepting)).messageId()).isEqualTo("id-1");
+  }
+
+  @Test
+  void startsNoCallThatCouldOutlastTheClaim() {
+    when(providers.claimLifetime()).thenReturn(Duration.ofSeconds(61));
+    assertThat(send(accepting)).isInstanceOf(Retry.class);
+    assertThat(calls).hasValue(0);
+  }
+
+  @Test
+  void renderErrorIsNoUnknownOutcome() {
+    when(composer.compose(any())).thenThrow(new IllegalStateException("broken template"));
+    assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();
+    verify(claims, never()).markMayBeSent(any(), any());
+  }
+
+  @Test
+  void adapterErrorAfterTheHandoverIsAnUnknownOutcome() {
+    Result result =
+        send(
+            (_, _) -> {
+              calls.incrementAndGet();
+              throw new IllegalStateException("unparsable response");
+            });
+    assertThat(((Failed) result).attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+    assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  void reply421IsRetriedAndIsNoUnknownOutcome() {
+    Result result =
+        send(
+            (_, _) -> {
+              calls.incrementAndGet();
+              throw new EmailNotSent(FailureReport.smtp(Stage.END_OF_DATA, 421, "Closing"));
+            });
+    assertThat(((Retry) result).attempt().outcomeUnknown()).isFalse();
+    assertThat(calls).hasValue(3);
+  }
+
+  private Routes routes(String name, EmailProvider provider) {
+    when(providers.primary()).thenReturn(GivenEmails.provider(name, provider));
+    return given.to(providers);
+  }
+
+  private Result send(EmailProvider provider) {
+    Routes routes = routes("ses", provider);
+    var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
+    ProviderCalls.emailRetry().customize(retry);
+    var providerCalls =
+        new ProviderCalls(
+            routes,
+            new MayBeSentWriter(claims, routes),
+            mock(),
+            RetryRegistry.of(retry.build()),
+            providers);
+    return new EmailSender(
+            composer,
+            providerCalls,
+            GivenPolicies.retries(),
+            given.sending(),
+            providers,
+            ObservationRegistry.NOOP,
+            new SimpleMeterRegistry())
+        .send(GivenEmails.claimed(0, null), routes.primary());
+  }
+}

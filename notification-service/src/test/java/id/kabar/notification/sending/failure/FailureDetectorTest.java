@@ -1,0 +1,229 @@
+package id.kabar.notification.sending.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FailureDetectorTest {
+
+  private static final FailureReport ERROR = FailureReport.http(500, null, "");
+
+  private final CircuitBreaker breaker =
+      CircuitBreaker.of(
+          "email",
+          CircuitBreakerConfig.custom().slidingWindowSize(20).minimumNumberOfCalls(10).build());
+  private final FailureDetector detector = new FailureDetector(breaker);
+
+  @Test
+  void emailsToOneFailingAddressDoNotOpenTheBreaker() {
+    for (int call = 0; call < 100; call++) {
+      assertThat(detector.onFailure(call(call % 4, "kovač"), ERROR, null).affectsAll()).isFalse();
+    }
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
+  }
+
+  @Test
+  void newEmailsToAnAddressThatFailsWhileOthersSucceedDoNotOpenTheBreaker() {
+    for (int email = 0; email < 100; email++) {
+      assertThat(detector.onFailure(call(email, "kovač"), ERROR, null).affectsAll()).isFalse();
+      if (email % 3 == 0) {
+        succeed();
+      }
+    }
+  }
+
+  @Test
+  void addressCountsAgainOnceItHasReceivedAnEmail() {
+    detector.onFailure(call(0, "kovač"), ERROR, null);
+    succeed();
+    detector.onSuccess(call(0, "kovač"));
+
+    IntStream.range(1, 11).forEach(email -> detector.onFailure(call(email, "kovač"), ERROR, null));
+
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.OPEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 403, 429, 500, 503})
+  void failingCopiesForTheShopNeverSuspendSending(int status) {
+    FailureReport failure = FailureReport.http(status, null, "");
+    for (int email = 0; email < 30; email++) {
+      Call copy = shopCopy(email);
+      assertThat(detector.onFailure(copy, failure, null).affectsAll()).isFalse();
+    }
+  }
+
+  @Test
+  void copyWaitsWithAllEmailsWhileTheAccountIsRejected() {
+    FailureReport denied = FailureReport.http(403, null, "");
+    Call copy = shopCopy(1);
+    assertThat(detector.onFailure(copy, denied, denied.masked()).affectsAll()).isTrue();
+  }
+
+  @Test
+  void acceptedCopyDoesNotMakeAnAccountFailureTheCustomersOwn() {
+    FailureReport sandbox = FailureReport.http(403, null, "");
+    fail(1, sandbox);
+    detector.onSuccess(shopCopy(1));
+    assertThat(fail(1, sandbox).affectsAll()).isTrue();
+  }
+
+  @Test
+  void severalEmailsWithAccountFailuresOfTheirOwnDoNotSuspendSendingAgain() {
+    FailureReport denied = FailureReport.smtp(Stage.RECIPIENT, 554, "5.7.1 Relay access denied");
+    IntStream.range(0, 3).forEach(email -> fail(email, denied));
+    succeed();
+    assertThat(IntStream.range(0, 3).mapToObj(email -> fail(email, denied)))
+        .noneMatch(Failure::affectsAll);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "451, Temporary local problem, ACCOUNT",
+    "451, 4.7.1 Service unavailable, ACCOUNT",
+    "450, 4.7.1 Policy Rejection- Quota Exceeded, QUOTA",
+    "450, 4.2.0 Recipient address rejected: Greylisted, DEFERRED",
+    "451, 4.7.1 Try again later, DEFERRED",
+    "452, 4.2.2 Mailbox full, DEFERRED"
+  })
+  void sameDeferralOfSeveralRecipientsConcernsTheAccountUnlessItIsExplained(
+      int code, String text, FailureKind third) {
+    FailureReport deferral = FailureReport.smtp(Stage.RECIPIENT, code, text);
+    assertThat(IntStream.range(0, 3).mapToObj(email -> fail(email, deferral).kind()))
+        .containsExactly(FailureKind.DEFERRED, FailureKind.DEFERRED, third);
+  }
+
+  @Test
+  void failuresOfSeveralRecipientsOpenTheBreaker() {
+    IntStream.range(0, 9).forEach(call -> fail(call % 3, ERROR));
+    assertThat(fail(0, ERROR).affectsAll()).isTrue();
+  }
+
+  @Test
+  void emailsThatFailedWhileOthersSucceededAreNoEvidenceOfAnOutage() {
+    for (int email = 0; email < 3; email++) {
+      fail(email, ERROR);
+      succeed();
+    }
+    IntStream.range(0, 100).forEach(call -> fail(call % 3, ERROR));
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
+  }
+
+  @Test
+  void connectionFailuresOfOneEmailOpenTheBreaker() {
+    FailureReport refused = FailureReport.noResponse(Stage.CONNECT, "Connection refused");
+    IntStream.range(0, 9).forEach(_ -> fail(1, refused));
+    assertThat(fail(1, refused).affectsAll()).isTrue();
+  }
+
+  @Test
+  void sameUnexplainedRejectionOfSeveralRecipientsConcernsTheAccount() {
+    assertThat(IntStream.range(0, 4).mapToObj(this::reject))
+        .containsExactly(
+            FailureKind.REJECTED, FailureKind.REJECTED, FailureKind.ACCOUNT, FailureKind.ACCOUNT);
+
+    succeed();
+
+    assertThat(IntStream.range(0, 4).mapToObj(this::reject)).containsOnly(FailureKind.REJECTED);
+  }
+
+  @Test
+  void successOrAnotherRejectionEndsTheSeries() {
+    reject(1);
+    reject(2);
+    succeed();
+    assertThat(reject(3)).isEqualTo(FailureKind.REJECTED);
+    fail(4, FailureReport.smtp(Stage.RECIPIENT, 554, "5.7.1 Spam"));
+    assertThat(reject(5)).isEqualTo(FailureKind.REJECTED);
+  }
+
+  @Test
+  void unknownMailboxesNeverConcernTheAccount() {
+    FailureReport unknown = FailureReport.smtp(Stage.RECIPIENT, 550, "5.1.1 User unknown");
+    assertThat(IntStream.range(0, 30).mapToObj(email -> fail(email, unknown)))
+        .noneMatch(Failure::affectsAll);
+  }
+
+  @Test
+  void restartedInstanceRecognizesTheRejectionThatSuspendedSending() {
+    String refusal = rejection(1).masked() + "; check email.from";
+    assertThat(detector.onFailure(call(2, "b"), rejection(2), refusal).kind())
+        .isEqualTo(FailureKind.ACCOUNT);
+  }
+
+  @Test
+  void accountFailureOfOneEmailStopsSuspendingOnceALaterCallSucceeds() {
+    FailureReport denied = FailureReport.smtp(Stage.RECIPIENT, 554, "5.7.1 Relay access denied");
+    Call earlier = call(2, "b");
+    assertThat(fail(1, denied).affectsAll()).isTrue();
+    detector.onSuccess(earlier);
+    assertThat(fail(1, denied).affectsAll()).isTrue();
+    succeed();
+    assertThat(fail(1, denied).affectsAll()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Daily quota exceeded", "Too many requests"})
+  void limitThatOneEmailKeepsGettingWhileOthersSucceedIsItsOwn(String text) {
+    FailureReport limit = FailureReport.http(429, null, text);
+    assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit)))
+        .allMatch(failure -> failure.affectsAll() && !failure.alone());
+    succeed();
+    assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit)))
+        .allMatch(failure -> !failure.affectsAll() && failure.alone());
+  }
+
+  @Test
+  void rateLimitOfOneRecipientPausesAllEmailsOnce() {
+    FailureReport limit = FailureReport.smtp(Stage.RECIPIENT, 450, "4.7.1 Rate limit exceeded");
+    assertThat(IntStream.range(0, 3).mapToObj(_ -> fail(1, limit).affectsAll()))
+        .containsExactly(true, false, false);
+  }
+
+  @Test
+  void backlogUnderARateLimitIsNeverAtFault() {
+    FailureReport limit = FailureReport.http(429, null, "");
+    for (int pause = 0; pause < 10; pause++) {
+      succeed();
+      assertThat(IntStream.range(0, 2).mapToObj(email -> fail(email, limit)))
+          .noneMatch(Failure::alone);
+      fail(2, limit);
+      fail(3, limit);
+    }
+  }
+
+  private FailureKind reject(int email) {
+    return fail(email, rejection(email)).kind();
+  }
+
+  private static FailureReport rejection(int email) {
+    return FailureReport.smtp(
+        Stage.RECIPIENT, 554, "5.7.1 <c" + email + "@example.com>: Denied, id=4F" + email);
+  }
+
+  private Failure fail(int email, FailureReport report) {
+    return detector.onFailure(call(email, "customer" + email), report, null);
+  }
+
+  private void succeed() {
+    detector.onSuccess(call(-1, "other"));
+  }
+
+  private static Call call(int email, String name) {
+    return Call.start(new UUID(0, email), name + "@example.com", false, false);
+  }
+
+  private static Call shopCopy(int email) {
+    return Call.start(new UUID(1, email), "accounting@example.com", false, true);
+  }
+}

@@ -1,0 +1,31 @@
+package id.kabar.notification.sending.state;
+
+import static org.mockito.Mockito.mock;
+
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.settings.GivenSettings;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import java.time.Clock;
+import org.springframework.mock.env.MockEnvironment;
+
+/** Routes for unit tests, with a sending state that starts active and is stored nowhere. */
+public final class GivenRoutes {
+
+  private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
+  private final SendingState sending =
+      new SendingState(mock(), breakers, GivenSettings.notification());
+
+  public SendingState sending() {
+    return sending;
+  }
+
+  public Routes to(EmailProviders providers) {
+    return new Routes(
+        providers,
+        sending,
+        breakers,
+        GivenSettings.notification(),
+        new MockEnvironment(),
+        Clock.systemUTC());
+  }
+}

@@ -1,0 +1,105 @@
+package id.kabar.notification.sending.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.settings.GivenSettings;
+import id.kabar.testservers.Database;
+import id.kabar.testservers.TestPostgres;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** The row that all instances share. */
+class ProviderTableIT {
+
+  private static final Database DATABASE =
+      TestPostgres.shared().freshDatabase("gate", "notification_service");
+
+  @AutoClose private Connection connection;
+  private JdbcClient jdbc;
+  private ProviderTable table;
+
+  @BeforeAll
+  static void migrate() {
+    Flyway.configure()
+        .dataSource(DATABASE.jdbcUrl(), DATABASE.user(), DATABASE.password())
+        .load()
+        .migrate();
+  }
+
+  /** Each test is one transaction, so {@code now()} stands still and nothing remains. */
+  @BeforeEach
+  void begin() throws SQLException {
+    connection = DATABASE.connect();
+    connection.setAutoCommit(false);
+    jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+    table = new ProviderTable(jdbc);
+  }
+
+  @Test
+  void frozenInstanceHoldsTheRateLimitLockForSecondsOnly() {
+    assertThat(table.reserveCallTime(Duration.ZERO)).isZero();
+
+    assertThat(jdbc.sql("show idle_in_transaction_session_timeout").query(String.class).single())
+        .isEqualTo("5s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 2", "0.01, 100"})
+  void spacesCallsAtARateBelowOnePerSecond(String rate, int seconds) {
+    var limit = new RateLimit(table, GivenSettings.email("rate-limit", rate));
+    assertThat(limit.interval()).hasSeconds(seconds);
+    assertThat(limit.slotsWithin(Duration.ofSeconds(1))).isOne();
+
+    for (int call = 0; call < 3; call++) { // one email with its retries
+      limit.reserve(1);
+    }
+
+    assertThat(
+            jdbc.sql("select extract(epoch from next_call_at - now())::integer from provider")
+                .query(Integer.class)
+                .single())
+        .isGreaterThanOrEqualTo(3 * seconds);
+  }
+
+  @Test
+  void untriedEmailsProbeAtOnceUntilAHundredHaveFailed() {
+    FailureReport denied = FailureReport.smtp(Stage.RECIPIENT, 554, "Relay access denied");
+    assertThat(Stream.generate(() -> untriedWaitAfter(denied)).limit(100)).containsOnly("00:00:00");
+    assertThat(untriedWaitAfter(denied)).isEqualTo("00:00:01");
+
+    table.resume(true);
+
+    assertThat(untriedWaitAfter(denied)).isEqualTo("00:00:00");
+  }
+
+  @Test
+  void untriedEmailsWaitAfterAFailedLoginOrARequestedPause() {
+    FailureReport forbidden = FailureReport.http(403, null, "");
+    assertThat(untriedWaitAfter(forbidden)).isEqualTo("00:00:00");
+    assertThat(untriedWaitAfter(FailureReport.smtp(Stage.LOGIN, 535, ""))).isEqualTo("never");
+    assertThat(untriedWaitAfter(forbidden.withRetryAfter(Duration.ofMinutes(1))))
+        .isEqualTo("never");
+  }
+
+  private String untriedWaitAfter(FailureReport report) {
+    table.suspend(Duration.ofMinutes(1), new Failure(report, FailureKind.ACCOUNT, true, false));
+    return jdbc.sql("select coalesce((untried_probe_at - now())::text, 'never') from provider")
+        .query(String.class)
+        .single();
+  }
+}

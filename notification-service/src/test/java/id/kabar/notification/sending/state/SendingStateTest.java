@@ -1,0 +1,112 @@
+package id.kabar.notification.sending.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.sending.GivenEmails;
+import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.settings.GivenSettings;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SendingStateTest {
+
+  private final ProviderTable table = mock();
+
+  @Test
+  void rampsUpByOneCallPerAcceptedEmailAfterAnOutage() {
+    SendingState sending = suspended("60s", SuspensionReason.OUTAGE, false);
+    Route route = new Route(GivenEmails.provider("http", (_, _) -> "id"), sending, 4);
+    assertThat(route.claimLimit()).isZero();
+    when(table.read()).thenReturn(SendingStatus.ACTIVE);
+    sending.refresh();
+
+    List<Integer> limits = new ArrayList<>();
+    for (int email = 0; email < 6; email++) {
+      limits.add(route.limit());
+      sending.onSuccess(Call.start(UUID.randomUUID(), "a@example.com", false, false));
+    }
+
+    assertThat(limits).containsExactly(1, 2, 3, 4, 4, 4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "60s,     OUTAGE,    false, true,  true",
+    "forever, OUTAGE,    false, false, true",
+    "60s,     THROTTLED, false, true,  true",
+    "forever, THROTTLED, false, false, false",
+    "60s,     THROTTLED, true,  false, true",
+    "60s,     REFUSED,   false, false, false",
+    "60s,     MANUAL,    false, false, false"
+  })
+  void decidesOnHoldAndFallbackAfterAYear(
+      String hold, SuspensionReason reason, boolean quota, boolean expired, boolean fallback) {
+    SendingState sending = suspended(hold, reason, quota);
+    assertThat(sending.isHoldExpired()).isEqualTo(expired);
+    assertThat(sending.needsFallback()).isEqualTo(fallback);
+  }
+
+  @Test
+  void retryAfterOfAnEmailThatFailsWhileOthersSucceedPausesAllEmailsOnce() {
+    when(table.read()).thenReturn(SendingStatus.ACTIVE);
+    var sending =
+        new SendingState(table, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
+    FailureReport report = FailureReport.http(503, null, "").withRetryAfter(Duration.ofMinutes(5));
+    UUID failing = UUID.randomUUID();
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      sending.onFailure(Call.start(failing, "a@example.com", false, false), report);
+      sending.onSuccess(Call.start(UUID.randomUUID(), "b@example.com", false, false));
+    }
+
+    verify(table, times(1)).throttle(any(), any());
+  }
+
+  @Test
+  void acceptedCopyForTheShopDoesNotEndARejectionOfTheAccount() {
+    SendingState sending = suspended("60s", SuspensionReason.REFUSED, false);
+
+    sending.onSuccess(Call.start(UUID.randomUUID(), "shop@example.com", true, true));
+
+    verify(table).releaseProbe();
+    verify(table, never()).resume(anyBoolean());
+  }
+
+  private SendingState suspended(String hold, SuspensionReason reason, boolean quota) {
+    when(table.read())
+        .thenReturn(
+            new SendingStatus(
+                SendingMode.SUSPENDED,
+                reason,
+                null,
+                reason == SuspensionReason.REFUSED ? "HTTP 403" : null,
+                quota,
+                null,
+                Duration.ofDays(365),
+                ManualControl.AUTOMATIC,
+                null,
+                null,
+                Duration.ZERO));
+    var sending =
+        new SendingState(
+            table,
+            CircuitBreakerRegistry.ofDefaults(),
+            GivenSettings.notification("outage.dead-letter-after", hold));
+    sending.refresh();
+    return sending;
+  }
+}
