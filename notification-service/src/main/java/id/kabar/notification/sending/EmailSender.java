@@ -13,6 +13,7 @@ import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.Route;
@@ -143,30 +144,36 @@ class EmailSender {
   }
 
   private Outcome call(ClaimedEmail email, Email content, Route route) {
-    return switch (calls.send(email, content, route)) {
-      case CallOutcome.Accepted(String messageId) -> {
-        sent.increment();
-        log.debug("Sent the email of event {}: message {}", email.eventId(), messageId);
-        yield new Outcome(
-            "accepted",
-            new Sent(email, route.provider().name(), messageId, System.nanoTime()),
-            true);
-      }
-      case CallOutcome.NotAccepted(Failure failure) -> {
-        Result result =
-            policy.afterFailure(
-                email,
-                route.provider(),
-                failure,
-                route.state().isActive(),
-                sending.status().forced());
-        yield new Outcome(failure.outcome(), result, true);
-      }
-      case CallOutcome.AdapterError(RuntimeException e, boolean mayBeSent) ->
-          unexpected(email, route, e, mayBeSent);
-      case CallOutcome.NotCalled _ ->
-          new Outcome("notcalled", RetryPolicy.notTried(email, NOT_CALLED_RETRY), false);
-    };
+    ProviderCalls.Attempt attempt = calls.newAttempt(email, content, route);
+    if (!attempt.mayCall()) {
+      return notCalled(email);
+    }
+    String messageId;
+    try {
+      messageId = attempt.send();
+    } catch (ProviderCalls.CallFailed e) {
+      return failed(email, route, e.failure());
+    } catch (HandoverDenied e) {
+      log.warn("Did not send event {}: {}", email.eventId(), e.getMessage());
+      return notCalled(email);
+    } catch (RuntimeException e) {
+      return unexpected(email, route, e, attempt.isHandedOver());
+    }
+    sent.increment();
+    log.debug("Sent the email of event {}: message {}", email.eventId(), messageId);
+    return new Outcome(
+        "accepted", new Sent(email, route.provider().name(), messageId, System.nanoTime()), true);
+  }
+
+  private static Outcome notCalled(ClaimedEmail email) {
+    return new Outcome("notcalled", RetryPolicy.notTried(email, NOT_CALLED_RETRY), false);
+  }
+
+  private Outcome failed(ClaimedEmail email, Route route, Failure failure) {
+    Result result =
+        policy.afterFailure(
+            email, route.provider(), failure, route.state().isActive(), sending.status().forced());
+    return new Outcome(failure.outcome(), result, true);
   }
 
   /** The exception's message may contain customer data, so it is not stored. */

@@ -4,11 +4,11 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
-import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
@@ -25,7 +25,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the calls of one attempt. Resilience4j repeats a call only if the provider certainly did
+ * Makes the calls of one attempt. Resilience4j retries a call only if the provider certainly did
  * not accept the email; an unknown outcome is stored first, so that its repeats can be limited.
  */
 @Component
@@ -66,33 +66,12 @@ class ProviderCalls {
                 thrown -> thrown instanceof CallFailed failed && failed.retryable));
   }
 
-  CallOutcome send(ClaimedEmail claimed, Email email, Route route) {
-    if (!mayCall(claimed, route)) {
-      return new CallOutcome.NotCalled();
-    }
-    Attempt attempt = new Attempt(claimed, email, route);
-    try {
-      return new CallOutcome.Accepted(retry.executeSupplier(attempt::call));
-    } catch (CallFailed e) {
-      return new CallOutcome.NotAccepted(e.failure);
-    } catch (HandoverDenied e) {
-      log.warn("Did not send event {}: {}", claimed.eventId(), e.getMessage());
-      return new CallOutcome.NotCalled();
-    } catch (RuntimeException e) {
-      return new CallOutcome.AdapterError(e, attempt.handedOver);
-    }
+  Attempt newAttempt(ClaimedEmail claimed, Email email, Route route) {
+    return new Attempt(claimed, email, route);
   }
 
-  /** A call starts only if it will end while the claim is valid. */
-  private boolean mayCall(ClaimedEmail claimed, Route route) {
-    Duration needed =
-        Duration.ofNanos(System.nanoTime() - claimed.claimedAt())
-            .plus(route.provider().maxCallTime())
-            .plus(WRITE_MARGIN);
-    return needed.compareTo(claimLifetime) <= 0 && routes.mayCall(route, claimed);
-  }
-
-  private final class Attempt implements Handover {
+  /** The calls for one claim of an email. */
+  final class Attempt implements Handover {
 
     private final ClaimedEmail claimed;
     private final Email email;
@@ -100,13 +79,37 @@ class ProviderCalls {
     private @Nullable Failure lastFailure;
     private boolean handedOver;
 
-    Attempt(ClaimedEmail claimed, Email email, Route route) {
+    private Attempt(ClaimedEmail claimed, Email email, Route route) {
       this.claimed = claimed;
       this.email = email;
       this.route = route;
     }
 
-    String call() {
+    /** A call starts only if it will end while the claim is valid. */
+    boolean mayCall() {
+      Duration needed =
+          Duration.ofNanos(System.nanoTime() - claimed.claimedAt())
+              .plus(route.provider().maxCallTime())
+              .plus(WRITE_MARGIN);
+      return needed.compareTo(claimLifetime) <= 0 && routes.mayCall(route, claimed);
+    }
+
+    /**
+     * Returns the provider's message id. Any other exception than these is an error in the adapter.
+     *
+     * @throws CallFailed with the failure of the last call
+     * @throws HandoverDenied if the email must not be sent, and was not
+     */
+    String send() {
+      return retry.executeSupplier(this::call);
+    }
+
+    /** Whether the last call got so far that the provider may have accepted the email. */
+    boolean isHandedOver() {
+      return handedOver;
+    }
+
+    private String call() {
       handedOver = false;
       if (lastFailure != null) {
         prepareRetry(lastFailure);
@@ -121,11 +124,7 @@ class ProviderCalls {
       } catch (EmailNotSent e) {
         Failure failure = route.state().onFailure(call, e.report());
         lastFailure = failure;
-        throw new CallFailed(
-            failure,
-            failure.kind() == FailureKind.UNAVAILABLE
-                && !failure.affectsAll()
-                && failure.retryAfter().isZero());
+        throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       }
     }
 
@@ -138,7 +137,7 @@ class ProviderCalls {
           throw new CallFailed(previous, false);
         }
       }
-      if (!mayCall(claimed, route)) {
+      if (!mayCall()) {
         throw new CallFailed(previous, false);
       }
     }
@@ -152,15 +151,20 @@ class ProviderCalls {
     }
   }
 
-  private static final class CallFailed extends RuntimeException {
+  /** Carries a failure through Resilience4j, which calls again if it is retryable. */
+  static final class CallFailed extends RuntimeException {
 
     private final transient Failure failure;
     private final boolean retryable;
 
-    CallFailed(Failure failure, boolean retryable) {
+    private CallFailed(Failure failure, boolean retryable) {
       super(null, null, false, false);
       this.failure = failure;
       this.retryable = retryable;
+    }
+
+    Failure failure() {
+      return failure;
     }
   }
 }

@@ -38,6 +38,13 @@ public record Failure(FailureReport report, FailureKind kind, boolean affectsAll
     };
   }
 
+  /** Whether the provider may have accepted the email despite the failure. */
+  boolean mayBeAccepted() {
+    return kind == FailureKind.UNKNOWN
+        || kind == FailureKind.KEY_IN_FLIGHT
+        || kind == FailureKind.KEY_CONFLICT;
+  }
+
   /** For history, status and logs. */
   public String detail() {
     return kind == FailureKind.ACCOUNT && report.settings() != null

@@ -118,11 +118,6 @@ public final class FailureClassifier {
     return NAMES_QUOTA.test(textOf(report)) ? QUOTA : ACCOUNT;
   }
 
-  /** Whether the provider may have accepted the email despite the failure. */
-  static boolean mayBeAccepted(FailureKind kind) {
-    return kind == UNKNOWN || kind == KEY_IN_FLIGHT || kind == KEY_CONFLICT;
-  }
-
   /** Whether the call failed before the provider saw the recipient, so no email can be at fault. */
   static boolean concernsConnection(FailureReport report) {
     return switch (report.stage()) {

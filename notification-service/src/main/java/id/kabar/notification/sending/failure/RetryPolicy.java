@@ -6,6 +6,7 @@ import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.UnknownAttempts;
+import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
@@ -82,6 +83,13 @@ public class RetryPolicy {
         new Failed(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, name, null, true)));
   }
 
+  /** Whether the call is retried under the same claim: the provider certainly did not accept it. */
+  public static boolean isRetriedAtOnce(Failure failure) {
+    return failure.kind() == FailureKind.UNAVAILABLE
+        && !failure.affectsAll()
+        && failure.retryAfter().isZero();
+  }
+
   /**
    * Decides on a failed attempt.
    *
@@ -101,7 +109,7 @@ public class RetryPolicy {
             failure.detail(),
             provider.name(),
             failure.report().status(),
-            FailureClassifier.mayBeAccepted(failure.kind()));
+            failure.mayBeAccepted());
     Result result =
         switch (failure.kind()) {
           case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
