@@ -33,9 +33,23 @@ public final class Route {
     return Math.min(maxInFlight, Math.min(provider.concurrencyLimit(), state.rampLimit()));
   }
 
-  /** Emails that an instance may hold: the next one is already claimed when a call ends. */
+  /**
+   * Emails that an instance may hold: the next one is already claimed when a call ends. It is zero
+   * while enough emails wait for a permit. Another one could not start sooner, so a backlog is
+   * claimed in batches without delaying any email.
+   */
   public int claimLimit() {
-    return state.isActive() ? 2 * limit() : 0;
+    int limit = limit();
+    return state.isActive() && waitingForPermit() <= limit / 2 ? 2 * limit : 0;
+  }
+
+  private int waitingForPermit() {
+    lock.lock();
+    try {
+      return lock.getWaitQueueLength(permitFree);
+    } finally {
+      lock.unlock();
+    }
   }
 
   public void acquirePermit() {
