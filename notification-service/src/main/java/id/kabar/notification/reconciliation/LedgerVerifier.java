@@ -1,7 +1,9 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.kafka.KafkaOffsets;
 import id.kabar.notification.ledger.Checkpoint;
 import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.settings.ReconciliationSettings;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

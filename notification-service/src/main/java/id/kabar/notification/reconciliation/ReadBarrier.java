@@ -1,5 +1,6 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.kafka.PartitionProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -3,6 +3,8 @@ package id.kabar.notification.reconciliation;
 import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.kafka.KafkaOffsets;
+import id.kabar.notification.kafka.PartitionProgress;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.store.DatabaseErrors;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.reconciliation.ReconciliationReport.State;
+import id.kabar.notification.settings.ReconciliationSettings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;

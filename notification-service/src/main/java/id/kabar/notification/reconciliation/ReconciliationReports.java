@@ -4,6 +4,7 @@ import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.reconciliation.ReconciliationReport.Ledger;
 import id.kabar.notification.reconciliation.ReconciliationReport.State;
+import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

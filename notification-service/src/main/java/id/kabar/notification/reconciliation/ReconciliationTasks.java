@@ -2,7 +2,9 @@ package id.kabar.notification.reconciliation;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.notification.kafka.KafkaOffsets;
 import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.ledger.PossiblySentEmails;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.settings.ReconciliationSettings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.kafka.EventTopics;
 import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.ledger.Checkpoint;
 import id.kabar.notification.ledger.PossiblySentEmails;

@@ -7,6 +7,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 import static org.mockito.Mockito.withSettings;
 
+import id.kabar.notification.kafka.EventTopics;
+import id.kabar.notification.kafka.KafkaOffsets;
+import id.kabar.notification.kafka.PartitionProgress;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.model.SimulatedKafka;
 import java.util.Map;

@@ -2,6 +2,7 @@ package id.kabar.notification.reconciliation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.kafka.PartitionProgress;
 import java.time.Instant;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;

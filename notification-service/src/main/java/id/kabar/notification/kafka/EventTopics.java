@@ -1,4 +1,4 @@
-package id.kabar.notification.reconciliation;
+package id.kabar.notification.kafka;
 
 import static java.util.stream.Collectors.toMap;
 
@@ -24,14 +24,14 @@ import org.springframework.stereotype.Component;
 
 /** Reads the event topics again, without moving the offsets of the service's consumers. */
 @Component
-class EventTopics {
+public class EventTopics {
 
   private static final Logger log = LoggerFactory.getLogger(EventTopics.class);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /** Receives the records of one poll. */
-  interface Reader {
+  public interface Reader {
     void accept(List<ConsumerRecord<byte[], byte @Nullable []>> records);
   }
 
@@ -48,7 +48,7 @@ class EventTopics {
    *
    * @throws org.apache.kafka.common.KafkaException if some could not be read
    */
-  void read(Instant from, Reader reader) {
+  public void read(Instant from, Reader reader) {
     var options = new Properties();
     options.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     options.setProperty(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "100");

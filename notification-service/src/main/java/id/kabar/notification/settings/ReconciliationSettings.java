@@ -1,4 +1,4 @@
-package id.kabar.notification.reconciliation;
+package id.kabar.notification.settings;
 
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -18,13 +18,13 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *     An event this close to a loss of ledger data counts as possibly sent.
  */
 @ConfigurationProperties("notification.reconciliation")
-record ReconciliationSettings(
+public record ReconciliationSettings(
     @DefaultValue("true") boolean enabled,
     @DefaultValue("5s") Duration interval,
     @DefaultValue("3d") Duration maxAge,
     @DefaultValue("2s") Duration maxClockSkew) {
 
-  ReconciliationSettings {
+  public ReconciliationSettings {
     require(
         interval.toMillis() >= 100 && interval.toMillis() <= 30_000,
         "interval",

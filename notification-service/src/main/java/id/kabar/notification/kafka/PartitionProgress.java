@@ -1,4 +1,4 @@
-package id.kabar.notification.reconciliation;
+package id.kabar.notification.kafka;
 
 /**
  * How far the consumer group has read a partition.
@@ -6,4 +6,4 @@ package id.kabar.notification.reconciliation;
  * @param next the committed offset, or the start of the log if that is higher
  * @param assigned whether a live consumer owns the partition
  */
-record PartitionProgress(long next, long end, boolean assigned) {}
+public record PartitionProgress(long next, long end, boolean assigned) {}

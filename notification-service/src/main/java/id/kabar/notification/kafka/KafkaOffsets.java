@@ -1,4 +1,4 @@
-package id.kabar.notification.reconciliation;
+package id.kabar.notification.kafka;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /** The offsets that reconciliation reads and writes. All methods throw {@link KafkaException}. */
 @Component
-class KafkaOffsets implements DisposableBean {
+public class KafkaOffsets implements DisposableBean {
 
   private static final int TIMEOUT_MILLIS = 5_000;
 
@@ -50,7 +50,7 @@ class KafkaOffsets implements DisposableBean {
   }
 
   /** The progress on every partition of the event topics that exist. */
-  Map<TopicPartition, PartitionProgress> progress() {
+  public Map<TopicPartition, PartitionProgress> progress() {
     Map<TopicPartition, PartitionProgress> progress = new HashMap<>();
     for (MessageListenerContainer listener : listeners.getListenerContainers()) {
       List<String> topics = List.of(requireNonNull(listener.getContainerProperties().getTopics()));
@@ -80,16 +80,16 @@ class KafkaOffsets implements DisposableBean {
   }
 
   /** A group without members, whose only offset is the ledger checkpoint. */
-  String checkpointGroup() {
+  public String checkpointGroup() {
     return settings.listener().group() + "-ledger";
   }
 
   /** Zero if Kafka has none. */
-  long readCheckpoint() {
+  public long readCheckpoint() {
     return committed(checkpointGroup()).getOrDefault(checkpointPartition, 0L);
   }
 
-  void writeCheckpoint(long position) {
+  public void writeCheckpoint(long position) {
     await(
         admin
             .alterConsumerGroupOffsets(
