@@ -24,14 +24,14 @@ import org.springframework.stereotype.Component;
 
 /** Reads the event topics again, without moving the offsets of the service's consumers. */
 @Component
-public class EventTopics {
+class EventTopics {
 
   private static final Logger log = LoggerFactory.getLogger(EventTopics.class);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /** Receives the records of one poll. */
-  public interface Reader {
+  interface Reader {
     void accept(List<ConsumerRecord<byte[], byte @Nullable []>> records);
   }
 
@@ -48,7 +48,7 @@ public class EventTopics {
    *
    * @throws org.apache.kafka.common.KafkaException if some could not be read
    */
-  public void read(Instant from, Reader reader) {
+  void read(Instant from, Reader reader) {
     var options = new Properties();
     options.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     options.setProperty(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "100");
@@ -57,7 +57,7 @@ public class EventTopics {
           consumers.createConsumer(settings.listener().group(), null, "-restore", options)) {
         readToEnd(consumer, seek(consumer, topic, from), reader);
       } catch (TopicAuthorizationException e) {
-        // A missing right must not suspend the emails of the other topic permanently.
+        // A missing permission must not suspend the emails of the other topic permanently.
         log.warn("Skipped topic {} in the search for lost events: {}", topic, e.getMessage());
       }
     }

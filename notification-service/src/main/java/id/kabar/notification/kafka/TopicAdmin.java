@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,14 +22,14 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.stereotype.Component;
 
-/** Blocking calls of Kafka's admin API. Every failure is a {@link KafkaException}. */
+/** The service's Kafka admin client. Calls block, and every failure is a {@link KafkaException}. */
 @Component
 class TopicAdmin implements DisposableBean {
 
@@ -55,6 +56,21 @@ class TopicAdmin implements DisposableBean {
     }
   }
 
+  /** Omits the topics that do not exist or that the service may not describe. */
+  List<TopicPartition> partitions(List<String> topics) {
+    Set<String> visible = await(admin.listTopics().names());
+    List<String> existing = topics.stream().filter(visible::contains).toList();
+    return await(admin.describeTopics(existing).allTopicNames()).values().stream()
+        .flatMap(topic -> partitionsOf(topic).stream())
+        .toList();
+  }
+
+  static List<TopicPartition> partitionsOf(TopicDescription topic) {
+    return topic.partitions().stream()
+        .map(each -> new TopicPartition(topic.name(), each.partition()))
+        .toList();
+  }
+
   void create(NewTopic topic) {
     await(admin.createTopics(List.of(topic)).all());
   }
@@ -72,10 +88,6 @@ class TopicAdmin implements DisposableBean {
     return retention.isNegative() || retention.compareTo(FOREVER) > 0 ? FOREVER : retention;
   }
 
-  Map<TopicPartition, @Nullable OffsetAndMetadata> committed(String group) {
-    return await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
-  }
-
   Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {
     Map<TopicPartition, Long> offsets = new HashMap<>();
     await(
@@ -84,6 +96,49 @@ class TopicAdmin implements DisposableBean {
                 .all())
         .forEach((partition, found) -> offsets.put(partition, found.offset()));
     return offsets;
+  }
+
+  /**
+   * Where a group continues: at its committed offset, or the start of the log if that is higher.
+   */
+  Map<TopicPartition, Long> nextOffsets(
+      Collection<TopicPartition> partitions, Map<TopicPartition, Long> committed) {
+    Map<TopicPartition, Long> next = offsets(partitions, OffsetSpec.earliest());
+    next.replaceAll((partition, start) -> Math.max(start, committed.getOrDefault(partition, 0L)));
+    return next;
+  }
+
+  /** Omits the partitions for which the group has no offset. */
+  Map<TopicPartition, Long> committed(String group) {
+    return await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+        .entrySet()
+        .stream()
+        .filter(each -> each.getValue() != null)
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset()));
+  }
+
+  void commit(String group, TopicPartition partition, long offset) {
+    await(
+        admin
+            .alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(offset)))
+            .all());
+  }
+
+  /** The partitions that a live member of the group owns. */
+  Set<TopicPartition> assigned(String group) {
+    try {
+      return await(admin.describeConsumerGroups(List.of(group)).all()).values().stream()
+          .flatMap(description -> description.members().stream())
+          .flatMap(member -> member.assignment().topicPartitions().stream())
+          .collect(Collectors.toSet());
+    } catch (GroupIdNotFoundException noConsumerHasJoined) {
+      return Set.of();
+    }
+  }
+
+  /** For checks that make their own requests. The caller must not close it. */
+  Admin client() {
+    return admin;
   }
 
   private static <T> T await(KafkaFuture<T> response) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -84,24 +83,17 @@ final class TopicMonitor {
 
   /** Queries the group first, so that a missing permission fails even without partitions. */
   private boolean isStalled(TopicDescription description, MessageListenerContainer container) {
-    Map<TopicPartition, @Nullable OffsetAndMetadata> committed =
+    Map<TopicPartition, Long> committed =
         admin.committed(Objects.requireNonNull(container.getGroupId()));
     Collection<TopicPartition> assigned =
         container.isRunning()
             ? container.getAssignedPartitions()
-            : description.partitions().stream()
-                .map(each -> new TopicPartition(topic, each.partition()))
-                .toList();
+            : TopicAdmin.partitionsOf(description);
     if (assigned == null || assigned.isEmpty()) {
       return false;
     }
     Map<TopicPartition, Long> ends = admin.offsets(assigned, OffsetSpec.latest());
-    Map<TopicPartition, Long> positions = admin.offsets(assigned, OffsetSpec.earliest());
-    committed.forEach(
-        (partition, offset) ->
-            positions.computeIfPresent(
-                partition,
-                (_, first) -> offset == null ? first : Math.max(first, offset.offset())));
+    Map<TopicPartition, Long> positions = admin.nextOffsets(assigned, committed);
     boolean stalled = positions.equals(lastPositions) && !positions.equals(ends);
     lastPositions = positions;
     return stalled;

@@ -1,4 +1,7 @@
-/** Moves events from Kafka to the inbox, and monitors topic identity and offsets. */
+/**
+ * Moves events from Kafka to the inbox, monitors topic identity and offsets, and holds the
+ * service's admin client. {@code deadletter} writes and reads the dead-letter topic.
+ */
 @NullMarked
 package id.kabar.notification.kafka;
 

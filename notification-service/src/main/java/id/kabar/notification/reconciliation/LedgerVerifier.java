@@ -1,7 +1,7 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.kafka.KafkaOffsets;
 import id.kabar.notification.ledger.Checkpoint;
+import id.kabar.notification.ledger.CheckpointCopy;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.settings.ReconciliationSettings;
 import io.micrometer.core.instrument.Clock;
@@ -27,7 +27,7 @@ class LedgerVerifier {
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final LedgerCheckpoints ledger;
-  private final KafkaOffsets kafka;
+  private final CheckpointCopy kafka;
   private final UnrecordedEvents unrecorded;
   private final Clock clock;
   private final Duration maxClockSkew;
@@ -38,7 +38,7 @@ class LedgerVerifier {
 
   LedgerVerifier(
       LedgerCheckpoints ledger,
-      KafkaOffsets kafka,
+      CheckpointCopy kafka,
       UnrecordedEvents unrecorded,
       ReconciliationSettings settings,
       MeterRegistry meters) {
@@ -57,8 +57,8 @@ class LedgerVerifier {
   void copyCheckpoint() {
     long position = ledger.highestSeen();
     if (position > inKafka) {
-      if (position > kafka.readCheckpoint()) {
-        kafka.writeCheckpoint(position);
+      if (position > kafka.read()) {
+        kafka.write(position);
       }
       inKafka = position;
     }
@@ -112,7 +112,7 @@ class LedgerVerifier {
 
   private long readCopy() {
     try {
-      inKafka = kafka.readCheckpoint();
+      inKafka = kafka.read();
     } catch (AuthorizationException reportedByCopyCheckpoint) {
       inKafka = 0; // a missing right must not suspend sending permanently
     }

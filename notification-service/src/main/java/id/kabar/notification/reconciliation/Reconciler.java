@@ -3,7 +3,7 @@ package id.kabar.notification.reconciliation;
 import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.kafka.KafkaOffsets;
+import id.kabar.notification.kafka.ConsumerProgress;
 import id.kabar.notification.kafka.PartitionProgress;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.store.DatabaseErrors;
@@ -36,7 +36,7 @@ class Reconciler {
   private final ExpectedEvents expected;
   private final FeedClient feed;
   private final Gaps gaps;
-  private final KafkaOffsets kafka;
+  private final ConsumerProgress consumers;
   private final Recovery recovery;
   private final EmailKinds kinds;
 
@@ -50,14 +50,14 @@ class Reconciler {
       ExpectedEvents expected,
       FeedClient feed,
       Gaps gaps,
-      KafkaOffsets kafka,
+      ConsumerProgress consumers,
       Recovery recovery,
       EmailKinds kinds) {
     this.state = state;
     this.expected = expected;
     this.feed = feed;
     this.gaps = gaps;
-    this.kafka = kafka;
+    this.consumers = consumers;
     this.recovery = recovery;
     this.kinds = kinds;
   }
@@ -144,7 +144,7 @@ class Reconciler {
       barrier = null;
       return;
     }
-    Map<TopicPartition, PartitionProgress> progress = kafka.progress();
+    Map<TopicPartition, PartitionProgress> progress = consumers.read();
     ReadBarrier current = barrier == null ? new ReadBarrier(started, progress) : barrier;
     barrier = current;
     if (current.advance(started, progress)) {

@@ -23,15 +23,6 @@ class ReconciliationState {
       returning leased_at
       """;
 
-  /** A position in the feed is a time in microseconds. */
-  private static final String ALL_RECEIVED_UNTIL =
-      """
-      select least(
-          to_timestamp(feed_cursor / 1000000.0),
-          (select min(occurred_at) from expected_event where pending and status in ('UNPUBLISHED', 'UNREAD', 'MISSING')))
-      from reconciliation
-      """;
-
   private final JdbcClient jdbc;
   private final Duration lease;
   private final UUID instance = UUID.randomUUID();
@@ -59,11 +50,6 @@ class ReconciliationState {
 
   long cursor() {
     return jdbc.sql("select feed_cursor from reconciliation").query(Long.class).single();
-  }
-
-  /** The time before which every event of the feed has reached the ledger. */
-  Instant allReceivedUntil() {
-    return jdbc.sql(ALL_RECEIVED_UNTIL).query(OffsetDateTime.class).single().toInstant();
   }
 
   void recordSuccess() {

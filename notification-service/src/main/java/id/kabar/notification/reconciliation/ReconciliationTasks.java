@@ -2,7 +2,7 @@ package id.kabar.notification.reconciliation;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.kafka.KafkaOffsets;
+import id.kabar.notification.ledger.CheckpointCopy;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
@@ -42,15 +42,13 @@ class ReconciliationTasks implements SmartLifecycle {
       LedgerCheckpoints ledger,
       LedgerVerifier verifier,
       Reconciler reconciler,
-      KafkaOffsets kafka) {
+      CheckpointCopy copy) {
     this.settings = settings;
     this.ledger = ledger;
     this.verifier = verifier;
     this.reconciler = reconciler;
     this.copyTask =
-        "copy the ledger checkpoint to Kafka (requires Read on group "
-            + kafka.checkpointGroup()
-            + ")";
+        "copy the ledger checkpoint to Kafka (requires Read on group " + copy.group() + ")";
   }
 
   /** Why a task of this instance currently fails. */

@@ -1,16 +1,13 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.kafka.EventTopics;
-import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.ledger.Checkpoint;
 import id.kabar.notification.ledger.PossiblySentEmails;
+import id.kabar.notification.ledger.PublishedEmails;
+import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.jspecify.annotations.Nullable;
+import java.time.OffsetDateTime;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
@@ -23,36 +20,27 @@ class UnrecordedEvents {
   /** For late commits, and for the clocks of the databases and the relays. */
   private static final Duration MARGIN = Duration.ofHours(1);
 
-  private final EventTopics topics;
-  private final ReconciliationState state;
-  private final NewEmails emails;
+  private static final String ALL_RECEIVED_UNTIL =
+      SqlFile.read(UnrecordedEvents.class, "all-received-until.sql");
+
+  private final JdbcClient jdbc;
+  private final PublishedEmails published;
   private final PossiblySentEmails possiblySent;
 
-  UnrecordedEvents(
-      EventTopics topics,
-      ReconciliationState state,
-      NewEmails emails,
-      PossiblySentEmails possiblySent) {
-    this.topics = topics;
-    this.state = state;
-    this.emails = emails;
+  UnrecordedEvents(JdbcClient jdbc, PublishedEmails published, PossiblySentEmails possiblySent) {
+    this.jdbc = jdbc;
+    this.published = published;
     this.possiblySent = possiblySent;
   }
 
   /** Must complete before claims are permitted again. Safe to repeat. */
   void collect(Checkpoint restored) {
-    Instant received = state.allReceivedUntil();
-    Instant intact = received.isBefore(restored.time()) ? received : restored.time();
-    topics.read(
-        intact.minus(MARGIN),
-        records -> possiblySent.remember(records.stream().flatMap(this::emailsOf).toList()));
+    published.readFrom(intactUntil(restored).minus(MARGIN), possiblySent::remember);
   }
 
-  private Stream<NewEmail> emailsOf(ConsumerRecord<byte[], byte @Nullable []> record) {
-    try {
-      return emails.of(record).stream();
-    } catch (UnreadableRecord causedNoEmail) {
-      return Stream.of();
-    }
+  private Instant intactUntil(Checkpoint restored) {
+    Instant received =
+        jdbc.sql(ALL_RECEIVED_UNTIL).query(OffsetDateTime.class).single().toInstant();
+    return received.isBefore(restored.time()) ? received : restored.time();
   }
 }

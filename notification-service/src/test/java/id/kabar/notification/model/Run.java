@@ -252,7 +252,7 @@ final class Run {
     world.database.changeServer();
     world.database.jdbc().sql("update ledger_checkpoint set server = 'moved'").update();
     world.kafka.dropRecords();
-    world.kafka.checkpoint(0);
+    world.kafka.write(0);
     restart();
     verify();
   }

@@ -2,6 +2,7 @@ package id.kabar.notification.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.ledger.CheckpointCopy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,7 +15,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 
 /** One partition with the service's offset, and the copy of the ledger's checkpoint. */
-public final class SimulatedKafka {
+public final class SimulatedKafka implements CheckpointCopy {
 
   private final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
   private final List<UUID> eventIds = new ArrayList<>();
@@ -87,11 +88,18 @@ public final class SimulatedKafka {
     return records.size();
   }
 
-  public long checkpoint() {
+  @Override
+  public long read() {
     return checkpoint;
   }
 
-  public void checkpoint(long position) {
+  @Override
+  public void write(long position) {
     checkpoint = position;
+  }
+
+  @Override
+  public String group() {
+    return "simulated";
   }
 }

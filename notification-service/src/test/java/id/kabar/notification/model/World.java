@@ -1,8 +1,8 @@
 package id.kabar.notification.model;
 
+import id.kabar.notification.kafka.GivenKafka;
 import id.kabar.notification.model.SimulatedProvider.Message;
 import id.kabar.notification.model.SimulatedShop.Order;
-import id.kabar.notification.reconciliation.GivenReconciliation;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class World implements AutoCloseable {
 
   World() throws Exception {
     orderApi = new SimulatedOrderApi(shop);
-    Map<String, Object> beans = new HashMap<>(GivenReconciliation.beansFor(kafka));
+    Map<String, Object> beans = new HashMap<>(GivenKafka.beansFor(kafka));
     beans.put("clock", time);
     beans.put("dataSource", database.dataSource());
     beans.put("simulated", provider);

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -36,12 +38,17 @@ public final class TopicDiagnostic implements Diagnostic {
   /** Long enough for an outage over a weekend. */
   private static final Duration MINIMUM_RETENTION = Duration.ofDays(3);
 
-  private final Supplier<Admin> connect;
+  /** Lends a client to one run of the check. */
+  private final Consumer<Consumer<Admin>> withClient;
+
+  /** Null for the client's own timeout. */
+  private final @Nullable Integer timeoutMillis;
+
   private final Map<String, Set<AclOperation>> topics;
   private final List<String> groups;
 
   /**
-   * Creates the check.
+   * Creates a check that opens and closes a client in each run.
    *
    * @param connect opens a client whose requests time out within a few seconds
    * @param topics the rights that the service needs on each topic. Replication and retention are
@@ -50,7 +57,34 @@ public final class TopicDiagnostic implements Diagnostic {
    */
   public TopicDiagnostic(
       Supplier<Admin> connect, Map<String, Set<AclOperation>> topics, List<String> groups) {
-    this.connect = connect;
+    this(
+        check -> {
+          try (Admin admin = connect.get()) {
+            check.accept(admin);
+          }
+        },
+        null,
+        topics,
+        groups);
+  }
+
+  /**
+   * Creates a check that uses the service's client and leaves it open.
+   *
+   * @param timeout of each request, including its retries
+   */
+  public TopicDiagnostic(
+      Admin shared, Duration timeout, Map<String, Set<AclOperation>> topics, List<String> groups) {
+    this(check -> check.accept(shared), Math.toIntExact(timeout.toMillis()), topics, groups);
+  }
+
+  private TopicDiagnostic(
+      Consumer<Consumer<Admin>> withClient,
+      @Nullable Integer timeoutMillis,
+      Map<String, Set<AclOperation>> topics,
+      List<String> groups) {
+    this.withClient = withClient;
+    this.timeoutMillis = timeoutMillis;
     this.topics = new TreeMap<>(topics);
     this.groups = List.copyOf(groups);
   }
@@ -63,9 +97,13 @@ public final class TopicDiagnostic implements Diagnostic {
   @Override
   public List<Finding> run() {
     List<Finding> findings = new ArrayList<>();
-    try (Admin admin = connect.get()) {
-      topics.forEach((topic, required) -> findings.addAll(checkTopic(admin, topic, required)));
-      groups.forEach(group -> findings.add(checkGroup(admin, group)));
+    try {
+      withClient.accept(
+          admin -> {
+            topics.forEach(
+                (topic, required) -> findings.addAll(checkTopic(admin, topic, required)));
+            groups.forEach(group -> findings.add(checkGroup(admin, group)));
+          });
     } catch (KafkaException e) {
       findings.add(
           Finding.error(
@@ -75,9 +113,10 @@ public final class TopicDiagnostic implements Diagnostic {
     return findings;
   }
 
-  private static List<Finding> checkTopic(Admin admin, String topic, Set<AclOperation> required) {
+  private List<Finding> checkTopic(Admin admin, String topic, Set<AclOperation> required) {
     try {
-      var options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+      var options =
+          new DescribeTopicsOptions().includeAuthorizedOperations(true).timeoutMs(timeoutMillis);
       TopicDescription description =
           single(admin.describeTopics(List.of(topic), options).allTopicNames());
       Finding rights = rights("topic " + topic, required, description.authorizedOperations());
@@ -85,7 +124,8 @@ public final class TopicDiagnostic implements Diagnostic {
         return List.of(rights);
       }
       var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-      Config config = single(admin.describeConfigs(List.of(resource)).all());
+      var configOptions = new DescribeConfigsOptions().timeoutMs(timeoutMillis);
+      Config config = single(admin.describeConfigs(List.of(resource), configOptions).all());
       return List.of(rights, replication(description, config), retention(topic, config));
     } catch (UnknownTopicOrPartitionException e) {
       return List.of(
@@ -97,10 +137,13 @@ public final class TopicDiagnostic implements Diagnostic {
     }
   }
 
-  private static Finding checkGroup(Admin admin, String group) {
+  private Finding checkGroup(Admin admin, String group) {
     Set<AclOperation> required = Set.of(AclOperation.READ);
     try {
-      var options = new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true);
+      var options =
+          new DescribeConsumerGroupsOptions()
+              .includeAuthorizedOperations(true)
+              .timeoutMs(timeoutMillis);
       return rights(
           "group " + group,
           required,

@@ -1,0 +1,38 @@
+package id.kabar.notification.kafka;
+
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.ledger.PublishedEmails;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Derives emails from the records of the event topics in the same way as the listener. */
+@Component
+class KafkaPublishedEmails implements PublishedEmails {
+
+  private final EventTopics topics;
+  private final NewEmails emails;
+
+  KafkaPublishedEmails(EventTopics topics, NewEmails emails) {
+    this.topics = topics;
+    this.emails = emails;
+  }
+
+  @Override
+  public void readFrom(Instant time, Consumer<List<NewEmail>> batches) {
+    topics.read(time, records -> batches.accept(records.stream().flatMap(this::emailsOf).toList()));
+  }
+
+  private Stream<NewEmail> emailsOf(ConsumerRecord<byte[], byte @Nullable []> record) {
+    try {
+      return emails.of(record).stream();
+    } catch (UnreadableRecord causedNoEmail) {
+      return Stream.of();
+    }
+  }
+}
