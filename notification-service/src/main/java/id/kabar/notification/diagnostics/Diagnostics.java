@@ -1,6 +1,5 @@
 package id.kabar.notification.diagnostics;
 
-
 import id.kabar.operators.diagnostics.DatabaseDiagnostic;
 import id.kabar.operators.diagnostics.DiagnosticsController;
 import org.springframework.context.annotation.Configuration;

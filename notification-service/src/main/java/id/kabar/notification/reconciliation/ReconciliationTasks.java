@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.ledger.CheckpointCopy;
 import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerVerifier;
 import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
 import java.util.Map;

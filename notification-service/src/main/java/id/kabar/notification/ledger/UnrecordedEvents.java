@@ -1,8 +1,5 @@
-package id.kabar.notification.reconciliation;
+package id.kabar.notification.ledger;
 
-import id.kabar.notification.ledger.Checkpoint;
-import id.kabar.notification.ledger.PossiblySentEmails;
-import id.kabar.notification.ledger.PublishedEmails;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.time.Instant;

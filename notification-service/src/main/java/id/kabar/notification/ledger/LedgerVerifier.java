@@ -1,8 +1,5 @@
-package id.kabar.notification.reconciliation;
+package id.kabar.notification.ledger;
 
-import id.kabar.notification.ledger.Checkpoint;
-import id.kabar.notification.ledger.CheckpointCopy;
-import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.settings.ReconciliationSettings;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
@@ -19,7 +16,7 @@ import org.springframework.stereotype.Component;
  * has verified the ledger.
  */
 @Component
-class LedgerVerifier {
+public class LedgerVerifier {
 
   private static final Logger log = LoggerFactory.getLogger(LedgerVerifier.class);
 
@@ -54,7 +51,7 @@ class LedgerVerifier {
   }
 
   /** Copies the checkpoint to Kafka. Needs no database, so it also completes after losing one. */
-  void copyCheckpoint() {
+  public void copyCheckpoint() {
     long position = ledger.highestSeen();
     if (position > inKafka) {
       if (position > kafka.read()) {
@@ -64,7 +61,7 @@ class LedgerVerifier {
     }
   }
 
-  void verify() {
+  public void verify() {
     ledger.advanceIfPending();
     boolean graceOver = clock.monotonicTime() - observedAt >= GRACE.toNanos();
     // The copies are read first: a checkpoint that advances meanwhile is then never behind them.
