@@ -50,44 +50,54 @@ public class LedgerVerifier {
             .register(meters);
   }
 
-  /** Copies the checkpoint to Kafka. Needs no database, so it also completes after losing one. */
-  public void copyCheckpoint() {
-    long position = ledger.highestSeen();
-    if (position > inKafka) {
-      if (position > kafka.read()) {
-        kafka.write(position);
-      }
-      inKafka = position;
-    }
-  }
-
+  /** Permits claims if the ledger is complete, or else first puts the affected emails in doubt. */
   public void verify() {
     ledger.advanceIfPending();
-    boolean graceOver = clock.monotonicTime() - observedAt >= GRACE.toNanos();
+    long startedAt = clock.monotonicTime();
     // The copies are read first: a checkpoint that advances meanwhile is then never behind them.
     long copy = Math.max(readCopy(), ledger.highestSeen());
     ledger.noteCopy(copy);
     Checkpoint stored = ledger.read();
-    if (!stored.server().equals(observedServer)) {
-      observedServer = stored.server();
+    observe(stored.server());
+    if (isComparisonDue(stored, copy, startedAt)) {
+      compare(stored, copy);
+    }
+  }
+
+  private long readCopy() {
+    try {
+      inKafka = kafka.read();
+    } catch (AuthorizationException reportedByCopyCheckpoint) {
+      inKafka = 0; // a missing permission must not suspend sending permanently
+    }
+    return inKafka;
+  }
+
+  /** A new server starts the grace period. */
+  private void observe(String server) {
+    if (!server.equals(observedServer)) {
+      observedServer = server;
       observedAt = clock.monotonicTime();
-      graceOver = false;
     }
-    if (stored.isVerified() ? copy <= stored.position() : !graceOver && !stored.isFirstCheck()) {
-      return;
+  }
+
+  /** The grace period counts only until the copy was requested. */
+  private boolean isComparisonDue(Checkpoint stored, long copy, long copyRequestedAt) {
+    if (stored.isVerified()) {
+      return copy > stored.position();
     }
+    return stored.isFirstCheck() || copyRequestedAt - observedAt >= GRACE.toNanos();
+  }
+
+  private void compare(Checkpoint stored, long copy) {
     boolean copyExpected =
         stored.position() > 0 && !stored.isFirstCheck() && !stored.isDeclaredMoved();
     if (stored.isDeclaredRestored() || (copy == 0 && copyExpected)) {
-      rewind(stored, copy, false);
+      rewind(stored, copy, /* copyIsReliable= */ false);
     } else if (copy > stored.position()) {
-      rewind(stored, copy, true);
-    } else if (ledger.confirm(stored, maxClockSkew)) {
-      ledger.noteCopy(stored.position()); // a new Kafka gets its copy before the next poll
-      log.info(
-          stored.isDeclaredMoved()
-              ? "The notifications database was declared moved; its unsent emails are sent normally"
-              : "Verified the ledger against its checkpoint in Kafka; no sent email was lost");
+      rewind(stored, copy, /* copyIsReliable= */ true);
+    } else {
+      confirm(stored);
     }
   }
 
@@ -107,12 +117,24 @@ public class LedgerVerifier {
             });
   }
 
-  private long readCopy() {
-    try {
-      inKafka = kafka.read();
-    } catch (AuthorizationException reportedByCopyCheckpoint) {
-      inKafka = 0; // a missing right must not suspend sending permanently
+  private void confirm(Checkpoint stored) {
+    if (ledger.confirm(stored, maxClockSkew)) {
+      ledger.noteCopy(stored.position()); // a new Kafka gets its copy before the next poll
+      log.info(
+          stored.isDeclaredMoved()
+              ? "The notifications database was declared moved; its unsent emails are sent normally"
+              : "Verified the ledger against its checkpoint in Kafka; no sent email was lost");
     }
-    return inKafka;
+  }
+
+  /** Copies the checkpoint to Kafka. Needs no database, so it also completes after losing one. */
+  public void copyCheckpoint() {
+    long position = ledger.highestSeen();
+    if (position > inKafka) {
+      if (position > kafka.read()) {
+        kafka.write(position);
+      }
+      inKafka = position;
+    }
   }
 }
