@@ -1,27 +1,26 @@
 package id.kabar.notification.reconciliation;
 
-import static java.util.Objects.requireNonNull;
-
 import id.kabar.notification.ledger.CheckpointCopy;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerVerifier;
 import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.stereotype.Component;
 
 /**
- * Runs the periodic tasks and keeps their latest failures. Each has its own thread, so that a
- * request that hangs delays neither the others nor the application's shared scheduler.
+ * Runs restore detection and reconciliation periodically, and keeps their latest failures. They are
+ * not {@code @Scheduled} methods, because the checkpoint must be copied until the last email of a
+ * shutdown has been sent.
  */
 @Component
 class ReconciliationTasks implements SmartLifecycle {
@@ -30,20 +29,24 @@ class ReconciliationTasks implements SmartLifecycle {
   private static final Duration VERIFY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration COPY_INTERVAL = Duration.ofMillis(200);
 
+  private final TaskScheduler scheduler;
   private final ReconciliationSettings settings;
   private final LedgerCheckpoints ledger;
   private final LedgerVerifier verifier;
   private final Reconciler reconciler;
   private final String copyTask;
   private final Map<String, String> failures = new ConcurrentSkipListMap<>();
-  private volatile @Nullable ScheduledExecutorService threads;
+  private final List<Future<?>> scheduled = new ArrayList<>();
+  private volatile boolean running;
 
   ReconciliationTasks(
+      TaskScheduler scheduler,
       ReconciliationSettings settings,
       LedgerCheckpoints ledger,
       LedgerVerifier verifier,
       Reconciler reconciler,
       CheckpointCopy copy) {
+    this.scheduler = scheduler;
     this.settings = settings;
     this.ledger = ledger;
     this.verifier = verifier;
@@ -59,8 +62,7 @@ class ReconciliationTasks implements SmartLifecycle {
 
   @Override
   public void start() {
-    threads =
-        Executors.newScheduledThreadPool(3, Thread.ofVirtual().name("reconciliation").factory());
+    running = true;
     if (settings.enabled()) {
       ledger.enable();
       schedule("verify the ledger", VERIFY_INTERVAL, verifier::verify);
@@ -75,10 +77,7 @@ class ReconciliationTasks implements SmartLifecycle {
   }
 
   private void schedule(String name, Duration interval, Runnable task) {
-    var _ =
-        requireNonNull(threads)
-            .scheduleWithFixedDelay(
-                () -> run(name, task), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    scheduled.add(scheduler.scheduleWithFixedDelay(() -> run(name, task), interval));
   }
 
   private void run(String name, Runnable task) {
@@ -98,20 +97,17 @@ class ReconciliationTasks implements SmartLifecycle {
 
   @Override
   public void stop() {
-    ScheduledExecutorService running = threads;
-    threads = null;
-    if (running == null) {
-      return;
-    }
-    running.shutdown();
+    running = false;
+    scheduled.forEach(task -> task.cancel(false));
+    scheduled.clear();
     try {
-      Thread.startVirtualThread(this::handOver).join(Duration.ofSeconds(1));
+      Thread.startVirtualThread(this::saveState).join(Duration.ofSeconds(1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void handOver() {
+  private void saveState() {
     try {
       verifier.copyCheckpoint();
       reconciler.releaseLease();
@@ -122,7 +118,7 @@ class ReconciliationTasks implements SmartLifecycle {
 
   @Override
   public boolean isRunning() {
-    return threads != null;
+    return running;
   }
 
   /** Starts before the first email is claimed and stops after the last one is sent. */

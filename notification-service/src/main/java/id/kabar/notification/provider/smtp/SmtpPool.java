@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
@@ -20,6 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.TaskScheduler;
 
 /** Lends connections, at most as many as the server allows, and closes those that stay idle. */
 final class SmtpPool implements AutoCloseable {
@@ -45,8 +45,7 @@ final class SmtpPool implements AutoCloseable {
   private final SmtpServer server;
   private final ConnectionLimit limit;
   private final Duration maxWait;
-  private final ScheduledExecutorService evictor =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("smtp-idle").factory());
+  private final Future<?> eviction;
 
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Condition available = lock.newCondition();
@@ -58,14 +57,13 @@ final class SmtpPool implements AutoCloseable {
   private final AtomicInteger opening = new AtomicInteger();
   private final AtomicInteger busyInARow = new AtomicInteger();
 
-  SmtpPool(SmtpServer server, SmtpSettings settings, Duration maxWait) {
+  SmtpPool(SmtpServer server, SmtpSettings settings, Duration maxWait, TaskScheduler scheduler) {
     this.server = server;
     this.limit = new ConnectionLimit(settings.maxConnections(), System::nanoTime);
     this.maxWait = maxWait;
-    long period = settings.idleTimeout().dividedBy(4).toNanos();
-    var _ =
-        evictor.scheduleWithFixedDelay(
-            () -> closeIdle(settings.idleTimeout()), period, period, TimeUnit.NANOSECONDS);
+    Duration period = settings.idleTimeout().dividedBy(4);
+    this.eviction =
+        scheduler.scheduleWithFixedDelay(() -> closeIdle(settings.idleTimeout()), period);
   }
 
   int limit() {
@@ -112,7 +110,7 @@ final class SmtpPool implements AutoCloseable {
 
   @Override
   public void close() {
-    evictor.shutdownNow();
+    eviction.cancel(true);
     closeIdle(Duration.ZERO);
   }
 

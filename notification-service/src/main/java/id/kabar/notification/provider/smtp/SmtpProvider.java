@@ -32,6 +32,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
@@ -61,6 +62,7 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
       EmailSettings email,
       SslBundles bundles,
       Environment environment,
+      TaskScheduler scheduler,
       Clock clock) {
     // The general timeouts apply only if they are set explicitly: their defaults suit HTTP.
     Binder explicit = Binder.get(environment);
@@ -81,7 +83,7 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
     var properties = new SessionProperties(mail, login, sender.domain(), connectTimeout, timeout);
     this.server =
         new SmtpServer(mail, login, properties, SmtpServer.portsOf(mail, login, properties));
-    this.pool = new SmtpPool(server, settings, timeout.dividedBy(4));
+    this.pool = new SmtpPool(server, settings, timeout.dividedBy(4), scheduler);
     this.vendor = Objects.requireNonNullElse(settings.vendor(), SmtpVendor.of(server.host()));
     this.sesConfigurationSet =
         explicit.bind("email.ses.configuration-set", String.class).orElse(null);

@@ -21,12 +21,18 @@ import org.springframework.boot.mail.autoconfigure.MailSenderAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Creates SMTP providers from settings as the service does, and closes them after the test. */
 final class GivenSmtp implements AfterEachCallback {
 
   @EnableConfigurationProperties({SmtpSettings.class, EmailSettings.class})
-  @Import({SslAutoConfiguration.class, MailSenderAutoConfiguration.class, SmtpProvider.class})
+  @Import({
+    SslAutoConfiguration.class,
+    MailSenderAutoConfiguration.class,
+    ThreadPoolTaskScheduler.class,
+    SmtpProvider.class
+  })
   static class ProviderOnly {}
 
   private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
