@@ -1,5 +1,6 @@
 package id.kabar.notification.orderservice;
 
+import id.kabar.support.database.SqlFile;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -10,28 +11,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 final class CorrectedOrderTable {
 
   private static final String STATE =
-      """
-      select revision, completed_on, ledger_server() || '/' || coalesce(extract(epoch from rewound_at), 0) as database,
-             coalesce(rewound_at > created_at, false) as rewound
-      from corrected_order_state, ledger_checkpoint
-      """;
-
-  /**
-   * The update comes first, so that concurrent writers queue instead of deadlocking, and commit in
-   * the order of their revisions.
-   */
+      SqlFile.read(CorrectedOrderTable.class, "corrected-order-state.sql");
   private static final String ADD =
-      """
-      with revised as (
-          update corrected_order_state set revision = revision + 1 returning revision
-      )
-      insert into corrected_order as c (order_id, erased, revision)
-      select distinct id, :erased, revision
-      from revised, unnest(:ids) as id
-      on conflict (order_id) do update
-      set erased = true, revision = excluded.revision
-      where excluded.erased and not c.erased
-      """;
+      SqlFile.read(CorrectedOrderTable.class, "add-corrected-orders.sql");
 
   /**
    * The state of the table.

@@ -3,6 +3,7 @@ package id.kabar.notification.reconciliation;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -19,6 +20,21 @@ import org.springframework.stereotype.Component;
 class ExpectedEvents {
 
   static final int BATCH = 500;
+
+  private static final String ADD = SqlFile.read(ExpectedEvents.class, "add-expected-events.sql");
+  private static final String UPDATE = SqlFile.read(ExpectedEvents.class, "update-statuses.sql");
+  private static final String REOPEN = SqlFile.read(ExpectedEvents.class, "reopen-unsent.sql");
+  private static final String MARK_RECOVERED =
+      SqlFile.read(ExpectedEvents.class, "mark-recovered.sql");
+  private static final String WITH_STATUS =
+      SqlFile.read(ExpectedEvents.class, "events-with-status.sql");
+  private static final String UNREAD_BEFORE =
+      SqlFile.read(ExpectedEvents.class, "unread-before.sql");
+  private static final String BALANCE = SqlFile.read(ExpectedEvents.class, "balance.sql");
+  private static final String PRUNE =
+      SqlFile.read(ExpectedEvents.class, "prune-expected-events.sql");
+  private static final String PRUNE_COUNTS =
+      "delete from expected_event_count where hour < now() - cast(:retention as interval) and events = 0";
 
   private record NewRow(
       UUID eventId, UUID orderId, String type, Instant occurredAt, EventStatus otherwise) {}
@@ -49,7 +65,7 @@ class ExpectedEvents {
                         each.statusIfNotReceived()))
             .toList();
     statements.update(
-        ExpectedEventSql.ADD,
+        ADD,
         Map.of("cursor", cursor, "next", next, "retention", retention, "events", Rows.of(rows)));
   }
 
@@ -64,25 +80,23 @@ class ExpectedEvents {
         ifNotInLedger.entrySet().stream()
             .map(each -> new ReviewedRow(each.getKey(), each.getValue()))
             .toList();
-    return statements.update(
-        ExpectedEventSql.UPDATE, Map.of("status", status.name(), "events", Rows.of(rows)));
+    return statements.update(UPDATE, Map.of("status", status.name(), "events", Rows.of(rows)));
   }
 
   /** Reopens sent events whose provider has since reported that it did not send the email. */
   void reopenUnsent() {
-    statements.update(ExpectedEventSql.REOPEN, Map.of());
+    statements.update(REOPEN, Map.of());
   }
 
   /** Returns those that are still missing. The caller must queue them in the same transaction. */
   Set<UUID> markRecovered(List<UUID> ids) {
-    return Set.copyOf(
-        ids(ExpectedEventSql.MARK_RECOVERED, Map.of("ids", ids.toArray(UUID[]::new))));
+    return Set.copyOf(ids(MARK_RECOVERED, Map.of("ids", ids.toArray(UUID[]::new))));
   }
 
   /** Lists events in a status that is not final, oldest first. */
   List<ExpectedEvent> withStatus(EventStatus status, @Nullable ExpectedEvent after, int limit) {
     return statements.query(
-        ExpectedEventSql.WITH_STATUS,
+        WITH_STATUS,
         Map.of(
             "status",
             status.name(),
@@ -102,13 +116,13 @@ class ExpectedEvents {
 
   /** A batch of the events that were known to be published before that time. */
   List<UUID> unreadBefore(Instant time) {
-    return ids(ExpectedEventSql.UNREAD_BEFORE, Map.of("time", time.toString(), "limit", BATCH));
+    return ids(UNREAD_BEFORE, Map.of("time", time.toString(), "limit", BATCH));
   }
 
   Balance balance(@Nullable Instant from, @Nullable Instant to) {
     List<Count> counts =
         statements.query(
-            ExpectedEventSql.BALANCE,
+            BALANCE,
             Map.of(
                 "from",
                 Objects.toString(from, "-infinity"),
@@ -140,10 +154,9 @@ class ExpectedEvents {
 
   /** Deletes a batch of expired events with a final status; returns whether there may be more. */
   boolean prune() {
-    int deleted =
-        statements.update(ExpectedEventSql.PRUNE, Map.of("retention", retention, "limit", BATCH));
+    int deleted = statements.update(PRUNE, Map.of("retention", retention, "limit", BATCH));
     if (deleted > 0) {
-      statements.update(ExpectedEventSql.PRUNE_COUNTS, Map.of("retention", retention));
+      statements.update(PRUNE_COUNTS, Map.of("retention", retention));
     }
     return deleted == BATCH;
   }

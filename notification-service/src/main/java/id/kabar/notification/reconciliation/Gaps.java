@@ -1,6 +1,7 @@
 package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,26 +22,8 @@ class Gaps {
 
   private static final Logger log = LoggerFactory.getLogger(Gaps.class);
 
-  private static final String RECORD =
-      """
-      update reconciliation
-      set (gap_from, gap_to, gap_found_at) = (
-          select least(greatest(given_from, covered_from), case when is_current then gap_from end),
-                 greatest(given_to, case when is_current then gap_to end),
-                 now()
-          from (select gap_found_at > now() - cast(:retention as interval) as is_current) c)
-      from (select cast(:from as timestamptz) as given_from, cast(:to as timestamptz) as given_to) given
-      where given_to >= covered_from
-        and (gap_from <= greatest(given_from, covered_from) and gap_to >= given_to) is not true
-      """;
-
-  private static final String OVERLAPPING =
-      """
-      select gap_from as "from", gap_to as "to"
-      from reconciliation
-      where gap_to >= cast(:from as timestamptz) and gap_from < cast(:to as timestamptz)
-        and gap_found_at > now() - cast(:retention as interval)
-      """;
+  private static final String RECORD = SqlFile.read(Gaps.class, "record-gap.sql");
+  private static final String OVERLAPPING = SqlFile.read(Gaps.class, "overlapping-gap.sql");
 
   private final JdbcClient jdbc;
   private final Duration retention;

@@ -5,6 +5,7 @@ import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.reconciliation.ReconciliationReport.Ledger;
 import id.kabar.notification.reconciliation.ReconciliationReport.State;
 import id.kabar.notification.settings.ReconciliationSettings;
+import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,7 @@ class ReconciliationReports {
 
   private static final int MAX_LISTED = 100;
 
-  private static final String STATUS =
-      """
-      select r.covered_from, r.succeeded_at, r.recovered_at, r.problem, c.rewound_at,
-        coalesce(r.succeeded_at, r.covered_from) < now() - interval '2 minutes' as stale
-      from reconciliation r, ledger_checkpoint c
-      where r.only_row and c.only_row
-      """;
+  private static final String STATUS = SqlFile.read(ReconciliationReports.class, "status.sql");
 
   private record Status(
       Instant coveredFrom,

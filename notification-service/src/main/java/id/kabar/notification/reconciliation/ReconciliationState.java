@@ -1,6 +1,7 @@
 package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.settings.ReconciliationSettings;
+import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -13,15 +14,8 @@ import org.springframework.stereotype.Component;
 @Component
 class ReconciliationState {
 
-  /** The upper bound ends a lease that was taken before the clock was set back. */
   private static final String ACQUIRE =
-      """
-      update reconciliation
-      set leased_by = :instance, leased_at = now()
-      where leased_by is null or leased_by = :instance
-        or leased_at not between now() - cast(:lease as interval) and now() + cast(:lease as interval)
-      returning leased_at
-      """;
+      SqlFile.read(ReconciliationState.class, "acquire-lease.sql");
 
   private final JdbcClient jdbc;
   private final Duration lease;

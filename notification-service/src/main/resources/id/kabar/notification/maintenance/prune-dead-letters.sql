@@ -1,0 +1,8 @@
+-- Without its discarded dead letter, an unsent event would be sent when it is redelivered.
+delete from dead_letter
+where id = any(array(
+    select id from dead_letter d
+    where settled_at < now() - cast(:retention as interval)
+      and (select state from processed_event where event_id = d.event_id) is distinct from 'UNSENT'
+    order by settled_at
+    limit :batch))
