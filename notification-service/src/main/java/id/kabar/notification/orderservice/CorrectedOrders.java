@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -124,27 +125,15 @@ public class CorrectedOrders {
    */
   public boolean refreshIfStale() {
     if (isDue(refreshAt)) {
-      locked(
-          () -> {
-            if (isDue(refreshAt)) { // concurrent emails share one request
-              update(isDue(requestAt));
-            }
-          });
+      // Checked again, so that concurrent emails share one request.
+      locked(() -> isDue(refreshAt) ? update(isDue(requestAt)) : Received.NOTHING);
     }
     return current;
   }
 
   /** Refreshes the list however recent it is, up to the last page. */
   public void refresh() {
-    Received received;
-    do {
-      updating.lock();
-      try {
-        received = update(true);
-      } finally {
-        updating.unlock();
-      }
-    } while (received == Received.PART);
+    while (locked(() -> update(true)) == Received.PART) {}
   }
 
   private Received update(boolean mayRequest) {
@@ -201,7 +190,8 @@ public class CorrectedOrders {
     }
   }
 
-  private void store(Collection<UUID> ids, boolean erasure) {
+  /** Returns the ids that were new. */
+  private List<UUID> store(Collection<UUID> ids, boolean erasure) {
     Set<UUID> known = erasure ? erased : corrected;
     List<UUID> added =
         ids.stream().filter(id -> !known.contains(id) && !erased.contains(id)).toList();
@@ -209,12 +199,13 @@ public class CorrectedOrders {
       table.add(added, erasure);
       known.addAll(added);
     }
+    return added;
   }
 
-  private void locked(Runnable action) {
+  private <T> T locked(Supplier<T> action) {
     updating.lock();
     try {
-      action.run();
+      return action.get();
     } finally {
       updating.unlock();
     }
