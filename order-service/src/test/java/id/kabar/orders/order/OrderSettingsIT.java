@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -17,6 +18,7 @@ import org.springframework.test.context.TestPropertySource;
       "orders.events.addresses=false",
       "orders.events.cancellations=true",
       "orders.default-currency=EUR",
+      "orders.idempotency.keep=2h",
       "orders.compatibility.order-not-pending=true"
     })
 class OrderSettingsIT {
@@ -42,6 +44,20 @@ class OrderSettingsIT {
 
     assertThat(shop.inOutbox(order.text("id"), "sequence")).containsExactly("1", "2");
     assertThat(shop.get("/orders/" + order.text("id") + "/events").json().get("events")).hasSize(2);
+  }
+
+  @Test
+  void olderNameOfASettingTakesEffect() {
+    String key = UUID.randomUUID().toString();
+    shop.post("/orders", Shop.ORDER, "Idempotency-Key", key);
+
+    assertThat(
+            shop.sql()
+                .queryForObject(
+                    "select round(extract(epoch from expires_at - now()) / 3600) from idempotent_answer where key = ?",
+                    Integer.class,
+                    key))
+        .isEqualTo(2);
   }
 
   @Test

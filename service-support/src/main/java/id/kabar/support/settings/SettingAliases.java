@@ -15,8 +15,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
- * Gives released settings a second, standard name. Each line of a service's {@value #FILE} reads
- * {@code standard-name=released-name}. An alias has the precedence of the source that sets it.
+ * Accepts the older names of renamed settings. Each line of a service's {@value #FILE} reads {@code
+ * documented-name=alias}; the code reads only the documented name. An alias yields to the
+ * documented name in the same source, and overrides all lower sources.
  */
 final class SettingAliases {
 
@@ -24,36 +25,30 @@ final class SettingAliases {
 
   private SettingAliases() {}
 
-  static void apply(MutablePropertySources sources) {
-    Properties aliases = load();
+  static void apply(MutablePropertySources sources, Properties aliases) {
     for (PropertySource<?> source : sources) {
       ConfigurationPropertySource relaxed = ConfigurationPropertySource.from(source);
       if (relaxed == null) {
         continue;
       }
       Map<String, Object> values = new HashMap<>();
-      for (String alias : aliases.stringPropertyNames()) {
+      for (String name : aliases.stringPropertyNames()) {
         ConfigurationProperty set =
-            relaxed.getConfigurationProperty(ConfigurationPropertyName.of(alias));
-        String released = aliases.getProperty(alias);
-        if (set == null) {
-          set = relaxed.getConfigurationProperty(ConfigurationPropertyName.of(released));
-        }
+            relaxed.getConfigurationProperty(
+                ConfigurationPropertyName.of(aliases.getProperty(name)));
         if (set != null) {
-          var value = OriginTrackedValue.of(set.getValue(), set.getOrigin());
-          values.put(alias, value);
-          values.put(released, value);
+          values.put(name, OriginTrackedValue.of(set.getValue(), set.getOrigin()));
         }
       }
       if (!values.isEmpty()) {
-        sources.addBefore(
+        sources.addAfter(
             source.getName(),
             new OriginTrackedMapPropertySource("aliases in " + source.getName(), values));
       }
     }
   }
 
-  private static Properties load() {
+  static Properties load() {
     try {
       return PropertiesLoaderUtils.loadAllProperties(FILE);
     } catch (IOException e) {

@@ -69,7 +69,7 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       }
     }
     copies.forEach(copy -> environment.getPropertySources().replace(copy.getName(), copy));
-    SettingAliases.apply(environment.getPropertySources());
+    SettingAliases.apply(environment.getPropertySources(), SettingAliases.load());
   }
 
   private Map<String, String> changesIn(

@@ -25,7 +25,7 @@ final class SettingsPage {
 
   private final String service;
   private final List<Setting> settings = new ArrayList<>();
-  private final Map<String, String> standardNames = new TreeMap<>();
+  private final Map<String, String> aliases = new TreeMap<>();
   private final Map<String, String> yaml = new TreeMap<>();
 
   SettingsPage(Path root, String service) throws IOException {
@@ -37,8 +37,7 @@ final class SettingsPage {
     Path resources = root.resolve(service).resolve("src/main/resources");
     PropertiesLoaderUtils.loadProperties(
             new FileSystemResource(resources.resolve("META-INF/kabar/setting-aliases.properties")))
-        .forEach(
-            (standard, released) -> standardNames.put(released.toString(), standard.toString()));
+        .forEach((name, alias) -> aliases.put(name.toString(), alias.toString()));
     var defaults = new YamlPropertiesFactoryBean();
     defaults.setResources(new FileSystemResource(resources.resolve("application.yaml")));
     Objects.requireNonNull(defaults.getObject())
@@ -49,9 +48,9 @@ final class SettingsPage {
     return settings;
   }
 
-  /** The aliases, by released name. */
-  Map<String, String> standardNames() {
-    return standardNames;
+  /** The aliases, by documented name. */
+  Map<String, String> aliases() {
+    return aliases;
   }
 
   String markdown() throws IOException {
@@ -62,7 +61,7 @@ final class SettingsPage {
             .append(
                 "[Settings](settings.md) explains where to put them and how values are read.\n");
     settings.stream()
-        .sorted(Comparator.comparing(this::standardName))
+        .sorted(Comparator.comparing(Setting::name))
         .collect(Collectors.groupingBy(this::group, TreeMap::new, Collectors.toList()))
         .forEach((group, rows) -> page.append(section(group, rows)));
     return page.append(section("Spring Boot and libraries", librarySettings())).toString();
@@ -86,15 +85,11 @@ final class SettingsPage {
   }
 
   private String row(Setting setting) {
-    String name = standardName(setting);
+    String name = setting.name();
     String variable = name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
     String meaning =
         StringUtils.capitalize(setting.meaning()).replaceFirst("\\.?$", ".").replace("|", "\\|");
-    String alias =
-        standardNames.entrySet().stream()
-            .filter(names -> names.getValue().equals(name))
-            .map(names -> " Also named `" + names.getKey() + "`.")
-            .collect(Collectors.joining());
+    String alias = aliases.containsKey(name) ? " Also named `" + aliases.get(name) + "`." : "";
     return "| `"
         + name
         + "`<br>`"
@@ -121,12 +116,8 @@ final class SettingsPage {
     return value.isEmpty() ? "" : "`" + value + "`";
   }
 
-  private String standardName(Setting setting) {
-    return standardNames.getOrDefault(setting.name(), setting.name());
-  }
-
   private String group(Setting setting) {
-    String[] parts = standardName(setting).split("\\.", -1);
+    String[] parts = setting.name().split("\\.", -1);
     return parts.length > 2 ? parts[0] + "." + parts[1] : parts[0];
   }
 }

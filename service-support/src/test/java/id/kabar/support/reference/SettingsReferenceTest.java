@@ -30,14 +30,11 @@ class SettingsReferenceTest {
         .filteredOn(setting -> setting.meaning().isEmpty())
         .as("settings without a @param tag")
         .isEmpty();
-    assertThat(page.standardNames())
-        .allSatisfy(
-            (released, standard) ->
-                assertThat(page.settings())
-                    .extracting(Setting::name)
-                    .as("exactly one of %s and %s is bound", released, standard)
-                    .filteredOn(name -> name.equals(released) || name.equals(standard))
-                    .hasSize(1));
+    assertThat(page.settings())
+        .extracting(Setting::name)
+        .as("the records bind each documented name, and no alias")
+        .containsAll(page.aliases().keySet())
+        .doesNotContainAnyElementsOf(page.aliases().values());
     assertThat(file)
         .as("Stale; run %s", REGENERATE)
         .usingCharset(UTF_8)

@@ -23,6 +23,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -36,7 +37,7 @@ class SavedSettingsTest {
   record Shop(
       @DefaultValue("default") String name,
       @DefaultValue("8") int poolSize,
-      @DefaultValue("3s") Duration patience,
+      @DefaultValue("3s") Duration timeout,
       @Nullable Duration delay) {}
 
   @EnableConfigurationProperties(Shop.class)
@@ -76,7 +77,7 @@ class SavedSettingsTest {
 
   @Test
   void aBlankValueYieldsToTheNextSource() throws IOException {
-    String file = file("shop.pool-size=3\nshop.patience=\n".getBytes(UTF_8));
+    String file = file("shop.pool-size=3\nshop.timeout=\n".getBytes(UTF_8));
 
     assertThat(start(Map.of("SHOP_POOL_SIZE", ""), file, "--shop.name="))
         .isEqualTo(new Shop("default", 3, Duration.ofSeconds(3), null));
@@ -137,7 +138,7 @@ class SavedSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"shop.patience, 10", "shop.delay, 1800"})
+  @CsvSource({"shop.timeout, 10", "shop.delay, 1800"})
   void rejectsADurationThatWasNotMeantAsMilliseconds(String name, int number) {
     assertThatThrownBy(() -> start(Map.of(), "--" + name + "=" + number))
         .hasStackTraceContaining(name + " has no unit");
@@ -145,25 +146,39 @@ class SavedSettingsTest {
 
   @Test
   void acceptsPlausibleMillisecondsWithAWarning(CapturedOutput output) {
-    assertThat(start(Map.of("SHOP_PATIENCE", "500", "SHOP_DELAY", "0")).patience()).hasMillis(500);
+    assertThat(start(Map.of("SHOP_TIMEOUT", "500", "SHOP_DELAY", "0")).timeout()).hasMillis(500);
     assertThat(output.getAll())
-        .contains("shop.patience has no unit and is read as 500")
+        .contains("shop.timeout has no unit and is read as 500")
         .doesNotContain("shop.delay");
   }
 
   @Test
   void anAliasHasThePrecedenceOfItsSource() throws IOException {
-    Map<String, String> variables = Map.of("SHOP_READ_TIMEOUT", "'7s'");
+    Map<String, String> variables = Map.of("SHOP_DEADLINE", "'7s'");
 
-    assertThat(start(variables, file("shop.patience=5s".getBytes(UTF_8))).patience()).hasSeconds(7);
-    assertThat(start(variables, "--shop.patience=9s").patience()).hasSeconds(9);
+    assertThat(start(variables, file("shop.timeout=5s".getBytes(UTF_8))).timeout()).hasSeconds(7);
+    assertThat(start(variables, "--shop.timeout=9s").timeout()).hasSeconds(9);
   }
 
   @Test
-  void aReleasedNameOverridesTheDocumentedNameOfALowerSource() throws IOException {
-    String file = file("shop.pool-size=3".getBytes(UTF_8));
+  void theDocumentedNameOverridesAnAliasInTheSameSource() {
+    assertThat(start(Map.of("SHOP_DEADLINE", "7s", "SHOP_TIMEOUT", "9s")).timeout()).hasSeconds(9);
+  }
 
-    assertThat(start(Map.of("SHOP_PLACES", "5"), file).poolSize()).isEqualTo(5);
+  @Test
+  void anErrorNamesTheSettingAndTheLineOfItsAlias() throws IOException {
+    String file = file("shop.name=Toko\nshop.deadline=soon".getBytes(UTF_8));
+
+    assertThatThrownBy(() -> start(Map.of(), file))
+        .cause()
+        .isInstanceOfSatisfying(
+            BindException.class,
+            failure -> {
+              assertThat(failure.getName()).hasToString("shop.timeout");
+              assertThat(failure.getProperty().getOrigin())
+                  .asString()
+                  .contains("shop.properties", "2:15");
+            });
   }
 
   private String file(byte[] content) throws IOException {

@@ -38,13 +38,13 @@ final class RunningKabar
   private static final Map<String, String> SHORTER_WAITS =
       Map.ofEntries(
           entry("EMAIL_CONNECTTIMEOUT", "1s"),
-          entry("EMAIL_DEADLINE", "2s"),
+          entry("EMAIL_TIMEOUT", "2s"),
           entry("RESILIENCE4J_CIRCUITBREAKER_INSTANCES_EMAIL_WAITDURATIONINOPENSTATE", "1s"),
-          entry("NOTIFICATION_OUTAGE_HOLD", "5s"),
+          entry("NOTIFICATION_OUTAGE_DEADLETTERAFTER", "5s"),
           entry("NOTIFICATION_LEDGER_CLAIMLIFETIME", "9s"),
           entry("NOTIFICATION_LISTENER_BACKOFF", "500ms"),
-          entry("NOTIFICATION_REDRIVE_LOOKEVERY", "500ms"),
-          entry("NOTIFICATION_REDRIVE_PAUSE", "1s"),
+          entry("NOTIFICATION_REDRIVE_POLLINTERVAL", "500ms"),
+          entry("NOTIFICATION_REDRIVE_BACKOFF", "1s"),
           entry("NOTIFICATION_REDRIVE_RATE", "200"),
           entry("SPRING_KAFKA_CONSUMER_HEARTBEATINTERVAL", "1s"),
           entry("SPRING_KAFKA_CONSUMER_PROPERTIES_SESSION_TIMEOUT_MS", "4000"));

@@ -26,18 +26,20 @@ public final class ReleasedSettings
   private static final String ALIASES = "META-INF/kabar/setting-aliases.properties";
 
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
-  private final Map<String, String> standardNames = new HashMap<>();
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
     Map<String, Object> settings = new HashMap<>(Map.of(NEVER_READ, "1"));
     try {
       // A service resolves its aliases before initializers run.
+      Map<Object, Object> documentedNames = new HashMap<>();
       PropertiesLoaderUtils.loadAllProperties(ALIASES)
-          .forEach((standard, alias) -> standardNames.put(alias.toString(), standard.toString()));
+          .forEach((name, alias) -> documentedNames.put(alias, name));
       for (var file : context.getResources(FILES)) {
         PropertiesLoaderUtils.loadProperties(file)
-            .forEach((name, value) -> settings.put(standardName(name.toString()), value));
+            .forEach(
+                (name, value) ->
+                    settings.put(documentedNames.getOrDefault(name, name).toString(), value));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -46,20 +48,15 @@ public final class ReleasedSettings
       throw new IllegalStateException("No settings found in " + FILES);
     }
     unread.addAll(settings.keySet());
-    standardNames.forEach((alias, name) -> settings.compute(alias, (_, _) -> settings.get(name)));
     context.getEnvironment().getPropertySources().addFirst(noticing(settings));
     context.getBeanFactory().registerSingleton("releasedSettings", this);
-  }
-
-  private String standardName(String name) {
-    return standardNames.getOrDefault(name, name);
   }
 
   private MapPropertySource noticing(Map<String, Object> settings) {
     return new MapPropertySource("released settings", settings) {
       @Override
       public @Nullable Object getProperty(String name) {
-        unread.remove(standardName(name));
+        unread.remove(name);
         return super.getProperty(name);
       }
     };
