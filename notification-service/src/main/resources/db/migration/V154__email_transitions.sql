@@ -1,6 +1,6 @@
 -- The transitions of an email that several statements share.
 
--- The only insert into the ledger. Returns false if the event is there already.
+-- Adds an unsent email. Only this function and claim_email insert into the ledger. Returns false if the event is there.
 create function add_to_ledger(
     event_id uuid, order_id uuid, type text,
     sequence integer default null, follows uuid default null, copy_of uuid default null,
@@ -83,71 +83,89 @@ end $$;
 -- With sending_through, the claim also records that this provider may have the email.
 create function claim_email(event uuid, claim text, lifetime interval, sending_through text)
 returns table (unknown_since timestamptz, unknown_provider text, unknown_attempts bigint) language plpgsql as $$
+declare
+    earlier processed_event;
 begin
-    if not take_over_email(event, lifetime) then
+    select * into earlier from processed_event where event_id = event for update;
+    if found and not take_over_email(event, lifetime) then
         return;
     end if;
 
-    return query
-    select e.unknown_since, e.unknown_provider,
-           case when e.unknown_since is not null then (
-               select count(*) from attempt a
-               where a.event_id = event and a.outcome_unknown and a.at >= e.unknown_since)
-           end
-    from processed_event e
-    where e.event_id = event;
-
-    with i as (
+    -- A first claim writes its ledger row once, instead of adding and then updating it.
+    with email as (
         update inbox
         set due_at = now() + lifetime, job_id = null
         where event_id = event
-        returning order_id, type, sequence, follows, copy_of, occurred_at, origin_partition, origin_offset, origin_at
+        returning order_id, type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
     )
-    update processed_event e
+    insert into processed_event as e
+        (event_id, order_id, state, owner, claim_expires_at, attempts, unsent_claim, unknown_since, unknown_provider,
+         type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at)
+    select event, order_id, 'SENDING', claim, now() + lifetime, 1, case when sending_through is null then claim end,
+           case when sending_through is not null then now() end, sending_through,
+           type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
+    from email
+    on conflict (event_id) do update
     set state = 'SENDING',
-        owner = claim,
-        claim_expires_at = now() + lifetime,
+        owner = excluded.owner,
+        claim_expires_at = excluded.claim_expires_at,
         attempts = e.attempts + case when e.unsent_claim = e.owner then 0 else 1 end,
-        unsent_claim = case when sending_through is null then claim end,
-        unknown_since = coalesce(e.unknown_since, case when sending_through is not null then now() end),
-        unknown_provider = case when e.unknown_since is null then sending_through else e.unknown_provider end,
-        order_id = i.order_id, -- changes if order-service lost the order and it was reported again
-        type = coalesce(e.type, i.type),
-        sequence = coalesce(e.sequence, i.sequence),
-        follows = coalesce(e.follows, i.follows),
-        copy_of = coalesce(e.copy_of, i.copy_of),
-        paid_at = coalesce(e.paid_at, i.occurred_at),
-        origin_partition = i.origin_partition,
-        origin_offset = i.origin_offset,
-        origin_at = i.origin_at
-    from i
-    where e.event_id = event;
+        unsent_claim = excluded.unsent_claim,
+        unknown_since = coalesce(e.unknown_since, excluded.unknown_since),
+        unknown_provider = case when e.unknown_since is null then excluded.unknown_provider else e.unknown_provider end,
+        order_id = excluded.order_id, -- changes if order-service lost the order and it was reported again
+        type = coalesce(e.type, excluded.type),
+        sequence = coalesce(e.sequence, excluded.sequence),
+        follows = coalesce(e.follows, excluded.follows),
+        copy_of = coalesce(e.copy_of, excluded.copy_of),
+        paid_at = coalesce(e.paid_at, excluded.paid_at),
+        origin_partition = excluded.origin_partition,
+        origin_offset = excluded.origin_offset,
+        origin_at = excluded.origin_at
+    where earlier.event_id is not null; -- not a row that another transaction has just inserted
+    if not found then
+        return;
+    end if;
+
+    unknown_since := earlier.unknown_since;
+    unknown_provider := earlier.unknown_provider;
+    if earlier.unknown_since is not null then
+        select count(*) into unknown_attempts
+        from attempt
+        where event_id = event and outcome_unknown and at >= earlier.unknown_since;
+    end if;
+    return next;
 end $$;
 
--- Releases an email whose ledger row the caller has locked, and moves it from the inbox to the dead letters.
--- Returns false if it was not in the inbox.
-create function move_to_dead_letters(event uuid, cause text, detail text, reopen boolean)
+-- Moves an email whose claim was released from the inbox to the dead letters. Returns false if it was not in the inbox.
+create function move_to_dead_letters(entry processed_event, cause text, detail text, reopen boolean)
+returns boolean language plpgsql as $$
+declare
+    email inbox;
+begin
+    delete from inbox where event_id = entry.event_id returning * into email;
+    if not found then
+        return false;
+    end if;
+    perform open_dead_letter(
+        email.event_id, email.order_id, cause, detail, entry.attempts, entry.first_failed_at, now(), reopen,
+        email.record_key, email.payload, email.headers,
+        email.origin_topic, email.origin_partition, email.origin_offset, email.origin_at);
+    return true;
+end $$;
+
+-- Dead-letters an email that the caller has taken over, without an attempt.
+create function withdraw_email(event uuid, cause text, detail text, reopen boolean)
 returns boolean language plpgsql as $$
 declare
     entry processed_event;
-    email inbox;
 begin
     update processed_event
     set state = 'UNSENT', owner = null, claim_expires_at = null, unsent_claim = null,
         first_failed_at = coalesce(first_failed_at, now()), last_failed_at = now()
     where event_id = event
     returning * into strict entry;
-
-    delete from inbox where event_id = event returning * into email;
-    if not found then
-        return false;
-    end if;
-
-    perform open_dead_letter(
-        event, email.order_id, cause, detail, entry.attempts, entry.first_failed_at, now(), reopen,
-        email.record_key, email.payload, email.headers,
-        email.origin_topic, email.origin_partition, email.origin_offset, email.origin_at);
-    return true;
+    return move_to_dead_letters(entry, cause, detail, reopen);
 end $$;
 
 -- Gives an unknown outcome to an email in the inbox whose ledger record a restore may have lost. Returns whether it did.

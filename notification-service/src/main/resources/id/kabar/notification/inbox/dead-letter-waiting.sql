@@ -19,5 +19,5 @@ with due as materialized (
 select cause
 from inspected
 where case when take_over_email(event_id, cast(:lifetime as interval))
-           then move_to_dead_letters(event_id, cause, :detail, reopen => true)
+           then withdraw_email(event_id, cause, :detail, reopen => true)
       end

@@ -18,7 +18,7 @@ with result as materialized (
     where e.event_id = any(array(select event_id from result))
       and e.event_id = r.event_id
       and e.owner = r.claim
-    returning r.*, e.attempts
+    returning r.*, e.attempts, e as entry
 ), recorded as (
     insert into attempt (event_id, number, at, cause, detail, provider, provider_status, outcome_unknown)
     select event_id, attempts, now(), cause, detail, provider, provider_status, outcome_unknown
@@ -38,4 +38,4 @@ with result as materialized (
 )
 select cause
 from released
-where case when delay is null then move_to_dead_letters(event_id, cause, detail, reopen => true) end
+where case when delay is null then move_to_dead_letters(entry, cause, detail, reopen => true) end

@@ -7,7 +7,7 @@ with waiting as materialized (
     left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
 )
 select case when revocable or take_over_email(event_id, cast(:lifetime as interval))
-            then move_to_dead_letters(event_id, 'WITHDRAWN', 'discarded while it was waiting', reopen => false)
+            then withdraw_email(event_id, 'WITHDRAWN', 'discarded while it was waiting', reopen => false)
             else false
        end
 from inspected
