@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public record AuditEntry(
     String operator,
     String action,
-    @Nullable Long letter,
+    @Nullable Long deadLetter,
     @Nullable String filter,
     int count,
     @Nullable String reason,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param replays requested by operators
  * @param redrives automatic retries that count toward the limit
  * @param quarantined whether only force replays it
- * @param redrivesItself whether it will be retried automatically
+ * @param redrivesAutomatically whether it will be retried automatically
  * @param nextRetryAt the earliest time of that retry, provided that the provider is available
  * @param refusal what a replay would be refused for; null if nothing
  */
@@ -31,7 +32,7 @@ public record DeadLetter(
     Instant firstFailedAt,
     Instant lastFailedAt,
     boolean quarantined,
-    boolean redrivesItself,
+    @JsonProperty("redrivesItself") boolean redrivesAutomatically,
     @Nullable Instant nextRetryAt,
     @JsonIgnore @Nullable String type,
     @JsonIgnore String headers,
@@ -91,6 +92,7 @@ public record DeadLetter(
    *
    * @param job the replay it belongs to
    */
-  record Act(
+  @Schema(name = "DeadLetterAct")
+  record Action(
       Instant at, String operator, String action, @Nullable String reason, @Nullable Long job) {}
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The record that a letter is about, and what operators see of it.
+ * The record that a dead letter is about, and what operators see of it.
  *
  * @param headers the original ones, as {@link StoredHeaders}
  */

@@ -27,24 +27,24 @@ import org.springframework.web.servlet.ModelAndView;
 @RequestMapping("/dead-letters")
 class DeadLetterController {
 
-  private static final int LARGEST_PAGE = 500;
+  private static final int MAX_PAGE_SIZE = 500;
 
-  private final DeadLetterQueries letters;
+  private final DeadLetterQueries queries;
   private final DeadLetterSummaries summaries;
   private final Replays replays;
-  private final DeadLetters store;
+  private final DeadLetters deadLetters;
   private final AuditLog audit;
 
   DeadLetterController(
-      DeadLetterQueries letters,
+      DeadLetterQueries queries,
       DeadLetterSummaries summaries,
       Replays replays,
-      DeadLetters store,
+      DeadLetters deadLetters,
       AuditLog audit) {
-    this.letters = letters;
+    this.queries = queries;
     this.summaries = summaries;
     this.replays = replays;
-    this.store = store;
+    this.deadLetters = deadLetters;
     this.audit = audit;
   }
 
@@ -67,16 +67,16 @@ class DeadLetterController {
       @RequestParam @Nullable Instant until,
       @RequestParam @Nullable Long after,
       @RequestParam(defaultValue = "50") int limit) {
-    Problems.within("limit", limit, LARGEST_PAGE);
+    Problems.within("limit", limit, MAX_PAGE_SIZE);
     var filter = new DeadLetterFilter(cause, state, orderId, since, until, null);
-    List<DeadLetter> found = letters.list(filter, after, limit);
+    List<DeadLetter> found = queries.list(filter, after, limit);
     return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
   }
 
   @Operation(operationId = "countDeadLetters", summary = "Count dead letters by cause and state")
   @GetMapping("/causes")
   Map<Cause, Map<DeadLetter.State, Long>> causes() {
-    return letters.causes();
+    return queries.causes();
   }
 
   /** Why a replay would be refused. */
@@ -95,7 +95,7 @@ class DeadLetterController {
       int payloadBytes,
       @Nullable Map<String, String> headers,
       List<DeadLetter.Attempt> attempts,
-      List<DeadLetter.Act> history,
+      List<DeadLetter.Action> history,
       @Nullable Obstacle obstacle) {}
 
   @Operation(operationId = "getDeadLetter", summary = "Get a dead letter")
@@ -105,20 +105,20 @@ class DeadLetterController {
       @RequestParam(defaultValue = "false") boolean full,
       Principal operator,
       HttpServletRequest request) {
-    DeadLetter letter = existing(id);
+    DeadLetter deadLetter = existing(id);
     if (full) {
       Problems.requireSightOfAddresses(request);
       audit.addressShown(operator.getName(), id, null);
     }
-    DeadLetterContent content = letters.content(id);
-    Refusal refusal = letter.refusal();
+    DeadLetterContent content = queries.content(id);
+    Refusal refusal = deadLetter.refusal();
     return new Whole(
-        summaries.of(letter),
+        summaries.of(deadLetter),
         full ? content.whole() : content.masked(),
         content.payload() == null ? 0 : content.payload().length,
         full ? content.headersAsText() : null,
-        letters.attempts(id),
-        letters.acts(id),
+        queries.attempts(id),
+        queries.actions(id),
         refusal == null
             ? null
             : new Obstacle(refusal, refusal.explanation(), refusal.yieldsToForce()));
@@ -135,12 +135,12 @@ class DeadLetterController {
       @PathVariable long id,
       @RequestBody(required = false) @Nullable ReplayOne request,
       Principal operator) {
-    DeadLetter letter = existing(id);
+    DeadLetter deadLetter = existing(id);
     String reason =
         request != null && Boolean.TRUE.equals(request.force())
             ? Problems.reason(request.reason(), "force")
             : null;
-    Optional<Refusal> refusal = replays.replay(letter, operator.getName(), reason);
+    Optional<Refusal> refusal = replays.replay(deadLetter, operator.getName(), reason);
     if (refusal.isPresent()) {
       throw refused(refusal.get());
     }
@@ -154,7 +154,7 @@ class DeadLetterController {
   DeadLetter discard(@PathVariable long id, @RequestBody Discard request, Principal operator) {
     existing(id);
     String reason = Problems.reason(request.reason(), "discard");
-    if (store.discard(List.of(id), operator.getName(), reason, null) == 0) {
+    if (deadLetters.discard(List.of(id), operator.getName(), reason, null) == 0) {
       throw refused(
           switch (existing(id).state()) {
             case OPEN -> Refusal.BEING_REPLAYED;
@@ -166,7 +166,7 @@ class DeadLetterController {
   }
 
   private DeadLetter existing(long id) {
-    return letters
+    return queries
         .find(id)
         .orElseThrow(
             () ->

@@ -66,12 +66,12 @@ class DeadLetterCopies {
 
   private final JdbcClient jdbc;
   private final CorrectedOrders orders;
-  private final DeadLetters store;
+  private final DeadLetters deadLetters;
   private final KafkaTemplate<byte[], byte[]> kafka;
   private final NotificationSettings settings;
   private final TransactionTemplate transaction;
   private final Counter unpublished;
-  private long restUntil = System.nanoTime();
+  private long pausedUntil = System.nanoTime();
 
   /** The last id of the previous batch, so that rejected copies do not starve later ones. */
   private long after;
@@ -79,14 +79,14 @@ class DeadLetterCopies {
   DeadLetterCopies(
       JdbcClient jdbc,
       CorrectedOrders orders,
-      DeadLetters store,
+      DeadLetters deadLetters,
       KafkaTemplate<byte[], byte[]> kafka,
       NotificationSettings settings,
       TransactionTemplate transaction,
       MeterRegistry meters) {
     this.jdbc = jdbc;
     this.orders = orders;
-    this.store = store;
+    this.deadLetters = deadLetters;
     this.kafka = kafka;
     this.settings = settings;
     this.transaction = transaction;
@@ -114,7 +114,7 @@ class DeadLetterCopies {
   @Scheduled(fixedDelay = 1_000)
   void copy() {
     try {
-      while (restUntil - System.nanoTime() <= 0
+      while (pausedUntil - System.nanoTime() <= 0
           && jdbc.sql(ANY_TO_COPY).query(Boolean.class).single()
           && orders.refreshIfStale() // a copy cannot be erased later
           && Boolean.TRUE.equals(transaction.execute(status -> copyBatch()))) {}
@@ -126,47 +126,48 @@ class DeadLetterCopies {
   /** Returns whether there may be more. */
   private boolean copyBatch() {
     String lease = settings.deadLetters().publishTimeout().multipliedBy(2).toMillis() + "ms";
-    List<Outgoing> letters =
+    List<Outgoing> outgoing =
         jdbc.sql(TO_COPY)
             .param("lease", lease)
             .param("after", after)
-            .query((row, n) -> letter(row))
+            .query((row, n) -> deadLetter(row))
             .list();
-    after = letters.size() == BATCH ? letters.getLast().id() : 0;
-    if (letters.isEmpty()) {
+    after = outgoing.size() == BATCH ? outgoing.getLast().id() : 0;
+    if (outgoing.isEmpty()) {
       return false;
     }
-    List<TopicCopy> copies = publish(letters);
-    store.markCopied(copies);
-    if (copies.size() < letters.size()) {
-      restUntil = System.nanoTime() + settings.deadLetters().publishBackoff().toNanos();
+    List<TopicCopy> copies = publish(outgoing);
+    deadLetters.markCopied(copies);
+    if (copies.size() < outgoing.size()) {
+      pausedUntil = System.nanoTime() + settings.deadLetters().publishBackoff().toNanos();
     }
-    return letters.size() == BATCH;
+    return outgoing.size() == BATCH;
   }
 
-  private List<TopicCopy> publish(List<Outgoing> letters) {
+  private List<TopicCopy> publish(List<Outgoing> outgoing) {
     List<TopicCopy> copies = new ArrayList<>();
     long deadline = System.nanoTime() + settings.deadLetters().publishTimeout().toNanos();
-    Outgoing letter = letters.getFirst();
+    Outgoing deadLetter = outgoing.getFirst();
     try {
       int partitions = kafka.partitionsFor(settings.topics().deadLetters()).size();
       List<CompletableFuture<SendResult<byte[], byte[]>>> sent = new ArrayList<>();
-      while (sent.size() < letters.size() && deadline - System.nanoTime() > 0) {
-        sent.add(send(letters.get(sent.size()).record(partitions)));
+      while (sent.size() < outgoing.size() && deadline - System.nanoTime() > 0) {
+        sent.add(send(outgoing.get(sent.size()).record(partitions)));
       }
       for (int i = 0; i < sent.size(); i++) {
-        letter = letters.get(i);
+        deadLetter = outgoing.get(i);
         try {
           long left = Math.max(0, deadline - System.nanoTime());
-          var place = sent.get(i).get(left, TimeUnit.NANOSECONDS).getRecordMetadata();
+          var position = sent.get(i).get(left, TimeUnit.NANOSECONDS).getRecordMetadata();
           copies.add(
-              new TopicCopy(letter.id(), letter.failedAt(), place.partition(), place.offset()));
+              new TopicCopy(
+                  deadLetter.id(), deadLetter.failedAt(), position.partition(), position.offset()));
         } catch (ExecutionException | TimeoutException e) {
-          notPublished(letter, e);
+          notPublished(deadLetter, e);
         }
       }
     } catch (KafkaException | org.springframework.kafka.KafkaException e) {
-      notPublished(letter, e);
+      notPublished(deadLetter, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -183,16 +184,16 @@ class DeadLetterCopies {
     }
   }
 
-  private void notPublished(Outgoing letter, Exception e) {
+  private void notPublished(Outgoing deadLetter, Exception e) {
     unpublished.increment();
     log.error(
         "Failed to copy dead letter {} to {}; retrying: {}",
-        letter.id(),
+        deadLetter.id(),
         settings.topics().deadLetters(),
         NestedExceptionUtils.getMostSpecificCause(e).toString());
   }
 
-  private Outgoing letter(ResultSet row) throws SQLException {
+  private Outgoing deadLetter(ResultSet row) throws SQLException {
     Headers headers = StoredHeaders.read(row.getString("headers"));
     String topic = row.getString("origin_topic");
     Integer partition = row.getObject("origin_partition", Integer.class);

@@ -25,7 +25,7 @@ record DeadLetterFilter(
     @Nullable Instant until,
     @Nullable List<Long> ids) {
 
-  private static final int IDS_IN_WORDS = 20;
+  private static final int MAX_LISTED_IDS = 20;
 
   /** Restricts the filter to the state OPEN. */
   DeadLetterFilter unresolved() {
@@ -45,16 +45,16 @@ record DeadLetterFilter(
   }
 
   /** Describes the filter for the audit trail. */
-  String inWords() {
+  String describe() {
     var restrictions = new LinkedHashMap<String, @Nullable Object>();
     restrictions.put("state ", state);
     restrictions.put("cause ", cause);
     restrictions.put("order ", orderId);
     restrictions.put("since ", since);
     restrictions.put("until ", until);
-    restrictions.put("ids ", ids == null || ids.size() > IDS_IN_WORDS ? null : ids);
+    restrictions.put("ids ", ids == null || ids.size() > MAX_LISTED_IDS ? null : ids);
     restrictions.put(
-        "number of ids ", ids == null || ids.size() <= IDS_IN_WORDS ? null : ids.size());
+        "number of ids ", ids == null || ids.size() <= MAX_LISTED_IDS ? null : ids.size());
     String words =
         restrictions.entrySet().stream()
             .filter(each -> each.getValue() != null)

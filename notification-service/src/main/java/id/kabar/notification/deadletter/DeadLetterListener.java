@@ -24,10 +24,10 @@ import org.springframework.stereotype.Component;
 @Component
 class DeadLetterListener {
 
-  private final DeadLetters store;
+  private final DeadLetters deadLetters;
 
-  DeadLetterListener(DeadLetters store) {
-    this.store = store;
+  DeadLetterListener(DeadLetters deadLetters) {
+    this.deadLetters = deadLetters;
   }
 
   @KafkaListener(
@@ -38,11 +38,11 @@ class DeadLetterListener {
       concurrency = "1")
   void on(ConsumerRecord<byte[], byte @Nullable []> record) {
     if (record.headers().lastHeader(DeadLetterHeaders.ID) == null) {
-      store.add(letterIn(record));
+      deadLetters.add(deadLetterIn(record));
     }
   }
 
-  static NewDeadLetter letterIn(ConsumerRecord<byte[], byte @Nullable []> record) {
+  static NewDeadLetter deadLetterIn(ConsumerRecord<byte[], byte @Nullable []> record) {
     Headers headers = record.headers();
     Origin own = Origin.of(record);
     Origin origin = DeadLetterHeaders.origin(headers);

@@ -17,23 +17,23 @@ class DeadLetterMetrics {
 
   private static final String UNRESOLVED =
       """
-      select count(*) as letters, coalesce(extract(epoch from now() - min(last_failed_at)), 0)::float8 as seconds
+      select count(*) as count, coalesce(extract(epoch from now() - min(last_failed_at)), 0)::float8 as seconds
       from dead_letter
       where state = 'OPEN'
       """;
 
-  private record Sample(double letters, double seconds) {}
+  private record Sample(double count, double seconds) {}
 
   private static final Sample UNKNOWN = new Sample(Double.NaN, Double.NaN);
 
   private final JdbcClient jdbc;
-  private final DeadLetters store;
+  private final DeadLetters deadLetters;
   private volatile Sample latest = UNKNOWN;
 
-  DeadLetterMetrics(JdbcClient jdbc, DeadLetters store, MeterRegistry meters) {
+  DeadLetterMetrics(JdbcClient jdbc, DeadLetters deadLetters, MeterRegistry meters) {
     this.jdbc = jdbc;
-    this.store = store;
-    Gauge.builder("notification.dead_letters.open", () -> latest.letters())
+    this.deadLetters = deadLetters;
+    Gauge.builder("notification.dead_letters.open", () -> latest.count())
         .description("Dead letters in the state OPEN")
         .register(meters);
     Gauge.builder("notification.dead_letters.oldest", () -> latest.seconds())
@@ -45,7 +45,7 @@ class DeadLetterMetrics {
   @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")
   void sample() {
     try {
-      store.resolveSent();
+      deadLetters.resolveSent();
       latest = jdbc.sql(UNRESOLVED).query(Sample.class).single();
     } catch (DataAccessException e) {
       latest = UNKNOWN;

@@ -93,7 +93,7 @@ public class DeadLetterQueries {
     return jdbc.sql(DeadLetterSql.CONTENT).param("id", id).query(DeadLetterContent.class).single();
   }
 
-  /** Counts letters by cause and state. */
+  /** Counts dead letters by cause and state. */
   Map<Cause, Map<DeadLetter.State, Long>> causes() {
     Map<Cause, Map<DeadLetter.State, Long>> counts = new LinkedHashMap<>();
     jdbc.sql(DeadLetterSql.CAUSES)
@@ -107,13 +107,13 @@ public class DeadLetterQueries {
     return counts;
   }
 
-  /** Returns the failed attempts a letter is about, the oldest first. */
+  /** Returns the failed attempts a dead letter is about, the oldest first. */
   List<DeadLetter.Attempt> attempts(long id) {
     return jdbc.sql(DeadLetterSql.ATTEMPTS).param("id", id).query(DeadLetter.Attempt.class).list();
   }
 
   /** Returns the latest 200 audit entries, the oldest first. */
-  List<DeadLetter.Act> acts(long id) {
-    return jdbc.sql(DeadLetterSql.ACTS).param("id", id).query(DeadLetter.Act.class).list();
+  List<DeadLetter.Action> actions(long id) {
+    return jdbc.sql(DeadLetterSql.ACTIONS).param("id", id).query(DeadLetter.Action.class).list();
   }
 }

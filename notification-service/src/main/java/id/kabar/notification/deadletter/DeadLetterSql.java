@@ -7,7 +7,7 @@ final class DeadLetterSql {
   private static final String LETTERS =
       """
       select *,
-             case when redrives_itself then last_failed_at + least(
+             case when redrives_automatically then last_failed_at + least(
                  cast(:pause as interval) * (power(2, least(redrives, 20)) - 1), cast(:maxPause as interval))
              end as next_retry_at,
              case when quarantined and obstacle is null then 'TOO_MANY_REPLAYS' else obstacle end as refusal
@@ -32,7 +32,7 @@ final class DeadLetterSql {
           left join lateral (select * from processed_event where event_id = d.event_id offset 0) p on true
       ) letter, lateral (
           select state = 'OPEN' and cause = 'PROVIDER_UNAVAILABLE' and obstacle is null
-                 and event_id is not null and redrives < :rounds as redrives_itself
+                 and event_id is not null and redrives < :rounds as redrives_automatically
       ) redrive
       """;
 
@@ -66,7 +66,7 @@ final class DeadLetterSql {
           + LETTERS
           + """
           ) candidate
-          where redrives_itself
+          where redrives_automatically
             and next_retry_at <= now()
             and (not :probe or not exists (select from inbox where due_at <= now()))
           order by :probe and attempts > 0, last_failed_at, id
@@ -89,7 +89,7 @@ final class DeadLetterSql {
       order by at, number
       """;
 
-  static final String ACTS =
+  static final String ACTIONS =
       """
       select * from (
           select at, operator, action, reason, job_id as job

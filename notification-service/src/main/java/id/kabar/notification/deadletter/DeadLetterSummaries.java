@@ -25,39 +25,39 @@ class DeadLetterSummaries {
   /** Requests to order-service per page. */
   private static final int MAX_LOOKUPS = 50;
 
-  private final DeadLetterQueries letters;
+  private final DeadLetterQueries queries;
   private final EmailKinds kinds;
   private final OrderService orders;
 
-  DeadLetterSummaries(DeadLetterQueries letters, EmailKinds kinds, OrderService orders) {
-    this.letters = letters;
+  DeadLetterSummaries(DeadLetterQueries queries, EmailKinds kinds, OrderService orders) {
+    this.queries = queries;
     this.kinds = kinds;
     this.orders = orders;
   }
 
-  DeadLetterSummary of(DeadLetter letter) {
-    return of(List.of(letter)).getFirst();
+  DeadLetterSummary of(DeadLetter deadLetter) {
+    return of(List.of(deadLetter)).getFirst();
   }
 
   List<DeadLetterSummary> of(List<DeadLetter> page) {
     List<DeadLetterSummary> summaries = new ArrayList<>();
     int lookups = 0;
-    for (DeadLetter letter : page) {
-      DeadLetterSummary summary = fromPayload(letter);
+    for (DeadLetter deadLetter : page) {
+      DeadLetterSummary summary = fromPayload(deadLetter);
       if (summary.customer() == null
-          && letter.eventId() != null
-          && letter.orderId() != null
+          && deadLetter.eventId() != null
+          && deadLetter.orderId() != null
           && lookups++ < MAX_LOOKUPS) {
         try {
-          Order order = orders.order(letter.orderId());
+          Order order = orders.order(deadLetter.orderId());
           summary =
               new DeadLetterSummary(
-                  letter,
+                  deadLetter,
                   summary.kind(),
                   order.orderNumber(),
                   MaskedAddress.of(order.customerEmail()));
         } catch (OrderLookupFailed e) {
-          log.debug("Listing dead letter {} without its customer", letter.id(), e);
+          log.debug("Listing dead letter {} without its customer", deadLetter.id(), e);
           lookups = e.isPermanent() ? lookups : MAX_LOOKUPS;
         }
       }
@@ -66,14 +66,14 @@ class DeadLetterSummaries {
     return summaries;
   }
 
-  private DeadLetterSummary fromPayload(DeadLetter letter) {
-    StoredEvent event = StoredEvent.of(letters.content(letter.id()).payload());
+  private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
+    StoredEvent event = StoredEvent.of(queries.content(deadLetter.id()).payload());
     String address = event.text("customerEmail");
     return new DeadLetterSummary(
-        letter,
-        letter.eventId() == null
+        deadLetter,
+        deadLetter.eventId() == null
             ? null
-            : kinds.nameOf(Objects.requireNonNullElse(letter.type(), EmailKinds.RECEIPT_TYPE)),
+            : kinds.nameOf(Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE)),
         event.text("orderNumber"),
         address == null || address.equals(OrderService.WITHHELD)
             ? null

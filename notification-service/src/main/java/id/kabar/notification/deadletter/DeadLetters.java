@@ -36,7 +36,7 @@ public class DeadLetters {
                  cast(origin ->> 'offset' as bigint), cast(origin ->> 'at' as timestamptz),
                  copy_partition, copy_offset, decode(record_key, 'base64'), decode(payload, 'base64'),
                  cast(headers as json)
-          from json_to_record(cast(:letter as json)) as l (
+          from json_to_record(cast(:deadLetter as json)) as l (
               reference text, event_id uuid, order_id uuid, cause text, detail text, attempts integer,
               first_failed_at timestamptz, last_failed_at timestamptz, origin json,
               copy_partition integer, copy_offset bigint, record_key text, payload text, headers text)
@@ -72,7 +72,7 @@ public class DeadLetters {
           from unresolved
           where d.id = unresolved.id
           returning d.id
-      ), acts as (
+      ), audited as (
           insert into dead_letter_audit (operator, action, letter_id, count, reason)
           select :operator, 'DISCARD', id, 1, :reason
           from discarded
@@ -97,9 +97,9 @@ public class DeadLetters {
   private static final String MARK_COPIED =
       """
       update dead_letter d
-      set dead_letter_partition = copy.partition, dead_letter_offset = copy.place
+      set dead_letter_partition = copy.partition, dead_letter_offset = copy."offset"
       from json_to_recordset(cast(:copies as json))
-          as copy (id bigint, failed_at timestamptz, partition integer, place bigint)
+          as copy (id bigint, failed_at timestamptz, partition integer, "offset" bigint)
       where d.id = copy.id
         and d.last_failed_at = copy.failed_at
       """;
@@ -147,7 +147,7 @@ public class DeadLetters {
   }
 
   private void insert(NewDeadLetter deadLetter, boolean reopen) {
-    jdbc.sql(ADD).param("letter", Rows.of(deadLetter)).param("again", reopen).update();
+    jdbc.sql(ADD).param("deadLetter", Rows.of(deadLetter)).param("again", reopen).update();
   }
 
   /**

@@ -2,7 +2,7 @@ package id.kabar.notification.deadletter;
 
 import java.util.Locale;
 
-/** Why a letter is not replayed. */
+/** Why a dead letter is not replayed. */
 enum Refusal {
   NOT_OPEN("The dead letter is already resolved or discarded."),
   ON_ITS_WAY("The dead letter has been replayed, and its email is waiting in the inbox."),

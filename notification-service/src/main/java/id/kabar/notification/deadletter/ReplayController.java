@@ -31,28 +31,28 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/dead-letters")
 class ReplayController {
 
-  private static final int LARGEST_PAGE = 100;
-  private static final int FASTEST = 500;
+  private static final int MAX_PAGE_SIZE = 100;
+  private static final int MAX_PER_SECOND = 500;
 
-  private final DeadLetterQueries letters;
+  private final DeadLetterQueries queries;
   private final Replays replays;
   private final ReplayJobs jobs;
   private final ReplayQueue queue;
-  private final DeadLetters store;
+  private final DeadLetters deadLetters;
   private final NotificationSettings settings;
 
   ReplayController(
-      DeadLetterQueries letters,
+      DeadLetterQueries queries,
       Replays replays,
       ReplayJobs jobs,
       ReplayQueue queue,
-      DeadLetters store,
+      DeadLetters deadLetters,
       NotificationSettings settings) {
-    this.letters = letters;
+    this.queries = queries;
     this.replays = replays;
     this.jobs = jobs;
     this.queue = queue;
-    this.store = store;
+    this.deadLetters = deadLetters;
     this.settings = settings;
   }
 
@@ -99,7 +99,7 @@ class ReplayController {
     if (request.ids() != null) {
       Problems.within("ids", request.ids().size(), largest);
     }
-    return letters.unresolved(request.filter(), most);
+    return queries.unresolved(request.filter(), most);
   }
 
   /**
@@ -110,7 +110,7 @@ class ReplayController {
    * @param refused the first of those that are not
    * @param refusals how many are not, by reason
    * @param forced how many refusals force overrides, by reason
-   * @param notLookedAt letters beyond the limit
+   * @param notLookedAt dead letters beyond the limit
    * @param job that does it; null if there is nothing to do, and in a dry run
    */
   record Report(
@@ -129,18 +129,18 @@ class ReplayController {
   ResponseEntity<Report> replay(@RequestBody Many request, Principal operator) {
     int usual = settings.deadLetters().replaysPerSecond();
     int perSecond = request.perSecond() == null ? usual : request.perSecond();
-    Problems.within("perSecond", perSecond, FASTEST);
+    Problems.within("perSecond", perSecond, MAX_PER_SECOND);
     boolean force = request.isForced();
     String reason =
         request.reason() != null || (force && !request.isDryRun())
             ? Problems.reason(request.reason(), force ? "force" : "replay")
             : null;
     List<DeadLetter> found = matching(request);
-    long matched = letters.countUnresolved(request.filter());
+    long matched = queries.countUnresolved(request.filter());
     List<Refused> refused = new ArrayList<>(Replays.refused(found, force));
     ReplayJob job = null;
     if (!request.isDryRun() && !found.isEmpty()) {
-      String filter = request.filter().inWords() + (force ? ", forced" : "");
+      String filter = request.filter().describe() + (force ? ", forced" : "");
       var replay = new ReplayRequest(operator.getName(), reason, filter, perSecond);
       refused.addAll(replays.replayAsNewEmails(found, replay, force));
       job = existing(replays.replay(found, refused, replay, force));
@@ -180,12 +180,12 @@ class ReplayController {
       throw Problems.badRequest("force: applies only to a replay; omit it");
     }
     String reason = request.isDryRun() ? "" : Problems.reason(request.reason(), "discard");
-    long matched = letters.countUnresolved(request.filter());
+    long matched = queries.countUnresolved(request.filter());
     List<Long> ids = matching(request).stream().map(DeadLetter::id).toList();
     int discarded =
         request.isDryRun()
             ? ids.size()
-            : store.discard(ids, operator.getName(), reason, request.filter().inWords());
+            : deadLetters.discard(ids, operator.getName(), reason, request.filter().describe());
     long notLookedAt = Math.max(0, matched - ids.size());
     return new Discarded(request.isDryRun(), matched, discarded, notLookedAt);
   }
@@ -196,7 +196,7 @@ class ReplayController {
   @Operation(operationId = "listReplayJobs", summary = "List replay jobs")
   @GetMapping("/jobs")
   Page jobs(@RequestParam @Nullable Long after, @RequestParam(defaultValue = "20") int limit) {
-    Problems.within("limit", limit, LARGEST_PAGE);
+    Problems.within("limit", limit, MAX_PAGE_SIZE);
     List<ReplayJob> found = jobs.list(after, limit);
     return new Page(found, found.size() < limit ? null : found.getLast().id());
   }

@@ -27,28 +27,28 @@ class Replays {
   /** Refused dead letters that are listed individually; the rest are only counted. */
   static final int EXAMPLES = 100;
 
-  private final DeadLetterQueries letters;
+  private final DeadLetterQueries queries;
   private final ReplayQueue queue;
   private final Resender resender;
-  private final DeadLetters store;
+  private final DeadLetters deadLetters;
   private final AuditLog audit;
   private final EmailKinds kinds;
   private final NotificationSettings settings;
   private final Routes routes;
 
   Replays(
-      DeadLetterQueries letters,
+      DeadLetterQueries queries,
       ReplayQueue queue,
       Resender resender,
-      DeadLetters store,
+      DeadLetters deadLetters,
       AuditLog audit,
       EmailKinds kinds,
       NotificationSettings settings,
       Routes routes) {
-    this.letters = letters;
+    this.queries = queries;
     this.queue = queue;
     this.resender = resender;
-    this.store = store;
+    this.deadLetters = deadLetters;
     this.audit = audit;
     this.kinds = kinds;
     this.settings = settings;
@@ -63,25 +63,25 @@ class Replays {
    */
   @Transactional
   public Optional<Refusal> replay(
-      DeadLetter letter, String operator, @Nullable String forceReason) {
+      DeadLetter deadLetter, String operator, @Nullable String forceReason) {
     boolean force = forceReason != null;
-    Refusal refusal = letter.refusal(force);
+    Refusal refusal = deadLetter.refusal(force);
     if (refusal != null) {
-      store.resolveSent();
+      deadLetters.resolveSent();
       return Optional.of(refusal);
     }
-    if (letter.cause().isReported()) {
-      return resender.replay(letter, operator, forceReason)
+    if (deadLetter.cause().isReported()) {
+      return resender.replay(deadLetter, operator, forceReason)
           ? Optional.empty()
           : Optional.of(Refusal.RECIPIENT_UNKNOWN);
     }
-    clearUnknownOutcomes(List.of(letter));
-    if (!isReadable(letter)) {
-      audit.record(new AuditEntry(operator, "REPLAY", letter.id(), null, 1, forceReason, null));
+    clearUnknownOutcomes(List.of(deadLetter));
+    if (!isReadable(deadLetter)) {
+      audit.record(new AuditEntry(operator, "REPLAY", deadLetter.id(), null, 1, forceReason, null));
       return Optional.empty();
     }
     var request = new ReplayRequest(operator, forceReason, "", 1);
-    return queue.replay(List.of(letter.id()), request, ReplayKind.REPLAY, null, force) == 1
+    return queue.replay(List.of(deadLetter.id()), request, ReplayKind.REPLAY, null, force) == 1
         ? Optional.empty()
         : Optional.of(Refusal.BEING_REPLAYED);
   }
@@ -90,11 +90,11 @@ class Replays {
   List<ReplayJob.Refused> replayAsNewEmails(
       List<DeadLetter> found, ReplayRequest request, boolean force) {
     List<ReplayJob.Refused> refused = new ArrayList<>();
-    for (DeadLetter letter : found) {
-      if (letter.cause().isReported()
-          && letter.refusal(force) == null
-          && !resender.replay(letter, request.by(), request.reason())) {
-        refused.add(new ReplayJob.Refused(letter.id(), Refusal.RECIPIENT_UNKNOWN));
+    for (DeadLetter deadLetter : found) {
+      if (deadLetter.cause().isReported()
+          && deadLetter.refusal(force) == null
+          && !resender.replay(deadLetter, request.by(), request.reason())) {
+        refused.add(new ReplayJob.Refused(deadLetter.id(), Refusal.RECIPIENT_UNKNOWN));
       }
     }
     return refused;
@@ -115,8 +115,8 @@ class Replays {
     long job = queue.createJob(ReplayKind.REPLAY, request, found.size(), refused.size(), examples);
     List<DeadLetter> replayed =
         found.stream()
-            .filter(letter -> !letter.cause().isReported())
-            .filter(letter -> letter.refusal(force) == null && isReadable(letter))
+            .filter(deadLetter -> !deadLetter.cause().isReported())
+            .filter(deadLetter -> deadLetter.refusal(force) == null && isReadable(deadLetter))
             .toList();
     clearUnknownOutcomes(replayed);
     List<Long> ids = replayed.stream().map(DeadLetter::id).toList();
@@ -139,29 +139,31 @@ class Replays {
   private void clearUnknownOutcomes(List<DeadLetter> replayed) {
     queue.clearUnknownOutcome(
         replayed.stream()
-            .filter(letter -> letter.refusal() == Refusal.OUTCOME_UNKNOWN)
+            .filter(deadLetter -> deadLetter.refusal() == Refusal.OUTCOME_UNKNOWN)
             .map(DeadLetter::eventId)
             .toArray(UUID[]::new));
   }
 
   /** A record may have become readable, for example through a new kind of email. */
-  private boolean isReadable(DeadLetter letter) {
-    if (letter.eventId() != null) {
+  private boolean isReadable(DeadLetter deadLetter) {
+    if (deadLetter.eventId() != null) {
       return true;
     }
-    DeadLetterContent content = letters.content(letter.id());
+    DeadLetterContent content = queries.content(deadLetter.id());
     try {
-      return queue.identify(letter.id(), kinds.read(content.type(), content.payload()));
+      return queue.identify(deadLetter.id(), kinds.read(content.type(), content.payload()));
     } catch (UnreadableRecord e) {
-      queue.markStillUnreadable(letter.id(), e.reason());
+      queue.markStillUnreadable(deadLetter.id(), e.reason());
       return false;
     }
   }
 
   static List<ReplayJob.Refused> refused(List<DeadLetter> found, boolean force) {
     return found.stream()
-        .filter(letter -> letter.refusal(force) != null)
-        .map(letter -> new ReplayJob.Refused(letter.id(), requireNonNull(letter.refusal())))
+        .filter(deadLetter -> deadLetter.refusal(force) != null)
+        .map(
+            deadLetter ->
+                new ReplayJob.Refused(deadLetter.id(), requireNonNull(deadLetter.refusal())))
         .toList();
   }
 
@@ -174,7 +176,7 @@ class Replays {
     List<Long> due =
         now == SendingMode.SUSPENDED
             ? List.of()
-            : letters.dueForRedrive(probe ? 1 : settings.redrive().batch(), probe);
+            : queries.dueForRedrive(probe ? 1 : settings.redrive().batch(), probe);
     if (!due.isEmpty()) {
       var request =
           new ReplayRequest(

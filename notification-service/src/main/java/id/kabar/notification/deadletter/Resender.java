@@ -13,5 +13,5 @@ public interface Resender {
    *
    * @return false if the original recipient is no longer known
    */
-  boolean replay(DeadLetter letter, String operator, @Nullable String reason);
+  boolean replay(DeadLetter deadLetter, String operator, @Nullable String reason);
 }

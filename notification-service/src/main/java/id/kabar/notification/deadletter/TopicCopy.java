@@ -6,6 +6,5 @@ import java.time.OffsetDateTime;
  * The position of a dead letter's copy in the dead-letter topic.
  *
  * @param failedAt the failure that the copy describes
- * @param place the offset
  */
-public record TopicCopy(long id, OffsetDateTime failedAt, int partition, long place) {}
+public record TopicCopy(long id, OffsetDateTime failedAt, int partition, long offset) {}

@@ -96,12 +96,12 @@ class Erasures {
     orders.refresh();
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
     int waiting = scan(WAITING, UUID.class, LOWEST_ID, theirs, this::eraseWaiting);
-    int letters = scan(DEAD_LETTERS, Long.class, 0L, theirs, this::eraseDeadLetter);
-    if (letters > 0) { // one of them may have been replayed in between
+    int deadLetters = scan(DEAD_LETTERS, Long.class, 0L, theirs, this::eraseDeadLetter);
+    if (deadLetters > 0) { // one of them may have been replayed in between
       waiting = Math.max(waiting, scan(WAITING, UUID.class, LOWEST_ID, theirs, this::eraseWaiting));
     }
     data.eraseFromReasons(customer.address());
-    return new Counts(waiting, letters);
+    return new Counts(waiting, deadLetters);
   }
 
   /**
@@ -123,10 +123,10 @@ class Erasures {
     erasePayload(email, erased -> data.eraseWaiting(email.id(), erased));
   }
 
-  private void eraseDeadLetter(Stored<Long> letter) {
-    erasePayload(letter, erased -> data.eraseDeadLetter(letter.id(), erased));
-    if (letter.open()) {
-      data.closeDeadLetter(letter.id());
+  private void eraseDeadLetter(Stored<Long> deadLetter) {
+    erasePayload(deadLetter, erased -> data.eraseDeadLetter(deadLetter.id(), erased));
+    if (deadLetter.open()) {
+      data.closeDeadLetter(deadLetter.id());
     }
   }
 

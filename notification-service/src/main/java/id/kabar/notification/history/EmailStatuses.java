@@ -52,11 +52,11 @@ class EmailStatuses {
     SendingStatus status = sending.refresh();
     List<EmailStatus> statuses = new ArrayList<>();
     for (StoredEmail email : records.emails()) {
-      DeadLetter letter = records.deadLetterOf(email.eventId()).orElse(null);
+      DeadLetter deadLetter = records.deadLetterOf(email.eventId()).orElse(null);
       Progress now =
           email.dueAt() != null
               ? inInbox(email, email.dueAt(), status)
-              : finished(email, letter, records);
+              : finished(email, deadLetter, records);
       statuses.add(
           new EmailStatus(
               email.eventId(),
@@ -64,7 +64,7 @@ class EmailStatuses {
               now.state(),
               now.at(),
               now.until(),
-              letter == null ? null : letter.id(),
+              deadLetter == null ? null : deadLetter.id(),
               email.originalId(),
               email.copyOf(),
               now.waitsFor()));
@@ -145,11 +145,12 @@ class EmailStatuses {
   }
 
   private static Progress finished(
-      StoredEmail email, @Nullable DeadLetter letter, OrderRecords records) {
-    if (letter != null && letter.isUnresolved()) {
+      StoredEmail email, @Nullable DeadLetter deadLetter, OrderRecords records) {
+    if (deadLetter != null && deadLetter.isUnresolved()) {
       EmailState state =
-          letter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER;
-      return new Progress(state, letter.lastFailedAt(), waitOf(letter), letter.nextRetryAt());
+          deadLetter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER;
+      return new Progress(
+          state, deadLetter.lastFailedAt(), waitOf(deadLetter), deadLetter.nextRetryAt());
     }
     if (email.erasedAt() != null) {
       return new Progress(EmailState.ERASED, email.erasedAt());
@@ -160,7 +161,7 @@ class EmailStatuses {
           .map(report -> new Progress(stateAfter(report), report.at()))
           .orElse(new Progress(EmailState.SENT, email.sentAt()));
     }
-    return switch (letter == null ? null : letter.state()) {
+    return switch (deadLetter == null ? null : deadLetter.state()) {
       case DISCARDED -> new Progress(EmailState.DISCARDED, email.receivedAt());
       case REPLAYED -> new Progress(EmailState.WAITING, email.receivedAt(), "its replay", null);
       case null, default -> new Progress(EmailState.PRUNED, email.receivedAt());
@@ -176,12 +177,12 @@ class EmailStatuses {
     };
   }
 
-  static String waitOf(DeadLetter letter) {
-    return (letter.redrivesItself() ? "an automatic retry of" : "an operator to resolve")
+  static String waitOf(DeadLetter deadLetter) {
+    return (deadLetter.redrivesAutomatically() ? "an automatic retry of" : "an operator to resolve")
         + " dead letter "
-        + letter.id()
+        + deadLetter.id()
         + " ("
-        + letter.cause()
+        + deadLetter.cause()
         + ")";
   }
 }

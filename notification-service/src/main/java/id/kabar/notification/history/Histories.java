@@ -105,9 +105,9 @@ class Histories {
     if (order != null && order.status().equals("PENDING") && emails.isEmpty()) {
       waits.add(new Wait("its payment", null, null));
     }
-    for (DeadLetter letter : records.deadLetters()) {
-      if (letter.eventId() == null && letter.isUnresolved()) {
-        waits.add(new Wait(EmailStatuses.waitOf(letter), null, null));
+    for (DeadLetter deadLetter : records.deadLetters()) {
+      if (deadLetter.eventId() == null && deadLetter.isUnresolved()) {
+        waits.add(new Wait(EmailStatuses.waitOf(deadLetter), null, null));
       }
     }
     for (EmailStatus email : emails) {

@@ -56,7 +56,7 @@ class HistoryQueries {
   /** A bounce is audited as replayed when a resend closes it; the resend has a step of its own. */
   private static final String ACTIONS =
       """
-      select d.event_id, a.letter_id, a.at, a.operator, a.action = 'DISCARD' as discard, a.reason
+      select d.event_id, a.letter_id as dead_letter_id, a.at, a.operator, a.action = 'DISCARD' as discard, a.reason
       from dead_letter d
       join dead_letter_audit a on a.letter_id = d.id
       where d.order_id = :order

@@ -30,7 +30,7 @@ record OrderRecords(
   /** A replay or discard of a dead letter. */
   record Action(
       @Nullable UUID eventId,
-      long letterId,
+      long deadLetterId,
       Instant at,
       String operator,
       boolean discard,

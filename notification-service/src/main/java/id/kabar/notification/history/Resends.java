@@ -113,9 +113,9 @@ class Resends implements Resender {
 
   /** The resend limits do not apply: each dead letter allows one replay. */
   @Override
-  public boolean replay(DeadLetter letter, String operator, @Nullable String reason) {
-    UUID order = Objects.requireNonNull(letter.orderId());
-    UUID failed = Objects.requireNonNull(letter.eventId());
+  public boolean replay(DeadLetter deadLetter, String operator, @Nullable String reason) {
+    UUID order = Objects.requireNonNull(deadLetter.orderId());
+    UUID failed = Objects.requireNonNull(deadLetter.eventId());
     List<OrderEvent> events = eventsOrNone(order);
     return transaction.execute(
         _ -> {
@@ -135,8 +135,8 @@ class Resends implements Resender {
               .filter(now -> now.isUnresolved() && !now.wasResent())
               .isPresent()) {
             // A restore may have undone an earlier replay, which had the same id.
-            possiblySent.remember(replayKey(failed), letter.firstFailedAt());
-            String why = reason == null ? "replay of dead letter " + letter.id() : reason;
+            possiblySent.remember(replayKey(failed), deadLetter.firstFailedAt());
+            String why = reason == null ? "replay of dead letter " + deadLetter.id() : reason;
             enqueue(
                 order, event, records, replayKey(failed), customerOf(event), operator, why, true);
           }
@@ -283,7 +283,7 @@ class Resends implements Resender {
     return Stream.concat(
             earlier.stream().flatMap(each -> records.deadLetterOf(each.eventId()).stream()),
             unreadable(event, records))
-        .filter(letter -> closesBounces || letter.cause() != Cause.BOUNCED)
+        .filter(deadLetter -> closesBounces || deadLetter.cause() != Cause.BOUNCED)
         .map(DeadLetter::id)
         .toList();
   }
@@ -291,10 +291,10 @@ class Resends implements Resender {
   /** An unreadable record is attributed to an event by its headers. */
   private static Stream<DeadLetter> unreadable(OrderEvent event, OrderRecords records) {
     return records.deadLetters().stream()
-        .filter(letter -> letter.eventId() == null)
+        .filter(deadLetter -> deadLetter.eventId() == null)
         .filter(
-            letter -> {
-              Headers headers = StoredHeaders.read(letter.headers());
+            deadLetter -> {
+              Headers headers = StoredHeaders.read(deadLetter.headers());
               return event.type().equals(EmailKinds.RECEIPT_TYPE)
                   ? StoredHeaders.type(headers).equals(event.type())
                   : String.valueOf(event.eventId()).equals(StoredHeaders.text(headers, "ce_id"));

@@ -44,7 +44,7 @@ final class Timeline {
     records.emails().forEach(timeline::email);
     records.attempts().forEach(timeline::attempt);
     records.reports().forEach(report -> timeline.report(report, records));
-    records.deadLetters().forEach(letter -> timeline.deadLetter(letter, records));
+    records.deadLetters().forEach(deadLetter -> timeline.deadLetter(deadLetter, records));
     records.actions().forEach(timeline::action);
     return timeline.steps.stream().sorted(Comparator.comparing(Step::at)).toList();
   }
@@ -198,19 +198,19 @@ final class Timeline {
     }
   }
 
-  private void deadLetter(DeadLetter letter, OrderRecords records) {
-    if (letter.cause() == Cause.WITHDRAWN) {
+  private void deadLetter(DeadLetter deadLetter, OrderRecords records) {
+    if (deadLetter.cause() == Cause.WITHDRAWN) {
       return; // the operator's discard is its only step
     }
     Instant at =
-        letter.cause().isReported() && letter.eventId() != null
-            ? notBeforeAcceptance(letter.lastFailedAt(), letter.eventId(), records)
-            : letter.lastFailedAt();
+        deadLetter.cause().isReported() && deadLetter.eventId() != null
+            ? notBeforeAcceptance(deadLetter.lastFailedAt(), deadLetter.eventId(), records)
+            : deadLetter.lastFailedAt();
     add(
         at,
         "GIVEN_UP",
-        "dead letter " + letter.id() + ", " + letter.cause() + ": " + letter.detail(),
-        letter.eventId(),
+        "dead letter " + deadLetter.id() + ", " + deadLetter.cause() + ": " + deadLetter.detail(),
+        deadLetter.eventId(),
         null);
   }
 
@@ -224,7 +224,7 @@ final class Timeline {
         action.operator()
             + (action.discard() ? " discarded" : " replayed")
             + " dead letter "
-            + action.letterId();
+            + action.deadLetterId();
     add(action.at(), "OPERATED", text + suffix(": ", action.reason()), action.eventId(), null);
   }
 

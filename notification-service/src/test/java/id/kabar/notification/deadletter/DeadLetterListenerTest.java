@@ -16,7 +16,7 @@ import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
 import org.springframework.kafka.support.KafkaHeaders;
 
-/** Whatever lies in the dead-letter topic becomes a letter the database can hold. */
+/** Whatever lies in the dead-letter topic becomes a dead letter the database can hold. */
 class DeadLetterListenerTest {
 
   private static final Instant WRITTEN = Instant.parse("2026-11-30T10:00:00Z");
@@ -40,9 +40,9 @@ class DeadLetterListenerTest {
     put("ce_source", "/order-service");
     DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
 
-    NewDeadLetter letter = letter("key", "{}");
+    NewDeadLetter deadLetter = deadLetter("key", "{}");
 
-    assertThat(letter)
+    assertThat(deadLetter)
         .usingRecursiveComparison()
         .isEqualTo(
             new NewDeadLetter(
@@ -65,21 +65,23 @@ class DeadLetterListenerTest {
   @Test
   void whatCouldNotBeReadIsKnownByItsRecordAndFoundAgainWhenItIsReplayed() {
     DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
-    NewDeadLetter letter = letter(ORDER.toString(), "poison");
-    assertThat(letter.reference()).isEqualTo("record:order.paid-2@17/" + WRITTEN.toEpochMilli());
-    assertThat(letter.orderId()).isEqualTo(ORDER);
+    NewDeadLetter deadLetter = deadLetter(ORDER.toString(), "poison");
+    assertThat(deadLetter.reference())
+        .isEqualTo("record:order.paid-2@17/" + WRITTEN.toEpochMilli());
+    assertThat(deadLetter.orderId()).isEqualTo(ORDER);
 
     put("dead-letter-reference", "record:order.paid-2@1/1");
-    assertThat(letter("key", "poison").reference()).isEqualTo("record:order.paid-2@1/1");
+    assertThat(deadLetter("key", "poison").reference()).isEqualTo("record:order.paid-2@1/1");
   }
 
   @Test
   void aRecordNobodyOfUsWroteIsALetterToo() {
-    NewDeadLetter letter = letter(null, null);
-    assertThat(letter.cause()).isEqualTo(Cause.UNEXPECTED);
-    assertThat(letter.origin()).isNull();
-    assertThat(letter.reference()).isEqualTo("record:order.paid.DLT-1@5/" + WRITTEN.toEpochMilli());
-    assertThat(letter.lastFailedAt()).isEqualTo(WRITTEN);
+    NewDeadLetter deadLetter = deadLetter(null, null);
+    assertThat(deadLetter.cause()).isEqualTo(Cause.UNEXPECTED);
+    assertThat(deadLetter.origin()).isNull();
+    assertThat(deadLetter.reference())
+        .isEqualTo("record:order.paid.DLT-1@5/" + WRITTEN.toEpochMilli());
+    assertThat(deadLetter.lastFailedAt()).isEqualTo(WRITTEN);
   }
 
   @Test
@@ -95,23 +97,23 @@ class DeadLetterListenerTest {
     headers.add("nothing", null);
     headers.add("strange\u0000name", new byte[] {0});
 
-    NewDeadLetter letter = letter("key", "{}");
+    NewDeadLetter deadLetter = deadLetter("key", "{}");
 
-    assertThat(letter.cause()).isEqualTo(Cause.UNEXPECTED);
-    assertThat(letter.detail()).hasSize(500).startsWith("a b x");
-    assertThat(letter.eventId()).isNull();
-    assertThat(letter.attempts()).isEqualTo(1);
-    assertThat(letter.firstFailedAt()).isEqualTo(WRITTEN);
-    assertThat(letter.lastFailedAt()).isEqualTo(WRITTEN);
-    assertThat(letter.origin()).isNull();
+    assertThat(deadLetter.cause()).isEqualTo(Cause.UNEXPECTED);
+    assertThat(deadLetter.detail()).hasSize(500).startsWith("a b x");
+    assertThat(deadLetter.eventId()).isNull();
+    assertThat(deadLetter.attempts()).isEqualTo(1);
+    assertThat(deadLetter.firstFailedAt()).isEqualTo(WRITTEN);
+    assertThat(deadLetter.lastFailedAt()).isEqualTo(WRITTEN);
+    assertThat(deadLetter.origin()).isNull();
   }
 
   private void put(String name, String value) {
     headers.add(name, value.getBytes(UTF_8));
   }
 
-  private NewDeadLetter letter(String key, String value) {
-    return DeadLetterListener.letterIn(
+  private NewDeadLetter deadLetter(String key, String value) {
+    return DeadLetterListener.deadLetterIn(
         new ConsumerRecord<>(
             "order.paid.DLT",
             1,
