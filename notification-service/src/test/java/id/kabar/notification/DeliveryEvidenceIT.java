@@ -2,14 +2,15 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.webhooks.DeliveryReports;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.notification.webhooks.GivenReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
@@ -24,7 +25,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
   private final UUID event = UUID.randomUUID();
 
-  @Autowired DeliveryReports reports;
+  @Autowired BeanFactory beans;
 
   @Test
   void reportWithTheEventIdResolvesAnUnknownOutcome() {
@@ -48,8 +49,8 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
             "update processed_event set unknown_since = now() - interval '1 hour' where event_id = ?")
         .param(event)
         .update();
-    assertThat(reports.claimSearches(1_000)).contains(event);
-    assertThat(reports.claimSearches(1_000))
+    assertThat(GivenReports.claimSearches(beans)).contains(event);
+    assertThat(GivenReports.claimSearches(beans))
         .as("before the next search is due")
         .doesNotContain(event);
 

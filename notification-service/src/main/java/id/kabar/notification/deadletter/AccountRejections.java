@@ -3,6 +3,7 @@ package id.kabar.notification.deadletter;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.database.SqlFile;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,28 +20,26 @@ class AccountRejections {
 
   private static final Logger log = LoggerFactory.getLogger(AccountRejections.class);
 
-  /** A dead letter is returned only once: the rejection may be its own after all. */
   private static final String RECENT_REJECTIONS =
-      """
-      select id, detail
-      from dead_letter
-      where state = 'OPEN' and cause = 'REJECTED' and redrives = 0 and event_id is not null
-        and last_failed_at > now() - interval '1 day'
-      order by last_failed_at desc
-      limit 100
-      """;
+      SqlFile.read(AccountRejections.class, "recent-rejections.sql");
 
   record Rejection(long id, String detail) {}
 
   private final JdbcClient jdbc;
   private final ReplayQueue queue;
+  private final ReplayJobs jobs;
   private final SendingState sending;
   private final NotificationSettings.Redrive settings;
 
   AccountRejections(
-      JdbcClient jdbc, ReplayQueue queue, SendingState sending, NotificationSettings settings) {
+      JdbcClient jdbc,
+      ReplayQueue queue,
+      ReplayJobs jobs,
+      SendingState sending,
+      NotificationSettings settings) {
     this.jdbc = jdbc;
     this.queue = queue;
+    this.jobs = jobs;
     this.sending = sending;
     this.settings = settings.redrive();
   }
@@ -63,7 +62,7 @@ class AccountRejections {
               null,
               "rejected because of the provider account",
               settings.rate());
-      long job = queue.createJob(ReplayKind.REDRIVE, request, ids.size(), 0, List.of());
+      long job = jobs.create(ReplayKind.REDRIVE, request, ids.size(), 0, List.of());
       int requeued = queue.replay(ids, request, ReplayKind.REDRIVE, job, false);
       log.info("Requeued {} dead letters whose rejection concerns the account", requeued);
     }

@@ -1,5 +1,6 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.support.database.SqlFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -8,11 +9,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class AuditLog {
 
-  private static final String INSERT =
-      """
-      insert into dead_letter_audit (operator, action, letter_id, filter, count, reason, job_id)
-      values (:operator, :action, cast(:deadLetter as bigint), cast(:filter as text), :count, cast(:reason as text), cast(:job as bigint))
-      """;
+  private static final String INSERT = SqlFile.read(AuditLog.class, "audit.sql");
 
   private final JdbcClient jdbc;
 
@@ -20,7 +17,7 @@ public class AuditLog {
     this.jdbc = jdbc;
   }
 
-  public void record(AuditEntry entry) {
+  void record(AuditEntry entry) {
     jdbc.sql(INSERT).paramSource(entry).update();
   }
 

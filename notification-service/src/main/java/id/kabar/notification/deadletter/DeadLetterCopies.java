@@ -2,10 +2,12 @@ package id.kabar.notification.deadletter;
 
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -46,27 +48,15 @@ class DeadLetterCopies {
 
   private static final int BATCH = 100;
 
-  /** One instance copies at a time; should it be frozen, the database ends its transaction. */
-  private static final String TO_COPY =
-      """
-      with turn as materialized (
-          select pg_try_advisory_xact_lock(hashtext('copies of dead letters')) as mine,
-                 set_config('idle_in_transaction_session_timeout', :lease, true)
-          where exists (select from dead_letter where dead_letter_offset is null)
-      )
-      select d.*
-      from dead_letter d, turn
-      where turn.mine and d.dead_letter_offset is null and d.id > :after
-      order by d.id
-      limit 100
-      """;
+  private static final String TO_COPY = SqlFile.read(DeadLetterCopies.class, "next-to-copy.sql");
+
+  private static final String MARK_COPIED = SqlFile.read(DeadLetterCopies.class, "mark-copied.sql");
 
   private static final String ANY_TO_COPY =
       "select exists (select from dead_letter where dead_letter_offset is null)";
 
   private final JdbcClient jdbc;
   private final CorrectedOrders orders;
-  private final DeadLetters deadLetters;
   private final KafkaTemplate<byte[], byte[]> kafka;
   private final NotificationSettings settings;
   private final TransactionTemplate transaction;
@@ -79,14 +69,12 @@ class DeadLetterCopies {
   DeadLetterCopies(
       JdbcClient jdbc,
       CorrectedOrders orders,
-      DeadLetters deadLetters,
       KafkaTemplate<byte[], byte[]> kafka,
       NotificationSettings settings,
       TransactionTemplate transaction,
       MeterRegistry meters) {
     this.jdbc = jdbc;
     this.orders = orders;
-    this.deadLetters = deadLetters;
     this.kafka = kafka;
     this.settings = settings;
     this.transaction = transaction;
@@ -130,14 +118,14 @@ class DeadLetterCopies {
         jdbc.sql(TO_COPY)
             .param("lease", lease)
             .param("after", after)
-            .query((row, n) -> deadLetter(row))
+            .query((row, n) -> toOutgoing(row))
             .list();
     after = outgoing.size() == BATCH ? outgoing.getLast().id() : 0;
     if (outgoing.isEmpty()) {
       return false;
     }
     List<TopicCopy> copies = publish(outgoing);
-    deadLetters.markCopied(copies);
+    jdbc.sql(MARK_COPIED).param("copies", Rows.of(copies)).update();
     if (copies.size() < outgoing.size()) {
       pausedUntil = System.nanoTime() + settings.deadLetters().publishBackoff().toNanos();
     }
@@ -193,7 +181,7 @@ class DeadLetterCopies {
         NestedExceptionUtils.getMostSpecificCause(e).toString());
   }
 
-  private Outgoing deadLetter(ResultSet row) throws SQLException {
+  private Outgoing toOutgoing(ResultSet row) throws SQLException {
     Headers headers = StoredHeaders.read(row.getString("headers"));
     String topic = row.getString("origin_topic");
     Integer partition = row.getObject("origin_partition", Integer.class);

@@ -1,5 +1,6 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
@@ -16,23 +17,17 @@ class DeadLetterMetrics {
   private static final Logger log = LoggerFactory.getLogger(DeadLetterMetrics.class);
 
   private static final String UNRESOLVED =
-      """
-      select count(*) as count, coalesce(extract(epoch from now() - min(last_failed_at)), 0)::float8 as seconds
-      from dead_letter
-      where state = 'OPEN'
-      """;
+      SqlFile.read(DeadLetterMetrics.class, "count-unresolved.sql");
 
   private record Sample(double count, double seconds) {}
 
   private static final Sample UNKNOWN = new Sample(Double.NaN, Double.NaN);
 
   private final JdbcClient jdbc;
-  private final DeadLetters deadLetters;
   private volatile Sample latest = UNKNOWN;
 
-  DeadLetterMetrics(JdbcClient jdbc, DeadLetters deadLetters, MeterRegistry meters) {
+  DeadLetterMetrics(JdbcClient jdbc, MeterRegistry meters) {
     this.jdbc = jdbc;
-    this.deadLetters = deadLetters;
     Gauge.builder("notification.dead_letters.open", () -> latest.count())
         .description("Dead letters in the state OPEN")
         .register(meters);
@@ -45,7 +40,6 @@ class DeadLetterMetrics {
   @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")
   void sample() {
     try {
-      deadLetters.resolveSent();
       latest = jdbc.sql(UNRESOLVED).query(Sample.class).single();
     } catch (DataAccessException e) {
       latest = UNKNOWN;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param copyPartition its place in the dead-letter topic; null if it has yet to be copied there
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record NewDeadLetter(
+record NewDeadLetter(
     String reference,
     @Nullable UUID eventId,
     @Nullable UUID orderId,
@@ -30,7 +30,7 @@ public record NewDeadLetter(
     String headers) {
 
   /** Identifies a record. The time is included because a recreated topic reuses offsets. */
-  public static String referenceOf(Origin origin) {
+  static String referenceOf(Origin origin) {
     return "record:"
         + (origin.topic() + "-" + origin.partition() + "@" + origin.offset())
         + ("/" + origin.at().toEpochMilli());

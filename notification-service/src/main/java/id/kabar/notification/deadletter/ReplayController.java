@@ -37,7 +37,6 @@ class ReplayController {
   private final DeadLetterQueries queries;
   private final Replays replays;
   private final ReplayJobs jobs;
-  private final ReplayQueue queue;
   private final DeadLetters deadLetters;
   private final NotificationSettings settings;
 
@@ -45,13 +44,11 @@ class ReplayController {
       DeadLetterQueries queries,
       Replays replays,
       ReplayJobs jobs,
-      ReplayQueue queue,
       DeadLetters deadLetters,
       NotificationSettings settings) {
     this.queries = queries;
     this.replays = replays;
     this.jobs = jobs;
-    this.queue = queue;
     this.deadLetters = deadLetters;
     this.settings = settings;
   }
@@ -219,7 +216,7 @@ class ReplayController {
         request == null || request.reason() == null
             ? null
             : Problems.reason(request.reason(), "cancel the replay of");
-    if (!queue.cancelJob(existing(id).id(), operator.getName(), reason)) {
+    if (!jobs.cancel(existing(id).id(), operator.getName(), reason)) {
       throw Problems.of(
           HttpStatus.CONFLICT, "replay-ended", "Replay job " + id + " has already ended.");
     }

@@ -1,6 +1,8 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.event.Rows;
 import id.kabar.notification.sending.state.SendingState;
+import id.kabar.support.database.SqlFile;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -9,9 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads the progress of replay jobs. */
+/** Creates and cancels replay jobs, and reads their progress. */
 @Component
 class ReplayJobs {
+
+  private static final String CREATE = SqlFile.read(ReplayJobs.class, "create-replay-job.sql");
+  private static final String CANCEL = SqlFile.read(ReplayJobs.class, "cancel-replay-job.sql");
 
   private static final String JOBS =
       """
@@ -35,6 +40,44 @@ class ReplayJobs {
   ReplayJobs(JdbcClient jdbc, SendingState sending) {
     this.jdbc = jdbc;
     this.sending = sending;
+  }
+
+  /**
+   * Creates a replay job and returns its id.
+   *
+   * @param examples pairs of id and reason for the first of the refused dead letters
+   */
+  long create(
+      ReplayKind kind,
+      ReplayRequest request,
+      int matched,
+      int refused,
+      List<List<Object>> examples) {
+    return jdbc.sql(CREATE)
+        .param("kind", kind == ReplayKind.REPLAY ? "OPERATOR" : "REDRIVE")
+        .param("operator", request.by())
+        .param("reason", request.reason())
+        .param("filter", request.filter())
+        .param("perSecond", request.perSecond())
+        .param("letters", matched)
+        .param("refused", refused)
+        .param("refusals", Rows.of(examples))
+        .param("length", request.interval().multipliedBy(matched).toString())
+        .query(Long.class)
+        .single();
+  }
+
+  /**
+   * Reopens the job's dead letters that were not claimed yet, with the unknown outcomes that it
+   * overrode. Returns false if there was none.
+   */
+  boolean cancel(long job, String operator, @Nullable String reason) {
+    return jdbc.sql(CANCEL)
+            .param("job", job)
+            .param("operator", operator)
+            .param("reason", reason)
+            .update()
+        == 1;
   }
 
   Optional<ReplayJob> find(long job) {

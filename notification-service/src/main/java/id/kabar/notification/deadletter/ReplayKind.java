@@ -1,7 +1,7 @@
 package id.kabar.notification.deadletter;
 
 /** Why dead letters return to the inbox, which decides the limit that it counts toward. */
-public enum ReplayKind {
+enum ReplayKind {
   /** An operator requested it. */
   REPLAY,
   /** An automatic retry after an outage. */

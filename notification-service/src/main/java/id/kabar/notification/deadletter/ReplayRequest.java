@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param filter describes the selection; empty for a single dead letter
  * @param perSecond the maximum rate across all instances
  */
-public record ReplayRequest(String by, @Nullable String reason, String filter, int perSecond) {
+record ReplayRequest(String by, @Nullable String reason, String filter, int perSecond) {
 
   Duration interval() {
     return Duration.ofSeconds(1).dividedBy(perSecond);

@@ -2,11 +2,6 @@ package id.kabar.notification.deadletter;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.sending.state.Routes;
-import id.kabar.notification.sending.state.SendingMode;
-import id.kabar.notification.settings.NotificationSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +9,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Decides which dead letters are replayed: at an operator's request, or after an outage. */
+/** Replays dead letters at an operator's request, unless there is a reason not to. */
 @Component
 class Replays {
 
@@ -27,32 +21,26 @@ class Replays {
   /** Refused dead letters that are listed individually; the rest are only counted. */
   static final int EXAMPLES = 100;
 
-  private final DeadLetterQueries queries;
   private final ReplayQueue queue;
+  private final ReplayJobs jobs;
   private final Resender resender;
-  private final DeadLetters deadLetters;
+  private final UnreadableDeadLetters unreadable;
+  private final SentDeadLetters sent;
   private final AuditLog audit;
-  private final EmailKinds kinds;
-  private final NotificationSettings settings;
-  private final Routes routes;
 
   Replays(
-      DeadLetterQueries queries,
       ReplayQueue queue,
+      ReplayJobs jobs,
       Resender resender,
-      DeadLetters deadLetters,
-      AuditLog audit,
-      EmailKinds kinds,
-      NotificationSettings settings,
-      Routes routes) {
-    this.queries = queries;
+      UnreadableDeadLetters unreadable,
+      SentDeadLetters sent,
+      AuditLog audit) {
     this.queue = queue;
+    this.jobs = jobs;
     this.resender = resender;
-    this.deadLetters = deadLetters;
+    this.unreadable = unreadable;
+    this.sent = sent;
     this.audit = audit;
-    this.kinds = kinds;
-    this.settings = settings;
-    this.routes = routes;
   }
 
   /**
@@ -67,7 +55,7 @@ class Replays {
     boolean force = forceReason != null;
     Refusal refusal = deadLetter.refusal(force);
     if (refusal != null) {
-      deadLetters.resolveSent();
+      sent.resolve();
       return Optional.of(refusal);
     }
     if (deadLetter.cause().isReported()) {
@@ -112,7 +100,7 @@ class Replays {
             .limit(EXAMPLES)
             .map(each -> List.<Object>of(each.id(), each.reason().name()))
             .toList();
-    long job = queue.createJob(ReplayKind.REPLAY, request, found.size(), refused.size(), examples);
+    long job = jobs.create(ReplayKind.REPLAY, request, found.size(), refused.size(), examples);
     List<DeadLetter> replayed =
         found.stream()
             .filter(deadLetter -> !deadLetter.cause().isReported())
@@ -144,18 +132,8 @@ class Replays {
             .toArray(UUID[]::new));
   }
 
-  /** A record may have become readable, for example through a new kind of email. */
   private boolean isReadable(DeadLetter deadLetter) {
-    if (deadLetter.eventId() != null) {
-      return true;
-    }
-    DeadLetterContent content = queries.content(deadLetter.id());
-    try {
-      return queue.identify(deadLetter.id(), kinds.read(content.type(), content.payload()));
-    } catch (UnreadableRecord e) {
-      queue.markStillUnreadable(deadLetter.id(), e.reason());
-      return false;
-    }
+    return deadLetter.eventId() != null || unreadable.identify(deadLetter.id());
   }
 
   static List<ReplayJob.Refused> refused(List<DeadLetter> found, boolean force) {
@@ -165,29 +143,5 @@ class Replays {
             deadLetter ->
                 new ReplayJob.Refused(deadLetter.id(), requireNonNull(deadLetter.refusal())))
         .toList();
-  }
-
-  /** Retries the dead letters of an outage once it is over, and supplies a probe until then. */
-  @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
-  @Transactional
-  public void redrive() {
-    SendingMode now = routes.effectiveMode();
-    boolean probe = now == SendingMode.PROBING;
-    List<Long> due =
-        now == SendingMode.SUSPENDED
-            ? List.of()
-            : queries.dueForRedrive(probe ? 1 : settings.redrive().batch(), probe);
-    if (!due.isEmpty()) {
-      var request =
-          new ReplayRequest(
-              "notification-service",
-              null,
-              "automatic retry after a provider outage",
-              settings.redrive().rate());
-      ReplayKind kind = probe ? ReplayKind.PROBE : ReplayKind.REDRIVE;
-      queue.replay(
-          due, request, kind, queue.createJob(kind, request, due.size(), 0, List.of()), false);
-      log.info("Retrying {} dead letters after a provider outage", due.size());
-    }
   }
 }

@@ -7,4 +7,4 @@ import java.time.OffsetDateTime;
  *
  * @param failedAt the failure that the copy describes
  */
-public record TopicCopy(long id, OffsetDateTime failedAt, int partition, long offset) {}
+record TopicCopy(long id, OffsetDateTime failedAt, int partition, long offset) {}

@@ -76,7 +76,7 @@ class ErasureController {
         "Operator {} erased a customer from {} waiting emails and {} dead letters",
         operator.getName(),
         erased.waiting(),
-        erased.letters());
+        erased.deadLetters());
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     NotificationSettings.Topics topics = settings.topics();
     Map<String, Instant> keptUntil = new LinkedHashMap<>();
@@ -84,6 +84,9 @@ class ErasureController {
     keptUntil.put(topics.orderEvents(), now.plus(topics.retention()));
     keptUntil.put(topics.deadLetters(), now.plus(topics.deadLetterRetention()));
     return new ErasureResult(
-        erased.waiting(), erased.letters(), erased.waiting() + erased.letters() > 0, keptUntil);
+        erased.waiting(),
+        erased.deadLetters(),
+        erased.waiting() + erased.deadLetters() > 0,
+        keptUntil);
   }
 }

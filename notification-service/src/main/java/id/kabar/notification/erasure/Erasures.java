@@ -3,6 +3,7 @@ package id.kabar.notification.erasure;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.store.DatabaseErrors;
+import id.kabar.support.database.SqlFile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -27,54 +28,17 @@ class Erasures {
 
   private static final Logger log = LoggerFactory.getLogger(Erasures.class);
 
-  private static final String WAITING =
-      """
-      select event_id as id, event_id, order_id, payload, false as open
-      from inbox
-      where event_id > :after
-      order by event_id
-      limit 100
-      """;
-
-  private static final String DEAD_LETTERS =
-      """
-      select id, event_id, order_id, payload, state = 'OPEN' as open
-      from dead_letter
-      where id > :after and (payload is not null or state = 'OPEN')
-      order by id
-      limit 100
-      """;
-
+  private static final String WAITING = SqlFile.read(Erasures.class, "waiting-emails.sql");
+  private static final String DEAD_LETTERS = SqlFile.read(Erasures.class, "dead-letters.sql");
   private static final String WAITING_OF_ERASED =
-      """
-      select event_id as id, event_id, order_id, payload, false as open
-      from inbox
-      where event_id = any(array(
-          select event_id from inbox where order_id in (select order_id from corrected_order where erased)
-          union
-          select event_id from inbox where event_id in (select order_id from corrected_order where erased)))
-        and event_id > :after
-      order by event_id
-      limit 100
-      """;
-
+      SqlFile.read(Erasures.class, "waiting-emails-of-erased-orders.sql");
   private static final String DEAD_LETTERS_OF_ERASED =
-      """
-      select id, event_id, order_id, payload, state = 'OPEN' as open
-      from dead_letter
-      where id = any(array(
-          select id from dead_letter where order_id in (select order_id from corrected_order where erased)
-          union
-          select id from dead_letter where event_id in (select order_id from corrected_order where erased)))
-        and id > :after and (payload is not null or state = 'OPEN')
-      order by id
-      limit 100
-      """;
+      SqlFile.read(Erasures.class, "dead-letters-of-erased-orders.sql");
 
   private static final UUID LOWEST_ID = new UUID(0, 0);
 
   /** How many waiting emails and dead letters were the customer's. */
-  record Counts(int waiting, int letters) {}
+  record Counts(int waiting, int deadLetters) {}
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Stored<K>(

@@ -62,7 +62,7 @@ class HistoryController {
   record FoundOrders(List<FoundOrder> orders, List<RejectedReport> rejectedReports) {}
 
   private final Histories histories;
-  private final HistoryQueries queries;
+  private final SentPerMinute sent;
   private final Resends resends;
   private final AddressCorrections corrections;
   private final Previews previews;
@@ -71,14 +71,14 @@ class HistoryController {
 
   HistoryController(
       Histories histories,
-      HistoryQueries queries,
+      SentPerMinute sent,
       Resends resends,
       AddressCorrections corrections,
       Previews previews,
       OrderService orders,
       AuditLog audit) {
     this.histories = histories;
-    this.queries = queries;
+    this.sent = sent;
     this.resends = resends;
     this.corrections = corrections;
     this.previews = previews;
@@ -180,8 +180,8 @@ class HistoryController {
 
   @Operation(operationId = "countSentEmails", summary = "Count sent emails per minute")
   @GetMapping("/sent")
-  List<HistoryQueries.Minute> sent() {
-    return queries.sentPerMinute();
+  List<SentPerMinute.Minute> sent() {
+    return sent.lastHour();
   }
 
   @ExceptionHandler

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param recipient masked
  * @param supersedes the dead letters that this email closes
  */
-public record Resend(
+record Resend(
     NewEmail email,
     @Nullable UUID original,
     String operator,

@@ -2,6 +2,7 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.database.SqlFile;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -13,20 +14,8 @@ import org.springframework.stereotype.Component;
 class ResendLimits {
 
   private static final String KEY_IS_TAKEN =
-      """
-      select exists (select from processed_event where event_id = :key)
-          or exists (select from inbox where event_id = :key)
-          or exists (select from resend where event_id = :key)
-      """;
-
-  private static final String USAGE =
-      """
-      select count(*) filter (where order_id = :order) as of_order,
-             count(*) filter (where at > now() - interval '1 hour') as of_hour,
-             coalesce(bool_or(event_id = any(:earlier) and at > now() - interval '1 minute'), false) as just_now
-      from resend
-      where order_id = :order or at > now() - interval '1 hour'
-      """;
+      SqlFile.read(ResendLimits.class, "resend-key-is-taken.sql");
+  private static final String USAGE = SqlFile.read(ResendLimits.class, "count-resends.sql");
 
   private record Usage(int ofOrder, int ofHour, boolean justNow) {}
 

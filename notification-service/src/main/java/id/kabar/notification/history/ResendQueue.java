@@ -2,6 +2,7 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.support.database.SqlFile;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -9,29 +10,9 @@ import org.springframework.stereotype.Component;
 
 /** Enqueues the resends of operators. Both methods run in the caller's transaction. */
 @Component
-public class ResendQueue {
+class ResendQueue {
 
-  /**
-   * An email that was never sent is discarded, so that a redelivered event does not send it too.
-   */
-  private static final String RECORD =
-      """
-      with closed as (
-          update dead_letter d
-          set state = case (select state from processed_event where event_id = d.event_id)
-                          when 'SENT' then 'RESOLVED' else 'DISCARDED'
-                      end,
-              settled_at = now()
-          where id = any(cast(:supersedes as bigint[])) and state = 'OPEN'
-          returning id, state
-      ), audited as (
-          insert into dead_letter_audit (operator, action, letter_id, count, reason)
-          select :operator, case state when 'RESOLVED' then 'REPLAY' else 'DISCARD' end, id, 1, :reason
-          from closed
-      )
-      insert into resend (event_id, order_id, operator, reason, recipient, original_id)
-      values (:event, :order, :operator, :reason, :recipient, cast(:original as uuid))
-      """;
+  private static final String RECORD = SqlFile.read(ResendQueue.class, "record-resend.sql");
 
   private final JdbcClient jdbc;
   private final Inbox inbox;
@@ -42,7 +23,7 @@ public class ResendQueue {
   }
 
   /** Serializes all resends, so that their limits hold, and blocks replays for the order. */
-  public void lock(UUID order) {
+  void lock(UUID order) {
     jdbc.sql("select pg_advisory_xact_lock(hashtext('resend'))").query().singleRow();
     jdbc.sql("select id from dead_letter where order_id = ? order by id for update")
         .param(order)
@@ -50,7 +31,7 @@ public class ResendQueue {
         .listOfRows();
   }
 
-  public void resend(Resend resend) {
+  void resend(Resend resend) {
     Envelope event = resend.email().envelope();
     jdbc.sql(RECORD)
         .param("event", event.eventId())

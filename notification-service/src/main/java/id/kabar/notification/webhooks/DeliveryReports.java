@@ -6,6 +6,7 @@ import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -31,9 +32,30 @@ import tools.jackson.databind.json.JsonMapper;
  * nothing.
  */
 @Component
-public class DeliveryReports {
+class DeliveryReports {
 
   private static final Logger log = LoggerFactory.getLogger(DeliveryReports.class);
+
+  private static final String INSERT = SqlFile.read(DeliveryReports.class, "add-reports.sql");
+  private static final String DEAD_LETTER =
+      SqlFile.read(DeliveryReports.class, "open-dead-letter.sql");
+  private static final String RESOLVE_DELIVERED =
+      SqlFile.read(DeliveryReports.class, "resolve-delivered.sql");
+  private static final String MATCHES_BY_ID =
+      SqlFile.read(DeliveryReports.class, "matches-by-id.sql");
+  private static final String MATCHES_BY_AGE =
+      SqlFile.read(DeliveryReports.class, "matches-by-age.sql");
+  private static final String LINK = SqlFile.read(DeliveryReports.class, "link-report.sql");
+
+  private static final String COUNT_IGNORED =
+      "select count(*) from delivery_report where id = any(:ids) and num_nulls(event_id) = 1 and reported_event_id is not null";
+
+  /** Without it, a failure and a delivery that arrive together would not see each other. */
+  private static final String LOCK_EMAIL =
+      "select event_id from processed_event where event_id = :event for no key update";
+
+  private static final String PRUNE_UNMATCHED =
+      "delete from delivery_report where event_id is null and received_at < now() - cast(:age as interval)";
 
   private final QueueStatements statements;
   private final TransactionTemplate transaction;
@@ -74,48 +96,36 @@ public class DeliveryReports {
    * Stores reports and applies those whose message is known. The others wait for {@link #match},
    * because a restored ledger may not know yet that it has lost their emails.
    */
-  public void add(List<DeliveryReport> reports) {
+  void add(List<DeliveryReport> reports) {
     if (reports.isEmpty()) {
       return;
     }
     List<Added> added =
         statements.query(
-            DeliveryReportSql.INSERT,
-            Map.of("reports", JsonMapper.shared().writeValueAsString(reports)),
-            ADDED);
+            INSERT, Map.of("reports", JsonMapper.shared().writeValueAsString(reports)), ADDED);
     added.forEach(each -> Objects.requireNonNull(received.get(each.kind)).increment());
     statements
         .query(
-            DeliveryReportSql.MATCHES_BY_ID,
+            MATCHES_BY_ID,
             Map.of("ids", reports.stream().map(DeliveryReport::id).toArray(String[]::new)),
             MATCH)
         .forEach(this::apply);
     statements
         .query(
-            DeliveryReportSql.COUNT_IGNORED,
+            COUNT_IGNORED,
             Map.of("ids", added.stream().map(Added::id).toArray(String[]::new)),
             (row, _) -> row.getLong(1))
         .forEach(ignored::increment);
   }
 
   /** Applies reports up to this age that arrived before the ledger knew of their message. */
-  public void match(Duration age) {
-    statements
-        .query(DeliveryReportSql.MATCHES_BY_AGE, Map.of("age", age.toString()), MATCH)
-        .forEach(this::apply);
+  void match(Duration age) {
+    statements.query(MATCHES_BY_AGE, Map.of("age", age.toString()), MATCH).forEach(this::apply);
   }
 
   /** Deletes unmatched reports beyond this age; they concern the shop's other emails. */
-  public void pruneUnmatched(Duration age) {
-    statements.update(DeliveryReportSql.PRUNE_UNMATCHED, Map.of("age", age.toString()));
-  }
-
-  /** Returns emails with an unknown outcome whose search is due, and schedules their next one. */
-  public List<UUID> claimSearches(int limit) {
-    return statements.query(
-        DeliveryReportSql.CLAIM_SEARCHES,
-        Map.of("limit", limit),
-        (row, _) -> row.getObject(1, UUID.class));
+  void pruneUnmatched(Duration age) {
+    statements.update(PRUNE_UNMATCHED, Map.of("age", age.toString()));
   }
 
   /** One transaction per report: holding several emails could deadlock with a batch of results. */
@@ -124,12 +134,10 @@ public class DeliveryReports {
         _ -> {
           boolean evidence =
               !match.sent && results.markSentByEvidence(match.eventId, match.messageId, match.at);
-          statements.query(
-              DeliveryReportSql.LOCK_EMAIL, Map.of("event", match.eventId), (_, row) -> row);
+          statements.query(LOCK_EMAIL, Map.of("event", match.eventId), (_, row) -> row);
           int linked =
               statements.update(
-                  DeliveryReportSql.LINK,
-                  Map.of("id", match.id, "event", match.eventId, "evidence", evidence));
+                  LINK, Map.of("id", match.id, "event", match.eventId, "evidence", evidence));
           if (evidence) {
             confirmed.increment();
           }
@@ -147,8 +155,7 @@ public class DeliveryReports {
               match,
               Cause.NOT_SENT_BY_PROVIDER,
               "The provider accepted the email but did not deliver it");
-      case DELIVERED ->
-          statements.update(DeliveryReportSql.RESOLVE_DELIVERED, Map.of("event", match.eventId));
+      case DELIVERED -> statements.update(RESOLVE_DELIVERED, Map.of("event", match.eventId));
       case ACCEPTED, DELAYED, COMPLAINED -> {}
     }
   }
@@ -156,8 +163,7 @@ public class DeliveryReports {
   private void deadLetter(Match match, Cause cause, String detail) {
     int opened =
         statements.update(
-            DeliveryReportSql.DEAD_LETTER,
-            Map.of("id", match.id, "cause", cause.name(), "detail", detail));
+            DEAD_LETTER, Map.of("id", match.id, "cause", cause.name(), "detail", detail));
     if (opened > 0) {
       log.warn("Dead-lettered event {} after a delivery report: {}", match.eventId, cause);
       metrics.deadLettered(cause, opened);

@@ -5,8 +5,11 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +28,16 @@ class MessageSearch {
   private static final Logger log = LoggerFactory.getLogger(MessageSearch.class);
   private static final int BATCH_SIZE = 25;
 
+  private static final String CLAIM = SqlFile.read(MessageSearch.class, "claim-searches.sql");
+
+  private final QueueStatements statements;
   private final List<SelectedProvider> providers;
   private final DeliveryReports reports;
   private final Clock clock;
 
-  MessageSearch(EmailProviders providers, DeliveryReports reports, Clock clock) {
+  MessageSearch(
+      QueueStatements statements, EmailProviders providers, DeliveryReports reports, Clock clock) {
+    this.statements = statements;
     this.providers = providers.all().stream().filter(SelectedProvider::supportsLookup).toList();
     this.reports = reports;
     this.clock = clock;
@@ -45,12 +53,18 @@ class MessageSearch {
       return;
     }
     try {
-      List<UUID> events = reports.claimSearches(BATCH_SIZE);
+      List<UUID> events = claim(BATCH_SIZE);
       providers.forEach(provider -> search(provider, events));
     } catch (DataAccessException | TransactionException e) {
       log.warn(
           "Failed to resolve unknown outcomes; retrying: {}", e.getMostSpecificCause().toString());
     }
+  }
+
+  /** Returns emails with an unknown outcome whose search is due, and schedules their next one. */
+  List<UUID> claim(int limit) {
+    return statements.query(
+        CLAIM, Map.of("limit", limit), (row, _) -> row.getObject(1, UUID.class));
   }
 
   private void search(SelectedProvider provider, List<UUID> events) {

@@ -7,8 +7,7 @@ import static id.kabar.notification.store.GivenStore.refundAfter;
 import static id.kabar.notification.store.GivenStore.shopCopyOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.deadletter.ReplayKind;
-import id.kabar.notification.deadletter.ReplayRequest;
+import id.kabar.notification.deadletter.GivenReplays;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.store.Cause;
@@ -179,20 +178,6 @@ class OrderingIT {
   }
 
   private void redrive(NewEmail email) {
-    List<Long> ids =
-        store
-            .jdbc
-            .sql("select id from dead_letter where event_id = ?")
-            .param(id(email))
-            .query(Long.class)
-            .list();
-    assertThat(
-            store.replays.replay(
-                ids,
-                new ReplayRequest("service", null, "outage", 500),
-                ReplayKind.REDRIVE,
-                null,
-                false))
-        .isOne();
+    assertThat(new GivenReplays(store).redrive(id(email))).isOne();
   }
 }

@@ -12,7 +12,7 @@ import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.reconciliation.GivenReconciliation;
 import id.kabar.notification.sending.GivenSending;
-import id.kabar.notification.webhooks.DeliveryReports;
+import id.kabar.notification.webhooks.GivenReports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -277,7 +277,7 @@ final class Run {
 
   private void report(String message, UUID event, ReportKind kind) {
     var report = new DeliveryReport(message + kind, kind, world.time.instant(), message, event, "");
-    world.service.beans().getBean(DeliveryReports.class).add(List.of(report));
+    GivenReports.add(world.service.beans(), report);
   }
 
   private void resend(Order order, Map<String, ?> request) throws Exception {

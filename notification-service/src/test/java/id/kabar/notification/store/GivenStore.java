@@ -6,7 +6,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.deadletter.ReplayQueue;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
@@ -59,7 +58,6 @@ public final class GivenStore implements AutoCloseable {
   public final Results results;
   public final Expiry expiry;
   public final WaitingEmails waiting;
-  public final ReplayQueue replays;
   public final Pruning pruning;
   public final PossiblySentEmails possiblySent;
   public final LedgerCheckpoints checkpoints;
@@ -93,7 +91,6 @@ public final class GivenStore implements AutoCloseable {
     claims = create(Claims.class);
     expiry = create(Expiry.class);
     waiting = create(WaitingEmails.class);
-    replays = create(ReplayQueue.class);
     pruning = create(Pruning.class);
   }
 

@@ -8,11 +8,9 @@ import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.deadletter.ReplayKind;
-import id.kabar.notification.deadletter.ReplayRequest;
+import id.kabar.notification.deadletter.GivenReplays;
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.history.Resend;
-import id.kabar.notification.history.ResendQueue;
+import id.kabar.notification.history.GivenResends;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.provider.DeliveryReport;
@@ -42,7 +40,8 @@ class DeliveryReportsIT {
 
   @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
 
-  private static final ResendQueue resends = store.create(ResendQueue.class);
+  private static final GivenResends resends = new GivenResends(store);
+  private static final GivenReplays replays = new GivenReplays(store);
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private final DeliveryReports reports =
       new DeliveryReports(
@@ -180,7 +179,7 @@ class DeliveryReportsIT {
   void cancellingAForcedReplayMakesTheOutcomeUnknownAgain() {
     long job = forceReplayAfterRestore();
 
-    store.replays.cancelJob(job, "dewi", null);
+    replays.cancel(job);
 
     assertThat(store.texts("select state from processed_event where unknown_since is not null"))
         .containsExactly("UNSENT");
@@ -206,19 +205,11 @@ class DeliveryReportsIT {
   private long forceReplayAfterRestore() {
     store.deadLetter(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
     store.run("delete from attempt");
-    var request = new ReplayRequest("dewi", "never sent", "all dead letters", 1);
-    long job = store.replays.createJob(ReplayKind.REPLAY, request, 1, 0, List.of());
-    store.replays.clearUnknownOutcome(id(email));
-    List<Long> ids = store.jdbc.sql("select id from dead_letter").query(Long.class).list();
-    store.replays.replay(ids, request, ReplayKind.REPLAY, job, false);
-    return job;
+    return replays.force(id(email));
   }
 
   private NewEmail resend() {
-    NewEmail resend =
-        GivenStore.email(email.envelope().orderId(), email.envelope().type(), email.position());
-    resends.resend(
-        new Resend(resend, id(email), "dewi", "mistyped", "a***@example.com", List.of()));
+    NewEmail resend = resends.resend(email);
     send(resend, "ses");
     return resend;
   }

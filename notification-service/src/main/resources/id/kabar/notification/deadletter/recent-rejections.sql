@@ -1,0 +1,7 @@
+-- A dead letter is returned only once: the rejection may be its own after all.
+select id, detail
+from dead_letter
+where state = 'OPEN' and cause = 'REJECTED' and redrives = 0 and event_id is not null
+  and last_failed_at > now() - interval '1 day'
+order by last_failed_at desc
+limit 100

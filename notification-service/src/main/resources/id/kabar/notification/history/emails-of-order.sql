@@ -1,0 +1,23 @@
+-- After a failover of order-service, an event may be stored under another order id.
+select event_id, coalesce(i.type, p.type, :receipt) as type, coalesce(i.copy_of, p.copy_of) as copy_of,
+       coalesce(p.paid_at, i.occurred_at) as occurred_at,
+       coalesce(p.origin_at, i.origin_at, d.origin_at) as published_at,
+       coalesce(p.origin_partition, i.origin_partition, d.origin_partition) as origin_partition,
+       coalesce(p.origin_offset, i.origin_offset, d.origin_offset) as origin_offset,
+       least(p.received_at, i.since, p.created_at, d.first_failed_at, r.at) as received_at,
+       i.due_at, coalesce(p.state = 'SENDING', false) as sending,
+       i.copy_of is null and (
+           exists (select from inbox e
+                   where e.order_id = i.order_id and e.copy_of is null and coalesce(e.sequence, 1) < i.sequence)
+           or (i.follows is not null and p.state is null and i.due_at > i.since)) as blocked,
+       p.sent_at, p.provider, p.provider_message_id as message_id, p.closed_at as erased_at,
+       r.at as resent_at, r.original_id, r.operator, r.reason, r.recipient, is_resent(event_id) as superseded
+from (select event_id from processed_event where order_id = :order or event_id = any(:events)
+      union select event_id from inbox where order_id = :order or event_id = any(:events)
+      union select event_id from dead_letter where order_id = :order and event_id is not null
+      union select event_id from resend where order_id = :order) known
+left join processed_event p using (event_id)
+left join inbox i using (event_id)
+left join dead_letter d using (event_id)
+left join resend r using (event_id)
+order by r.at nulls first, coalesce(i.sequence, p.sequence, 1), copy_of nulls first, received_at
