@@ -32,7 +32,7 @@ record DeadLetterFilter(
     return new DeadLetterFilter(cause, DeadLetter.State.OPEN, orderId, since, until, ids);
   }
 
-  /** For {@link DeadLetterSql#MATCHES}. */
+  /** The arguments of the SQL function {@code matching_dead_letters}. */
   Map<String, @Nullable Object> parameters() {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("cause", cause == null ? null : cause.name());
@@ -40,7 +40,7 @@ record DeadLetterFilter(
     parameters.put("orderId", orderId);
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
-    parameters.put("wanted", ids == null ? null : ids.toArray(Long[]::new));
+    parameters.put("ids", ids == null ? null : ids.toArray(Long[]::new));
     return parameters;
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.support.database.SqlFile;
 import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.NotificationSettings;
@@ -17,6 +18,21 @@ import org.springframework.stereotype.Component;
 @Component
 public class DeadLetterQueries {
 
+  private static final String NEWEST = SqlFile.read(DeadLetterQueries.class, "newest-matching.sql");
+  private static final String OLDEST = SqlFile.read(DeadLetterQueries.class, "oldest-matching.sql");
+  private static final String COUNT = SqlFile.read(DeadLetterQueries.class, "count-matching.sql");
+  private static final String FIND = SqlFile.read(DeadLetterQueries.class, "find.sql");
+  private static final String OF_ORDER = SqlFile.read(DeadLetterQueries.class, "of-order.sql");
+  private static final String DUE_FOR_REDRIVE = SqlFile.read(DeadLetterQueries.class, "due-for-redrive.sql");
+  private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
+  private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
+
+  private static final String CONTENT =
+      "select record_key, payload, headers from dead_letter where id = :id";
+
+  private static final String CAUSES =
+      "select cause, state, count(*) from dead_letter group by cause, state order by cause, state";
+
   private final JdbcClient jdbc;
   private final Map<String, Object> rules;
 
@@ -26,15 +42,15 @@ public class DeadLetterQueries {
     this.rules =
         Map.of(
             "maxReplays", settings.deadLetters().maxReplays(),
-            "rounds", redrive.enabled() ? redrive.maxAttempts() : 0,
-            "pause", redrive.backoff().toString(),
-            "maxPause", redrive.maxBackoff().toString(),
+            "maxRedrives", redrive.enabled() ? redrive.maxAttempts() : 0,
+            "backoff", redrive.backoff().toString(),
+            "maxBackoff", redrive.maxBackoff().toString(),
             "keyWindows", KeyWindows.of(providers));
   }
 
   /** Returns the dead letters of an order and of the given events, the oldest first. */
   public List<DeadLetter> ofOrder(UUID order, UUID[] events) {
-    return jdbc.sql(DeadLetterSql.OF_ORDER)
+    return jdbc.sql(OF_ORDER)
         .params(rules)
         .param("order", order)
         .param("events", events)
@@ -44,7 +60,7 @@ public class DeadLetterQueries {
 
   /** Returns the newest first. */
   List<DeadLetter> list(DeadLetterFilter filter, @Nullable Long before, int limit) {
-    return jdbc.sql(DeadLetterSql.NEWEST)
+    return jdbc.sql(NEWEST)
         .params(rules)
         .params(filter.parameters())
         .param("before", before)
@@ -55,7 +71,7 @@ public class DeadLetterQueries {
 
   /** Returns unresolved dead letters, the oldest failure first. */
   List<DeadLetter> unresolved(DeadLetterFilter filter, int limit) {
-    return jdbc.sql(DeadLetterSql.OLDEST)
+    return jdbc.sql(OLDEST)
         .params(rules)
         .params(filter.unresolved().parameters())
         .param("limit", limit)
@@ -65,14 +81,14 @@ public class DeadLetterQueries {
 
   /** Counts the unresolved dead letters that match. */
   long countUnresolved(DeadLetterFilter filter) {
-    return jdbc.sql(DeadLetterSql.COUNT)
+    return jdbc.sql(COUNT)
         .params(filter.unresolved().parameters())
         .query(Long.class)
         .single();
   }
 
   Optional<DeadLetter> find(long id) {
-    return jdbc.sql(DeadLetterSql.FIND)
+    return jdbc.sql(FIND)
         .params(rules)
         .param("id", id)
         .query(DeadLetter.class)
@@ -81,7 +97,7 @@ public class DeadLetterQueries {
 
   /** Returns the dead letters of an outage whose automatic retry is due. */
   List<Long> dueForRedrive(int limit, boolean probe) {
-    return jdbc.sql(DeadLetterSql.DUE_FOR_REDRIVE)
+    return jdbc.sql(DUE_FOR_REDRIVE)
         .params(rules)
         .param("probe", probe)
         .param("limit", limit)
@@ -90,30 +106,30 @@ public class DeadLetterQueries {
   }
 
   DeadLetterContent content(long id) {
-    return jdbc.sql(DeadLetterSql.CONTENT).param("id", id).query(DeadLetterContent.class).single();
+    return jdbc.sql(CONTENT).param("id", id).query(DeadLetterContent.class).single();
   }
 
   /** Counts dead letters by cause and state. */
   Map<Cause, Map<DeadLetter.State, Long>> causes() {
     Map<Cause, Map<DeadLetter.State, Long>> counts = new LinkedHashMap<>();
-    jdbc.sql(DeadLetterSql.CAUSES)
+    jdbc.sql(CAUSES)
         .query(
             row -> {
               counts
                   .computeIfAbsent(
                       Cause.valueOf(row.getString("cause")), c -> new LinkedHashMap<>())
-                  .put(DeadLetter.State.valueOf(row.getString("state")), row.getLong("letters"));
+                  .put(DeadLetter.State.valueOf(row.getString("state")), row.getLong("count"));
             });
     return counts;
   }
 
   /** Returns the failed attempts a dead letter is about, the oldest first. */
   List<DeadLetter.Attempt> attempts(long id) {
-    return jdbc.sql(DeadLetterSql.ATTEMPTS).param("id", id).query(DeadLetter.Attempt.class).list();
+    return jdbc.sql(ATTEMPTS).param("id", id).query(DeadLetter.Attempt.class).list();
   }
 
   /** Returns the latest 200 audit entries, the oldest first. */
   List<DeadLetter.Action> actions(long id) {
-    return jdbc.sql(DeadLetterSql.ACTIONS).param("id", id).query(DeadLetter.Action.class).list();
+    return jdbc.sql(ACTIONS).param("id", id).query(DeadLetter.Action.class).list();
   }
 }

@@ -68,7 +68,7 @@ public class DeadLetters {
   }
 
   private void insert(NewDeadLetter deadLetter, boolean reopen) {
-    jdbc.sql(ADD).param("deadLetter", Rows.of(deadLetter)).param("again", reopen).update();
+    jdbc.sql(ADD).param("deadLetter", Rows.of(deadLetter)).param("reopen", reopen).update();
   }
 
   /**

@@ -5,10 +5,7 @@ with identified as (
     where id = :id
       and not exists (select from dead_letter where reference = 'event:' || cast(:event as text))
     returning *
-), recorded as (
-    insert into processed_event (event_id, order_id, state, attempts, last_failed_at, type, sequence)
-    select event_id, order_id, 'UNSENT', 0, last_failed_at, :type, :sequence
-    from identified
-    on conflict do nothing
 )
-select exists (select from identified)
+select count(add_to_ledger(
+    event_id, order_id, cast(:type as text), cast(:sequence as integer), failed_at => last_failed_at)) > 0
+from identified

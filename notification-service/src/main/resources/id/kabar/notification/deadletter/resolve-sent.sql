@@ -2,5 +2,5 @@
 update dead_letter d
 set state = 'RESOLVED', settled_at = now()
 where (state = 'OPEN' or state = 'REPLAYED')
-  and cause not in ('BOUNCED', 'NOT_SENT_BY_PROVIDER')
+  and not is_reported_failure(cause)
   and (select state from processed_event where event_id = d.event_id) in ('SENT', 'ERASED')

@@ -5,4 +5,4 @@ join dead_letter_audit a on a.letter_id = d.id
 where d.order_id = :order
   and a.action not in ('SHOW', 'CANCEL')
   and a.at <= now()
-  and (d.cause not in ('BOUNCED', 'NOT_SENT_BY_PROVIDER') or a.action = 'DISCARD')
+  and (not is_reported_failure(d.cause) or a.action = 'DISCARD')

@@ -1,0 +1,8 @@
+select * from (
+    select at, operator, action, reason, job_id as job
+    from dead_letter_audit
+    where letter_id = :id and at <= now()
+    order by at desc
+    limit 200
+) latest
+order by at

@@ -1,0 +1,4 @@
+select *
+from dead_letter_overview(
+    :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
+where id = :id
