@@ -18,21 +18,10 @@ class ReplayJobs {
   private static final String CREATE = SqlFile.read(ReplayJobs.class, "create-replay-job.sql");
   private static final String CANCEL = SqlFile.read(ReplayJobs.class, "cancel-replay-job.sql");
 
-  private static final String JOBS =
-      """
-      select j.*, (select count(*) from inbox i where i.job_id = j.id) as in_inbox,
-             (select json_object_agg(state, letters) from (
-                 select d.state, count(*) as letters
-                 from dead_letter d
-                 where d.id in (select letter_id from dead_letter_audit a where a.job_id = j.id and a.at <= now())
-                 group by d.state) today) as today
-      from replay_job j
-      """;
-
-  private static final String FIND = JOBS + "where id = :job";
+  private static final String FIND = "select * from replay_job_progress where id = :job";
 
   private static final String LIST =
-      JOBS + "where cast(:before as bigint) is null or id < :before order by id desc limit :limit";
+      "select * from replay_job_progress where cast(:before as bigint) is null or id < :before order by id desc limit :limit";
 
   private final JdbcClient jdbc;
   private final SendingState sending;

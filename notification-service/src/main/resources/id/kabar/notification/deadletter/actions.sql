@@ -1,7 +1,7 @@
 select * from (
     select at, operator, action, reason, job_id as job
-    from dead_letter_audit
-    where letter_id = :id and at <= now()
+    from dead_letter_action
+    where letter_id = :id
     order by at desc
     limit 200
 ) latest

@@ -13,8 +13,8 @@ with waiting as (
     set unknown_since = overridden_unknown_since, unknown_provider = 'unknown'
     where event_id = any(array(select event_id from waiting))
       and state = 'UNSENT' and unknown_since is null and overridden_unknown_since is not null
-), unaudited as (
-    delete from dead_letter_audit
+), unlisted as (
+    delete from replay_item
     where job_id = :job and letter_id = any(array(select id from reopened))
 ), cancelled as (
     update replay_job

@@ -1,7 +1,7 @@
 -- Returns dead letters to the inbox with staggered due times. Skips dead letters locked by another transaction. An
 -- operator's replay does not wait for a missing predecessor.
 with paced as materialized (
-    select d.*, now() + (row_number() over (order by place) - 1) * cast(:interval as interval) as due
+    select d.*, place, now() + (row_number() over (order by place) - 1) * cast(:interval as interval) as due
     from unnest(cast(:ids as bigint[])) with ordinality as wanted (id, place),
          lateral (select * from dead_letter where id = wanted.id offset 0 for update skip locked) d
     where (d.state = 'OPEN' or (:force and d.state = 'REPLAYED'))
@@ -21,12 +21,18 @@ with paced as materialized (
     order by due
     on conflict (event_id) do update
     set due_at = excluded.due_at, failures = 0
-), audited as (
-    insert into dead_letter_audit (at, operator, action, letter_id, filter, count, reason, job_id)
-    select due, :operator,
-           case when :kind <> 'REPLAY' then 'REDRIVE' when :filter = '' then 'REPLAY' else 'REPLAY_FILTER' end,
-           id, nullif(:filter, ''), 1, cast(:reason as text), cast(:job as bigint)
+), listed as (
+    insert into replay_item (job_id, position, letter_id, due_at)
+    select cast(:job as bigint), place, id, due
     from paced
+    where cast(:job as bigint) is not null
+), audited as (
+    -- Without a job, the replay cannot be cancelled. ReplayAudit audits the items of a job.
+    insert into dead_letter_audit (operator, action, letter_id, filter, count, reason)
+    select :operator, case when :kind = 'REPLAY' then 'REPLAY' else 'REDRIVE' end,
+           id, nullif(:filter, ''), 1, cast(:reason as text)
+    from paced
+    where cast(:job as bigint) is null
 )
 update dead_letter
 set state = 'REPLAYED',

@@ -1,0 +1,198 @@
+package id.kabar.notification.deadletter;
+
+import static id.kabar.notification.store.GivenStore.receipt;
+import static id.kabar.notification.store.GivenStore.upTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.GivenStore;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.testservers.Database;
+import id.kabar.testservers.TestPostgres;
+import id.kabar.support.database.SqlFile;
+import java.util.List;
+import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The items of a replay job, their audit rows, and the jobs of version 0.2.0. */
+@Tag("slow")
+class ReplayItemsIT {
+
+  private static final ReplayRequest REQUEST = new ReplayRequest("dewi", "fixed", "all", 1);
+
+  /** One dead letter per hour, so that only the first is due. */
+  private static final String HOURLY = "PT1H";
+
+  @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
+
+  private static final DeadLetterQueries queries = store.create(DeadLetterQueries.class);
+  private static final ReplayAudit audit = store.create(ReplayAudit.class);
+  private static final GivenReplays replays = new GivenReplays(store);
+
+  private List<Long> ids = List.of();
+
+  enum Version {
+    CURRENT,
+    RELEASED
+  }
+
+  @BeforeEach
+  void threeDeadLetters() {
+    store.empty();
+    store.run("delete from replay_job; delete from dead_letter_audit");
+    ids = deadLetters(store);
+  }
+
+  @Test
+  void auditsAnItemOnceWhenItCanNoLongerBeCancelled() {
+    long job = start(Version.CURRENT);
+    audit.auditReachedItems();
+    assertThat(audited(store)).isEmpty();
+    List<DeadLetter.Action> shown = queries.actions(ids.getFirst());
+    assertThat(shown).extracting(DeadLetter.Action::job).containsExactly(job);
+    assertThat(queries.actions(ids.getLast())).as("not due yet").isEmpty();
+
+    failFirstAgain(store);
+    audit.auditReachedItems();
+    audit.auditReachedItems();
+    store.run("delete from replay_job");
+
+    assertThat(audited(store)).containsExactly(ids.getFirst() + " dewi REPLAY_FILTER all fixed");
+    assertThat(queries.actions(ids.getFirst())).isEqualTo(shown);
+  }
+
+  @Test
+  void cancellingADueItemLeavesNoTraceInItsHistory() {
+    long job = start(Version.CURRENT);
+    audit.auditReachedItems();
+
+    replays.cancel(job);
+    audit.auditReachedItems();
+
+    assertThat(queries.actions(ids.getFirst())).isEmpty();
+    assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CURRENT, CURRENT", "CURRENT, RELEASED", "RELEASED, CURRENT", "RELEASED, RELEASED"})
+  void eitherVersionCancelsTheJobOfEitherVersion(Version starts, Version cancels) {
+    long job = start(starts);
+    failFirstAgain(store);
+    assertThat(progress(replays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
+
+    if (cancels == Version.CURRENT) {
+      replays.cancel(job);
+    } else {
+      store
+          .jdbc
+          .sql(released("cancel-replay-job"))
+          .param("job", job)
+          .param("operator", "dewi")
+          .param("reason", null)
+          .update();
+    }
+    store.run("update replay_item set due_at = least(due_at, now())");
+    audit.auditReachedItems();
+
+    assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 1 waiting 2 {\"OPEN\":1}");
+    assertThat(audited(store)).containsExactly(ids.getFirst() + " dewi REPLAY_FILTER all fixed");
+  }
+
+  @Test
+  void migratesARunningJob() {
+    Database database = TestPostgres.shared().freshDatabase("replays", "notification_service");
+    migrate(database, "171");
+    try (var old = new GivenStore(database)) {
+      var oldReplays = new GivenReplays(old);
+      long job = oldReplays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
+      replayAsReleased(old, deadLetters(old), job);
+      failFirstAgain(old);
+      List<String> allThree = audited(old);
+
+      migrate(database, "latest");
+
+      assertThat(progress(oldReplays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
+      assertThat(audited(old)).containsExactly(allThree.getFirst());
+
+      old.run("update replay_item set due_at = least(due_at, now())");
+      old.claim().forEach(old::markSent);
+      old.create(ReplayAudit.class).auditReachedItems();
+
+      assertThat(oldReplays.jobs.find(job).orElseThrow().today().path("RESOLVED").asInt())
+          .isEqualTo(2);
+      assertThat(audited(old)).hasSize(3).isEqualTo(allThree);
+    }
+  }
+
+  private long start(Version version) {
+    long job = replays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
+    if (version == Version.RELEASED) {
+      replayAsReleased(store, ids, job);
+    } else {
+      replays.queue.replay(ids, REQUEST, ReplayKind.REPLAY, job, false);
+      for (String table : List.of("inbox", "replay_item")) {
+        store.run(
+            "update "
+                + table
+                + " set due_at = now() + cast(? as interval) where due_at > (select min(due_at) from replay_item)",
+            HOURLY);
+      }
+    }
+    return job;
+  }
+
+  private static void replayAsReleased(GivenStore store, List<Long> ids, long job) {
+    store
+        .jdbc
+        .sql(released("replay"))
+        .param("ids", ids.toArray(Long[]::new))
+        .param("operator", REQUEST.by())
+        .param("reason", REQUEST.reason())
+        .param("filter", REQUEST.filter())
+        .param("interval", HOURLY)
+        .param("kind", "REPLAY")
+        .param("job", job)
+        .param("force", false)
+        .update();
+  }
+
+  private static String released(String statement) {
+    return SqlFile.read(ReplayItemsIT.class, "/released/56b6b35-" + statement + ".sql");
+  }
+
+  private static List<Long> deadLetters(GivenStore store) {
+    for (NewEmail email : Stream.generate(() -> receipt()).limit(3).toList()) {
+      store.enqueue(email);
+      store.deadLetter(store.claimOnly(email), Cause.REJECTED);
+    }
+    return store.jdbc.sql("select id from dead_letter order by id").query(Long.class).list();
+  }
+
+  private static void failFirstAgain(GivenStore store) {
+    store.deadLetter(store.claims.claim(upTo(1)).getFirst(), Cause.REJECTED);
+  }
+
+  private static String progress(GivenReplays replays, long id) {
+    ReplayJob job = replays.jobs.find(id).orElseThrow();
+    return job.state() + " replayed " + job.replayed() + " waiting " + job.waiting() + " " + job.today();
+  }
+
+  private static List<String> audited(GivenStore store) {
+    return store.texts(
+        "select concat_ws(' ', letter_id, operator, action, filter, reason) from dead_letter_audit where letter_id is not null order by letter_id");
+  }
+
+  private static void migrate(Database database, String version) {
+    Flyway.configure()
+        .dataSource(database.jdbcUrl(), database.user(), database.password())
+        .target(version)
+        .load()
+        .migrate();
+  }
+}
