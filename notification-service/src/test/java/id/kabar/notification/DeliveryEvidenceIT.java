@@ -2,8 +2,8 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.serviceclient.ServiceClient;
 import id.kabar.notification.webhooks.GivenReports;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

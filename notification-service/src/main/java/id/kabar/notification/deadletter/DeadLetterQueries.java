@@ -1,10 +1,10 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.support.database.SqlFile;
 import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
+import id.kabar.support.database.SqlFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,8 @@ public class DeadLetterQueries {
   private static final String COUNT = SqlFile.read(DeadLetterQueries.class, "count-matching.sql");
   private static final String FIND = SqlFile.read(DeadLetterQueries.class, "find.sql");
   private static final String OF_ORDER = SqlFile.read(DeadLetterQueries.class, "of-order.sql");
-  private static final String DUE_FOR_REDRIVE = SqlFile.read(DeadLetterQueries.class, "due-for-redrive.sql");
+  private static final String DUE_FOR_REDRIVE =
+      SqlFile.read(DeadLetterQueries.class, "due-for-redrive.sql");
   private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
   private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
 
@@ -81,18 +82,11 @@ public class DeadLetterQueries {
 
   /** Counts the unresolved dead letters that match. */
   long countUnresolved(DeadLetterFilter filter) {
-    return jdbc.sql(COUNT)
-        .params(filter.unresolved().parameters())
-        .query(Long.class)
-        .single();
+    return jdbc.sql(COUNT).params(filter.unresolved().parameters()).query(Long.class).single();
   }
 
   Optional<DeadLetter> find(long id) {
-    return jdbc.sql(FIND)
-        .params(rules)
-        .param("id", id)
-        .query(DeadLetter.class)
-        .optional();
+    return jdbc.sql(FIND).params(rules).param("id", id).query(DeadLetter.class).optional();
   }
 
   /** Returns the dead letters of an outage whose automatic retry is due. */

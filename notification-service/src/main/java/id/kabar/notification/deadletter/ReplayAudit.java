@@ -30,7 +30,8 @@ class ReplayAudit {
     try {
       jdbc.sql(AUDIT).update();
     } catch (DataAccessException e) {
-      log.warn("Failed to audit the replay jobs; retrying: {}", e.getMostSpecificCause().toString());
+      log.warn(
+          "Failed to audit the replay jobs; retrying: {}", e.getMostSpecificCause().toString());
     }
   }
 }

@@ -1,5 +1,7 @@
 package id.kabar.notification.history;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.ledger.LedgerCheckpoints;
@@ -14,10 +16,14 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Works out the state of each email of an order, and what it waits for. */
+/**
+ * Describes each email of an order: the status that the database derives for it, refined by
+ * delivery reports and by what it waits for.
+ */
 @Component
 class EmailStatuses {
 
@@ -53,10 +59,7 @@ class EmailStatuses {
     List<EmailStatus> statuses = new ArrayList<>();
     for (StoredEmail email : records.emails()) {
       DeadLetter deadLetter = records.deadLetterOf(email.eventId()).orElse(null);
-      Progress now =
-          email.dueAt() != null
-              ? inInbox(email, email.dueAt(), status)
-              : finished(email, deadLetter, records);
+      Progress now = stored(email, deadLetter, records, status);
       statuses.add(
           new EmailStatus(
               email.eventId(),
@@ -88,6 +91,30 @@ class EmailStatuses {
     return statuses;
   }
 
+  private Progress stored(
+      StoredEmail email,
+      @Nullable DeadLetter deadLetter,
+      OrderRecords records,
+      SendingStatus sendingStatus) {
+    Instant received = email.receivedAt();
+    return switch (email.status()) {
+      case QUEUED -> queued(email, requireNonNullElse(email.dueAt(), received), sendingStatus);
+      case DEAD_LETTER ->
+          deadLetter != null && deadLetter.isUnresolved()
+              ? failed(deadLetter)
+              : new Progress(EmailState.WAITING, received, "its replay", null);
+      case SENT ->
+          deadLetter != null && deadLetter.isUnresolved() && deadLetter.cause().isReported()
+              ? failed(deadLetter)
+              : accepted(email, records).orElse(new Progress(EmailState.PRUNED, received));
+      case DISCARDED ->
+          accepted(email, records).orElse(new Progress(EmailState.DISCARDED, received));
+      case ERASED ->
+          new Progress(EmailState.ERASED, requireNonNullElse(email.erasedAt(), received));
+      case null -> new Progress(EmailState.PRUNED, received);
+    };
+  }
+
   private Progress notReceived(OrderEvent event, OrderRecords records) {
     Instant at = event.occurredAt();
     if (event.state().equals("DISCARDED")) {
@@ -110,7 +137,7 @@ class EmailStatuses {
         : "notification-service to read it from Kafka";
   }
 
-  private Progress inInbox(StoredEmail email, Instant due, SendingStatus status) {
+  private Progress queued(StoredEmail email, Instant due, SendingStatus status) {
     Instant at = email.receivedAt();
     if (email.sending()) {
       return new Progress(EmailState.SENDING, at, "the provider's response", null);
@@ -144,28 +171,23 @@ class EmailStatuses {
     };
   }
 
-  private static Progress finished(
-      StoredEmail email, @Nullable DeadLetter deadLetter, OrderRecords records) {
-    if (deadLetter != null && deadLetter.isUnresolved()) {
-      EmailState state =
-          deadLetter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER;
-      return new Progress(
-          state, deadLetter.lastFailedAt(), waitOf(deadLetter), deadLetter.nextRetryAt());
-    }
-    if (email.erasedAt() != null) {
-      return new Progress(EmailState.ERASED, email.erasedAt());
-    }
-    if (email.sentAt() != null) {
-      return records
-          .outcome(email.eventId())
-          .map(report -> new Progress(stateAfter(report), report.at()))
-          .orElse(new Progress(EmailState.SENT, email.sentAt()));
-    }
-    return switch (deadLetter == null ? null : deadLetter.state()) {
-      case DISCARDED -> new Progress(EmailState.DISCARDED, email.receivedAt());
-      case REPLAYED -> new Progress(EmailState.WAITING, email.receivedAt(), "its replay", null);
-      case null, default -> new Progress(EmailState.PRUNED, email.receivedAt());
-    };
+  private static Progress failed(DeadLetter deadLetter) {
+    return new Progress(
+        deadLetter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER,
+        deadLetter.lastFailedAt(),
+        waitOf(deadLetter),
+        deadLetter.nextRetryAt());
+  }
+
+  /** Empty if the provider has not accepted the email, or the ledger has pruned it. */
+  private static Optional<Progress> accepted(StoredEmail email, OrderRecords records) {
+    return Optional.ofNullable(email.sentAt())
+        .map(
+            sentAt ->
+                records
+                    .outcome(email.eventId())
+                    .map(report -> new Progress(stateAfter(report), report.at()))
+                    .orElse(new Progress(EmailState.SENT, sentAt)));
   }
 
   /** Without an open dead letter, a failed email was discarded or replaced by an operator. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the inbox, the ledger and the resend log hold about one email.
  *
+ * @param status null if only the resend log has it
  * @param dueAt null unless it is in the inbox
  * @param blocked whether it waits for an earlier email of its order
  * @param originalId for a resend: the email that it repeats; null if that is the receipt
@@ -24,6 +25,7 @@ record StoredEmail(
     @Nullable Integer originPartition,
     @Nullable Long originOffset,
     Instant receivedAt,
+    @Nullable Status status,
     @Nullable Instant dueAt,
     boolean sending,
     boolean blocked,
@@ -37,6 +39,15 @@ record StoredEmail(
     @Nullable String reason,
     @Nullable String recipient,
     boolean superseded) {
+
+  /** The results of the SQL function {@code email_status}. */
+  enum Status {
+    QUEUED,
+    SENT,
+    DEAD_LETTER,
+    DISCARDED,
+    ERASED
+  }
 
   /** Whether this is the customer's email for the event, or a resend of it. */
   boolean isAbout(OrderEvent event) {

@@ -162,7 +162,12 @@ class DeliveryReports {
 
   private void deadLetter(Match match, Cause cause, String detail) {
     int opened =
-        statements.query(DEAD_LETTER, Map.of("id", match.id, "cause", cause.name(), "detail", detail), (row, _) -> row.getInt(1)).getFirst();
+        statements
+            .query(
+                DEAD_LETTER,
+                Map.of("id", match.id, "cause", cause.name(), "detail", detail),
+                (row, _) -> row.getInt(1))
+            .getFirst();
     if (opened > 0) {
       log.warn("Dead-lettered event {} after a delivery report: {}", match.eventId, cause);
       metrics.deadLettered(cause, opened);

@@ -5,6 +5,7 @@ select event_id, coalesce(i.type, p.type, :receipt) as type, coalesce(i.copy_of,
        coalesce(p.origin_partition, i.origin_partition, d.origin_partition) as origin_partition,
        coalesce(p.origin_offset, i.origin_offset, d.origin_offset) as origin_offset,
        least(p.received_at, i.since, p.created_at, d.first_failed_at, r.at) as received_at,
+       (select status from email_status(event_id)) as status,
        i.due_at, coalesce(p.state = 'SENDING', false) as sending,
        i.copy_of is null and (
            exists (select from inbox e

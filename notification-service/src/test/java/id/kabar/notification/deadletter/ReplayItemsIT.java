@@ -4,12 +4,12 @@ import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
-import id.kabar.notification.event.NewEmail;
+import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
-import id.kabar.support.database.SqlFile;
 import java.util.List;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
@@ -180,7 +180,13 @@ class ReplayItemsIT {
 
   private static String progress(GivenReplays replays, long id) {
     ReplayJob job = replays.jobs.find(id).orElseThrow();
-    return job.state() + " replayed " + job.replayed() + " waiting " + job.waiting() + " " + job.today();
+    return job.state()
+        + " replayed "
+        + job.replayed()
+        + " waiting "
+        + job.waiting()
+        + " "
+        + job.today();
   }
 
   private static List<String> audited(GivenStore store) {
