@@ -18,10 +18,7 @@ public class Pruning {
   private static final String PAYLOADS =
       SqlFile.read(Pruning.class, "prune-dead-letter-payloads.sql");
   private static final String DEAD_LETTERS = SqlFile.read(Pruning.class, "prune-dead-letters.sql");
-
-  private static final String REPLAY_JOBS =
-      "delete from replay_job where ended_at < now() - cast(:retention as interval)";
-
+  private static final String REPLAY_JOBS = SqlFile.read(Pruning.class, "prune-replay-jobs.sql");
   private static final String RESENDS = SqlFile.read(Pruning.class, "prune-resends.sql");
   private static final String UNRECORDED_EVENTS =
       SqlFile.read(Pruning.class, "prune-unrecorded-events.sql");

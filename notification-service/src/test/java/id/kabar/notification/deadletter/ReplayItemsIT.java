@@ -68,6 +68,20 @@ class ReplayItemsIT {
   }
 
   @Test
+  void prunesAJobOnlyAfterItsItemsAreAudited() {
+    long job = start(Version.CURRENT);
+    failFirstAgain(store);
+    store.run("update replay_job set ended_at = now() - interval '10 years'");
+
+    store.pruning.pruneDeadLetters();
+    assertThat(replays.jobs.find(job)).isPresent();
+
+    audit.auditReachedItems();
+    store.pruning.pruneDeadLetters();
+    assertThat(replays.jobs.find(job)).isEmpty();
+  }
+
+  @Test
   void cancellingADueItemLeavesNoTraceInItsHistory() {
     long job = start(Version.CURRENT);
     audit.auditReachedItems();
