@@ -10,25 +10,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers whether a server answers and, if not, since when and why. Health shows it, and the log
- * gets one line when an outage begins and one when it ends, however often the workers try.
+ * Records whether a server is available and, if not, since when and why. Health shows it, and the
+ * log gets one line when an outage begins and one when it ends, however often the workers retry.
  */
 final class Availability {
 
   private static final Logger log = LoggerFactory.getLogger(Availability.class);
 
-  /** A time without answers. */
+  /** A period in which every request failed. */
   record Outage(Instant since, String reason) {}
 
   private final String name;
   private final Clock clock;
   private final LongSupplier nanoTime;
   private volatile @Nullable String reason;
-  private long firstMissed;
-  private long lastMissed;
+  private long firstFailure;
+  private long lastFailure;
 
   /**
-   * @param clock only tells people since when; it may be set back at any time
+   * @param clock only dates an outage for operators; it may be set back at any time
    * @param nanoTime a monotonic clock, as {@link System#nanoTime()}
    */
   Availability(String name, Clock clock, LongSupplier nanoTime) {
@@ -37,35 +37,35 @@ final class Availability {
     this.nanoTime = nanoTime;
   }
 
-  void answered() {
+  void succeeded() {
     if (reason == null) {
       return;
     }
     synchronized (this) {
       if (reason != null) {
         reason = null;
-        log.info("{} is available again after {} s", name, since(firstMissed).toSeconds());
+        log.info("{} is available again after {} s", name, since(firstFailure).toSeconds());
       }
     }
   }
 
-  synchronized void missed(String reason) {
-    lastMissed = nanoTime.getAsLong();
+  synchronized void failed(String reason) {
+    lastFailure = nanoTime.getAsLong();
     if (this.reason == null) {
-      firstMissed = lastMissed;
+      firstFailure = lastFailure;
       log.warn("{} is unavailable; retrying: {}", name, reason);
     }
     this.reason = reason;
   }
 
-  /** Whether nobody has missed an answer for so long, though none may have asked either. */
-  synchronized boolean notMissedFor(Duration length) {
-    return reason == null || since(lastMissed).compareTo(length) > 0;
+  /** Whether no request has failed for this long, even if none was made. */
+  synchronized boolean noFailureFor(Duration length) {
+    return reason == null || since(lastFailure).compareTo(length) > 0;
   }
 
   synchronized @Nullable Outage outage() {
     String why = reason;
-    Instant since = clock.instant().minus(since(firstMissed)).truncatedTo(ChronoUnit.SECONDS);
+    Instant since = clock.instant().minus(since(firstFailure)).truncatedTo(ChronoUnit.SECONDS);
     return why == null ? null : new Outage(since, why);
   }
 

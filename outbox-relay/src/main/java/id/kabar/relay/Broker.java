@@ -21,18 +21,17 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Whether Kafka answers, and which of the routes' topics are there. Known before an event is sent,
- * so that an absent topic is the trouble of its own events and delays no others. Absent ones are
- * created, whenever that is. While there is none at all, nothing can be published: an outage, which
- * is no event's fault.
+ * Tracks whether Kafka is available and which of the routes' topics exist, and creates missing
+ * ones. This is known before an event is sent, so a missing topic delays only its own events. If
+ * all topics are missing, nothing can be published: that is an outage and counts no attempt.
  */
 final class Broker {
 
   private static final Logger log = LoggerFactory.getLogger(Broker.class);
 
   /**
-   * Kafka may answer an admin call and still accept no event. So such an answer ends the outage
-   * only after 30 s without a failure.
+   * Kafka may respond to an admin call and still accept no event, so such a response ends the
+   * outage only after 30 s without a failure.
    */
   private static final Duration SINCE_LAST_FAILURE = Duration.ofSeconds(30);
 
@@ -40,15 +39,15 @@ final class Broker {
   private final Supplier<Admin> connect;
   private final Availability availability;
   private final BooleanSupplier paused;
-  private final ReentrantLock asking = new ReentrantLock();
+  private final ReentrantLock refreshing = new ReentrantLock();
   private volatile Map<String, Failure> failures = Map.of();
   private volatile boolean reachable;
   private boolean wasUnreachable;
 
   /**
    * @param connect opens an admin whose calls take a few seconds at most
-   * @param paused whether an operator has stopped all relays; who moves a topic pauses them first,
-   *     and the old one must not be created again meanwhile
+   * @param paused whether an operator has paused all relays, as moving a topic requires; the old
+   *     topic must not be created again meanwhile
    */
   Broker(
       RelaySettings settings,
@@ -66,7 +65,7 @@ final class Broker {
     return failures.get(topic);
   }
 
-  /** Whether it answered when last asked, and no event has failed since. */
+  /** Whether the last refresh succeeded, and no event has failed since. */
   boolean reachable() {
     return reachable;
   }
@@ -75,21 +74,21 @@ final class Broker {
     return availability.outage();
   }
 
-  /** It has confirmed events. */
+  /** Records that Kafka has confirmed events. */
   void confirmed() {
-    availability.answered();
+    availability.succeeded();
   }
 
-  /** It accepts no events: to be asked before anything is sent again. */
+  /** Records that Kafka accepts no events; a refresh must succeed before anything is sent again. */
   void failed(String reason) {
     reachable = false;
-    availability.missed(reason);
+    availability.failed(reason);
   }
 
-  /** Asks about the topics; true when it answers and there is one. */
+  /** Describes the topics; true if Kafka responds and at least one exists. */
   boolean refresh() {
-    if (!asking.tryLock()) {
-      return reachable; // another worker is asking
+    if (!refreshing.tryLock()) {
+      return reachable; // another thread is refreshing
     }
     try (Admin admin = connect.get()) {
       Set<String> topics = Set.copyOf(settings.routes().values());
@@ -109,11 +108,11 @@ final class Broker {
     } catch (RuntimeException e) { // for instance: none of its addresses can be resolved
       return unreachable(Failure.of(e));
     } finally {
-      asking.unlock();
+      refreshing.unlock();
     }
     reachable = true;
-    if (wasUnreachable || availability.notMissedFor(SINCE_LAST_FAILURE)) {
-      availability.answered();
+    if (wasUnreachable || availability.noFailureFor(SINCE_LAST_FAILURE)) {
+      availability.succeeded();
     }
     wasUnreachable = false;
     return true;
@@ -134,41 +133,41 @@ final class Broker {
     }
   }
 
-  /** What is wrong with single topics; all else is the broker's trouble, and thrown. */
+  /** Returns the failures of single topics; throws a failure of the broker as a whole. */
   private static Map<String, Failure> describe(Admin admin, Set<String> topics)
       throws InterruptedException, ExecutionException {
     Map<String, Failure> failures = new HashMap<>();
-    for (var answer : admin.describeTopics(topics).topicNameValues().entrySet()) {
+    for (var response : admin.describeTopics(topics).topicNameValues().entrySet()) {
       try {
-        answer.getValue().get();
+        response.getValue().get();
       } catch (ExecutionException e) {
         Failure failure = Failure.of(requireNonNull(e.getCause()));
-        if (!failure.isRefusal()) {
+        if (!failure.isRejection()) {
           throw e;
         }
         boolean absent = e.getCause() instanceof UnknownTopicOrPartitionException;
-        failures.put(answer.getKey(), absent ? absent(answer.getKey(), "") : failure);
+        failures.put(response.getKey(), absent ? absent(response.getKey(), "") : failure);
       }
     }
     return failures;
   }
 
-  /** Several relays may do so at once. Returns which of them are absent still, and why. */
+  /** Safe when several relays do so at once. Returns the topics that are still missing, and why. */
   private Map<String, Failure> create(Admin admin, Set<String> topics) throws InterruptedException {
     int partitions = settings.topics().partitions();
     short replicas = settings.topics().replicationFactor();
     List<NewTopic> wanted =
         topics.stream().map(topic -> new NewTopic(topic, partitions, replicas)).toList();
     Map<String, Failure> failures = new HashMap<>();
-    for (var answer : admin.createTopics(wanted).values().entrySet()) {
+    for (var response : admin.createTopics(wanted).values().entrySet()) {
       try {
-        answer.getValue().get();
-        log.info("Created topic {} with {} partitions", answer.getKey(), partitions);
+        response.getValue().get();
+        log.info("Created topic {} with {} partitions", response.getKey(), partitions);
       } catch (ExecutionException e) {
         if (!(e.getCause() instanceof TopicExistsException)) {
           String why = Failure.of(requireNonNull(e.getCause())).reason();
           failures.put(
-              answer.getKey(), absent(answer.getKey(), " and cannot be created (" + why + ")"));
+              response.getKey(), absent(response.getKey(), " and cannot be created (" + why + ")"));
         }
       }
     }

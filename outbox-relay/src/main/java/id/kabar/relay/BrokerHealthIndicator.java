@@ -4,7 +4,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/** Down while Kafka accepts nothing; says since when, and why. */
+/** Down while Kafka accepts no events; shows since when, and why. */
 @Component
 record BrokerHealthIndicator(Broker broker) implements HealthIndicator {
 

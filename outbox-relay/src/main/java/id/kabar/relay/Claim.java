@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The events of a round, whose buckets are locked.
+ * The events of a batch, whose buckets are locked.
  *
  * @param events in order within each bucket; never one that stands behind a parked or not yet due
  *     event of its aggregate
  * @param buckets how many are locked
- * @param full whether a bucket likely holds more than its share of the round
- * @param heavy whether events were left out because of the bytes of those before them
+ * @param full whether a bucket likely holds more than its share of the batch
+ * @param byteLimited whether events were left out because of the bytes of those before them
  */
-record Claim(List<Event> events, int buckets, boolean full, boolean heavy) {
+record Claim(List<Event> events, int buckets, boolean full, boolean byteLimited) {
 
   /**
    * A committed event as it waits in the outbox.
    *
    * @param payload UTF-8, exactly as it was written
    * @param headers a flat JSON object, one text per name
-   * @param ctid where PostgreSQL keeps the row, until somebody changes it
+   * @param ctid where PostgreSQL keeps the row, until it is updated
    */
   @SuppressWarnings(
       "ArrayRecordComponent") // bytes on their way from one server to the other, never compared

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.Properties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 
-/** Opens the relay's own database sessions, those that are no pool's. */
+/** Opens the relay's dedicated database sessions, outside the pool. */
 final class DatabaseSession {
 
   private DatabaseSession() {}

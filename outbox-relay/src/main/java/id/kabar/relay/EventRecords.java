@@ -16,8 +16,8 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Turns an event into a record: its topic by its type, its aggregate as key, its payload as it is.
- * Headers follow CloudEvents' Kafka binding; what the writer gave is copied, what it left out is
- * filled in.
+ * Headers follow CloudEvents' Kafka binding; the writer's headers are copied, and missing ones are
+ * added.
  *
  * @param topics why no event can go to a topic, or null when they can
  */
@@ -26,11 +26,11 @@ record EventRecords(RelaySettings settings, Function<String, @Nullable Failure> 
   private static final JsonFactory JSON = new JsonFactory();
 
   /** An event that cannot become a record; found before anything of it is sent. */
-  static final class UnfitEvent extends Exception {
+  static final class UnpublishableEvent extends Exception {
 
     private final transient Failure failure;
 
-    private UnfitEvent(Failure failure) {
+    private UnpublishableEvent(Failure failure) {
       super(failure.reason(), null, false, false);
       this.failure = failure;
     }
@@ -40,7 +40,7 @@ record EventRecords(RelaySettings settings, Function<String, @Nullable Failure> 
     }
   }
 
-  ProducerRecord<byte[], byte[]> record(Event event) throws UnfitEvent {
+  ProducerRecord<byte[], byte[]> record(Event event) throws UnpublishableEvent {
     return new ProducerRecord<>(
         topic(event),
         null,
@@ -50,10 +50,10 @@ record EventRecords(RelaySettings settings, Function<String, @Nullable Failure> 
         headers(event));
   }
 
-  private String topic(Event event) throws UnfitEvent {
+  private String topic(Event event) throws UnpublishableEvent {
     String topic = settings.topicOf(event.eventType());
     if (topic == null) {
-      throw new UnfitEvent(
+      throw new UnpublishableEvent(
           Failure.park(
               "No route for event type "
                   + event.eventType()
@@ -63,12 +63,12 @@ record EventRecords(RelaySettings settings, Function<String, @Nullable Failure> 
     }
     Failure failure = topics.apply(topic);
     if (failure != null) {
-      throw new UnfitEvent(failure);
+      throw new UnpublishableEvent(failure);
     }
     return topic;
   }
 
-  private Headers headers(Event event) throws UnfitEvent {
+  private Headers headers(Event event) throws UnpublishableEvent {
     RecordHeaders headers = new RecordHeaders();
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), event.headers())) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
@@ -100,8 +100,8 @@ record EventRecords(RelaySettings settings, Function<String, @Nullable Failure> 
     }
   }
 
-  private static UnfitEvent notFlat(@Nullable String name) {
-    return new UnfitEvent(
+  private static UnpublishableEvent notFlat(@Nullable String name) {
+    return new UnpublishableEvent(
         Failure.park(
             name == null
                 ? "headers is not a JSON object"

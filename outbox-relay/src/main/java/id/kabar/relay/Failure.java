@@ -1,6 +1,6 @@
 package id.kabar.relay;
 
-import id.kabar.relay.EventRecords.UnfitEvent;
+import id.kabar.relay.EventRecords.UnpublishableEvent;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
@@ -28,41 +28,44 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  *
  * @param reason names settings, sizes and kinds of errors, never a payload
  */
-record Failure(Fate fate, String reason) {
+record Failure(Kind kind, String reason) {
 
   /** What becomes of an event that was not confirmed. */
-  enum Fate {
-    /** Its own fault, and time will not mend it: it waits for an operator at once. */
+  enum Kind {
+    /** The event can never be published as it is: it is parked at once. */
     PARK,
-    /** Its own fault: the attempt counts, it is tried again later, and parked in the end. */
+    /** The event was rejected: the attempt counts, and it is retried until it is parked. */
     RETRY,
-    /** Nobody's event is accepted for now: no attempt counts, the relay backs off. */
+    /** Kafka temporarily accepts no events: no attempt counts, and the relay backs off. */
     OUTAGE,
-    /** Went down with another record: no attempt counts, it is sent again at once. */
-    BYSTANDER
+    /**
+     * Another record failed and closed the producer: no attempt counts, and it is sent again at
+     * once.
+     */
+    ABORTED
   }
 
   static Failure of(Throwable cause) {
     return switch (cause) {
-      case UnfitEvent unfit -> unfit.failure();
+      case UnpublishableEvent unpublishable -> unpublishable.failure();
       case RecordTooLargeException _, RecordBatchTooLargeException _ ->
           park("Too large for its topic; raise max.message.bytes: " + reason(cause));
-      default -> new Failure(fate(cause), reason(cause));
+      default -> new Failure(kind(cause), reason(cause));
     };
   }
 
-  /** The first case that fits decides, so the special stand before the general. */
-  private static Fate fate(Throwable cause) {
+  /** The first matching case decides, so subtypes come before their supertypes. */
+  private static Kind kind(Throwable cause) {
     return switch (cause) {
-      case InvalidTopicException _, SerializationException _ -> Fate.PARK;
-      case InvalidTimestampException _ -> Fate.OUTAGE; // it is this relay's clock that is wrong
-      case InvalidRecordException several when reason(several).contains("timestamp") -> Fate.OUTAGE;
+      case InvalidTopicException _, SerializationException _ -> Kind.PARK;
+      case InvalidTimestampException _ -> Kind.OUTAGE; // it is this relay's clock that is wrong
+      case InvalidRecordException several when reason(several).contains("timestamp") -> Kind.OUTAGE;
       case UnknownTopicOrPartitionException _,
           TopicAuthorizationException _,
           CorruptRecordException _,
           InvalidRecordException _,
           UnsupportedForMessageFormatException _ ->
-          Fate.RETRY;
+          Kind.RETRY;
       case RetriableException _,
           AuthenticationException _,
           AuthorizationException _,
@@ -72,33 +75,33 @@ record Failure(Fate fate, String reason) {
           InvalidRequiredAcksException _,
           InvalidConfigurationException _,
           UnknownServerException _ ->
-          Fate.OUTAGE;
-      case ApiException _ -> Fate.RETRY; // what else the broker finds wrong with a record
-      case KafkaException _, IllegalStateException _ -> Fate.BYSTANDER; // its producer was given up
-      default -> Fate.OUTAGE; // unknown trouble is never blamed on an event
+          Kind.OUTAGE;
+      case ApiException _ -> Kind.RETRY; // any other error that the broker reports for a record
+      case KafkaException _, IllegalStateException _ -> Kind.ABORTED; // its producer was closed
+      default -> Kind.OUTAGE; // an unknown error never counts as an attempt
     };
   }
 
   static Failure park(String reason) {
-    return new Failure(Fate.PARK, reason);
+    return new Failure(Kind.PARK, reason);
   }
 
   static Failure retry(String reason) {
-    return new Failure(Fate.RETRY, reason);
+    return new Failure(Kind.RETRY, reason);
   }
 
   static Failure outage(String reason) {
-    return new Failure(Fate.OUTAGE, reason);
+    return new Failure(Kind.OUTAGE, reason);
   }
 
   /** Whether the event itself is at fault. */
-  boolean isRefusal() {
-    return fate == Fate.PARK || fate == Fate.RETRY;
+  boolean isRejection() {
+    return kind == Kind.PARK || kind == Kind.RETRY;
   }
 
   private static String reason(Throwable cause) {
     String message = cause.getMessage();
-    String kind = cause.getClass().getSimpleName();
-    return message == null ? kind : kind + ": " + message;
+    String type = cause.getClass().getSimpleName();
+    return message == null ? type : type + ": " + message;
   }
 }

@@ -56,7 +56,7 @@ final class Housekeeping {
    *
    * @param name completes the sentence "Failed to …"
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // the task tells its failures itself
+  @SuppressWarnings("FutureReturnValueIgnored") // the task logs its own failures
   private void every(Duration pause, String name, Runnable task) {
     boolean[] failing = {false};
     tasks.scheduleWithFixedDelay(
@@ -79,7 +79,7 @@ final class Housekeeping {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Nothing is asked while no replay was seen. */
+  /** Queries nothing unless the last measurement found a running replay. */
   private void replay() {
     OutboxStatus status = monitor.last();
     if (status == null || status.replays() == 0) {
@@ -88,7 +88,7 @@ final class Housekeeping {
     int moved = number("select outbox_replay_step()");
     if (moved > 0) {
       metrics.replayed(moved);
-      Doorbell.ring(jdbc);
+      WakeUpListener.notifyRelays(jdbc);
       log.info("Queued {} archived events for replay", moved);
     }
   }

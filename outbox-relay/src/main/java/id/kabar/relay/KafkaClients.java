@@ -19,7 +19,7 @@ final class KafkaClients {
   private static final int ADMIN_CALL_MILLIS = 3000;
   private static final int BATCH_BYTES = 256 * 1024;
 
-  /** As much as a producer's buffer holds unless told otherwise. */
+  /** The default size of a producer's buffer. */
   private static final int REQUEST_BYTES = 32 * 1024 * 1024;
 
   /** Where Boot puts the certificates of {@code spring.kafka.ssl.bundle}. */
@@ -44,8 +44,8 @@ final class KafkaClients {
     producer.put(ProducerConfig.ACKS_CONFIG, "all");
     producer.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
     producer.put(ProducerConfig.RETRIES_CONFIG, Integer.MAX_VALUE);
-    // Nothing is sent behind a record whose fate is open, see Publisher. A round waits for all its
-    // confirmations anyway, and what gathers meanwhile goes as one request.
+    // Nothing is sent behind an unconfirmed record, see Publisher. A batch waits for all its
+    // confirmations anyway, and what accumulates meanwhile goes as one request.
     producer.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
     producer.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, millis(timeouts.maxBlock()));
     producer.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) millis(timeouts.delivery()));

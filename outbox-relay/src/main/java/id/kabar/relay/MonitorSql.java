@@ -18,8 +18,8 @@ final class MonitorSql {
 
   /**
    * Counts in each bucket, up to a limit, the pending events and those that are due. Both counts
-   * start where a claim would. Only where a bucket holds refused events, which may wait before that
-   * position, its pending ones are counted from the first.
+   * start where a claim would. Only where a bucket holds rejected events, which may wait before
+   * that position, its pending ones are counted from the first.
    */
   static final String BUCKETS =
       """

@@ -2,7 +2,7 @@ package id.kabar.relay;
 
 import id.kabar.relay.Claim.Event;
 import id.kabar.relay.Publisher.Confirmed;
-import id.kabar.relay.Publisher.Refused;
+import id.kabar.relay.Publisher.Rejected;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -19,13 +19,13 @@ final class Outbox implements AutoCloseable {
 
   static final int BUCKETS = 64;
 
-  /** Payloads up to so many bytes come with their row, larger ones when their turn has come. */
+  /** Payloads up to this many bytes are read with their row, larger ones one at a time. */
   private static final int SMALL_PAYLOAD = 4096;
 
-  /** Enough to find a due event, unless very many wait behind a refused one. */
+  /** Enough to find a due event, unless very many wait behind a rejected one. */
   private static final long SEARCH_LIMIT = 100_000;
 
-  /** What {@link OutboxSql#SETTLE} ends with when it does not find all it is told to settle. */
+  /** The error of {@link OutboxSql#MARK_PUBLISHED} when it does not find all given events. */
   private static final String DIVISION_BY_ZERO = "22012";
 
   private final Connection connection;
@@ -38,21 +38,21 @@ final class Outbox implements AutoCloseable {
    */
   private long searchLimit = SEARCH_LIMIT;
 
-  // What the claim under way has seen
+  // What the current claim has read
   private final long[] released = new long[BUCKETS];
   private long safe;
   private int claimed;
 
-  /** On a connection that somebody else opens and closes. */
+  /** Takes over the connection. */
   Outbox(Connection connection, Watermarks watermarks) {
     this.connection = connection;
     this.watermarks = watermarks;
   }
 
   /**
-   * A session of a worker's own.
+   * Opens a worker's dedicated session.
    *
-   * @param relay told to the database, which counts the relays by it
+   * @param relay part of the application name, by which the monitor counts the relays
    */
   static Outbox open(
       JdbcConnectionDetails database,
@@ -60,14 +60,14 @@ final class Outbox implements AutoCloseable {
       String relay,
       Watermarks watermarks)
       throws SQLException {
-    watermarks.forget();
+    watermarks.reset();
     return new Outbox(
         DatabaseSession.open(database, timeouts, "outbox-relay-worker@" + relay), watermarks);
   }
 
   /**
    * Locks up to {@code buckets} buckets with due events, and reads those events: the transaction
-   * stays open and holds the locks until {@link #settle} or {@link #rollback()}.
+   * stays open and holds the locks until {@link #markPublished} or {@link #rollback()}.
    *
    * @param size events at most, divided over the buckets
    * @param bytes payload at most, divided likewise, though a bucket always yields one event
@@ -126,12 +126,15 @@ final class Outbox implements AutoCloseable {
     return locked;
   }
 
-  /** Each bucket has the same share, so that neither a hot nor a heavy one starves the others. */
+  /**
+   * Each bucket has the same share, so that neither many events nor large payloads in one starve
+   * the others.
+   */
   private Claim read(ResultSet rows, int locked, int size, long bytes) throws SQLException {
     List<Event> events = new ArrayList<>();
     int share = Math.max(1, size / Math.max(1, locked));
     boolean full = false;
-    boolean heavy = false;
+    boolean byteLimited = false;
     int bucket = -1;
     int taken = 0;
     long room = 0;
@@ -144,7 +147,7 @@ final class Outbox implements AutoCloseable {
       room -= rows.getInt(8);
       if (taken > 0 && room < 0) { // left out, and all behind it, which must not overtake it
         full = true;
-        heavy = true;
+        byteLimited = true;
         continue;
       }
       events.add(event(rows));
@@ -152,7 +155,7 @@ final class Outbox implements AutoCloseable {
       full |= taken >= share;
     }
     claimed = events.size();
-    return new Claim(events, locked, full, heavy);
+    return new Claim(events, locked, full, byteLimited);
   }
 
   private Event event(ResultSet row) throws SQLException {
@@ -187,10 +190,10 @@ final class Outbox implements AutoCloseable {
   /**
    * Moves the confirmed events, and no others, to the archive, and commits.
    *
-   * @throws SettlementMismatch when not exactly these events were there; nothing is committed
+   * @throws ClaimedEventsChanged when not exactly these events were there; nothing is committed
    */
-  void settle(List<Confirmed> confirmed, boolean keepPayload) throws SQLException {
-    settle(OutboxSql.SETTLE_AND_COMMIT, confirmed, keepPayload);
+  void markPublished(List<Confirmed> confirmed, boolean keepPayload) throws SQLException {
+    markPublished(OutboxSql.MARK_PUBLISHED_AND_COMMIT, confirmed, keepPayload);
     if (confirmed.size() == claimed) { // else the next claim finds out what is left
       for (Confirmed one : confirmed) {
         int bucket = one.event().bucket();
@@ -200,22 +203,22 @@ final class Outbox implements AutoCloseable {
   }
 
   /**
-   * Settles and refuses events before they are sent, and undoes both; the locks stay.
+   * Marks events published and rejected before they are sent, and undoes both; the locks stay.
    *
-   * @throws SQLException when the outbox would not take their settlement, or a refusal
+   * @throws SQLException when the database does not allow either change
    */
-  void testSettlement(List<Event> events, boolean keepPayload) throws SQLException {
+  void testMarking(List<Event> events, boolean keepPayload) throws SQLException {
     Savepoint claimed = connection.setSavepoint();
-    settle(
-        OutboxSql.SETTLE,
+    markPublished(
+        OutboxSql.MARK_PUBLISHED,
         events.stream().map(event -> new Confirmed(event, 0, 0)).toList(),
         keepPayload);
     connection.rollback(claimed);
-    refuse(List.of(new Refused(events.getFirst(), Failure.retry("tried"))), 1);
+    reject(List.of(new Rejected(events.getFirst(), Failure.retry("tried"))), 1);
     connection.rollback(claimed);
   }
 
-  private void settle(String sql, List<Confirmed> confirmed, boolean keepPayload)
+  private void markPublished(String sql, List<Confirmed> confirmed, boolean keepPayload)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setObject(
@@ -227,34 +230,36 @@ final class Outbox implements AutoCloseable {
       statement.setInt(6, confirmed.size());
       statement.execute();
     } catch (SQLException e) {
-      throw DIVISION_BY_ZERO.equals(e.getSQLState()) ? new SettlementMismatch(confirmed.size()) : e;
+      throw DIVISION_BY_ZERO.equals(e.getSQLState())
+          ? new ClaimedEventsChanged(confirmed.size())
+          : e;
     }
   }
 
   /**
-   * Counts a refusal of each event; it is tried again later, or parked when hopeless or refused for
-   * the given number of times. Not committed before {@link #settle}.
+   * Counts a failed attempt of each event. It is retried later, or parked if the failure is
+   * permanent or it has reached the given attempts. Not committed before {@link #markPublished}.
    *
    * @return the ids of those that are parked now
    */
-  List<UUID> refuse(List<Refused> refused, int attempts) throws SQLException {
+  List<UUID> reject(List<Rejected> rejected, int attempts) throws SQLException {
     List<UUID> parked = new ArrayList<>();
-    if (refused.isEmpty()) {
+    if (rejected.isEmpty()) {
       return parked;
     }
-    try (PreparedStatement statement = connection.prepareStatement(OutboxSql.REFUSE)) {
+    try (PreparedStatement statement = connection.prepareStatement(OutboxSql.REJECT)) {
       statement.setInt(1, attempts);
-      statement.setObject(2, refused.stream().mapToInt(one -> one.event().bucket()).toArray());
-      statement.setObject(3, refused.stream().mapToLong(one -> one.event().position()).toArray());
+      statement.setObject(2, rejected.stream().mapToInt(one -> one.event().bucket()).toArray());
+      statement.setObject(3, rejected.stream().mapToLong(one -> one.event().position()).toArray());
       statement.setObject(
           4,
-          refused.stream()
+          rejected.stream()
               .map(one -> one.failure().reason().replace('\0', ' '))
               .toArray(String[]::new));
       statement.setObject(
           5,
-          refused.stream()
-              .map(one -> one.failure().fate() == Failure.Fate.PARK)
+          rejected.stream()
+              .map(one -> one.failure().kind() == Failure.Kind.PARK)
               .toArray(Boolean[]::new));
       int counted = 0;
       try (ResultSet rows = statement.executeQuery()) {
@@ -264,8 +269,8 @@ final class Outbox implements AutoCloseable {
           }
         }
       }
-      if (counted != refused.size()) {
-        throw new SettlementMismatch(refused.size());
+      if (counted != rejected.size()) {
+        throw new ClaimedEventsChanged(rejected.size());
       }
       return parked;
     }
@@ -280,11 +285,9 @@ final class Outbox implements AutoCloseable {
     connection.close();
   }
 
-  /**
-   * The outbox did not hold exactly what this session believed to own; its work is not committed.
-   */
-  static final class SettlementMismatch extends SQLException {
-    SettlementMismatch(int expected) {
+  /** The outbox no longer holds exactly the claimed events; nothing is committed. */
+  static final class ClaimedEventsChanged extends SQLException {
+    ClaimedEventsChanged(int expected) {
       super(expected + " events were to be marked published, but fewer were found");
     }
   }

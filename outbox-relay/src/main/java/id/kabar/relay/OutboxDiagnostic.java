@@ -26,7 +26,7 @@ final class OutboxDiagnostic implements Diagnostic {
   @Override
   public List<Finding> run() {
     try {
-      return List.of(assess(monitor.look()));
+      return List.of(assess(monitor.measureNow()));
     } catch (DataAccessException | TransactionException e) {
       return List.of(
           Finding.error(

@@ -6,9 +6,9 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
 import org.springframework.stereotype.Component;
 
-/** Shows the outbox as it was when last measured; what is not known is not zero. */
+/** Exports the last measurement of the outbox; NaN while there is none. */
 @Component
-record OutboxGauges(OutboxMonitor monitor, Doorbell doorbell) implements MeterBinder {
+record OutboxGauges(OutboxMonitor monitor, WakeUpListener listener) implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry meters) {
@@ -33,7 +33,7 @@ record OutboxGauges(OutboxMonitor monitor, Doorbell doorbell) implements MeterBi
     gauge("outbox.archive.days.ahead", OutboxStatus::archiveDaysAhead)
         .description("Days after today that have an archive partition")
         .register(meters);
-    Gauge.builder("outbox.doorbell.deaf", doorbell, bell -> bell.isDeaf() ? 1 : 0)
+    Gauge.builder("outbox.doorbell.deaf", listener, it -> it.isFailing() ? 1 : 0)
         .description("1 while wake-up notifications do not arrive")
         .register(meters);
   }

@@ -22,17 +22,17 @@ public final class OutboxMonitor {
   private final JdbcClient jdbc;
   private final TransactionTemplate transaction;
   private final Watermarks watermarks;
-  private final Doorbell doorbell;
+  private final WakeUpListener listener;
   private volatile @Nullable OutboxStatus last;
 
-  OutboxMonitor(DataSource dataSource, Watermarks watermarks, Doorbell doorbell) {
+  OutboxMonitor(DataSource dataSource, Watermarks watermarks, WakeUpListener listener) {
     this.jdbc = JdbcClient.create(dataSource);
     this.transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
     this.watermarks = watermarks;
-    this.doorbell = doorbell;
+    this.listener = listener;
   }
 
-  /** For metrics and health. */
+  /** Measures for metrics and health. */
   void measure() {
     try {
       last = measure(EVENTS_FOR_METRICS);
@@ -47,16 +47,16 @@ public final class OutboxMonitor {
     return last;
   }
 
-  /** For an operator: as far as the first 1,000 events of each bucket. */
-  public OutboxStatus look() {
+  /** Measures now for an operator, up to the first 1,000 events of each bucket. */
+  public OutboxStatus measureNow() {
     OutboxStatus status = measure(EVENTS_FOR_OPERATORS);
     last = status;
     return status;
   }
 
   /** Whether this relay receives notifications: {@code hears}, {@code deaf} or {@code off}. */
-  public String doorbell() {
-    return doorbell.state();
+  public String wakeUpState() {
+    return listener.state();
   }
 
   private OutboxStatus measure(int eventsOfEachBucket) {

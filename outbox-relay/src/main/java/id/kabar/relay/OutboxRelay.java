@@ -1,6 +1,6 @@
 package id.kabar.relay;
 
-import id.kabar.relay.Publisher.Refused;
+import id.kabar.relay.Publisher.Rejected;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -12,22 +12,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes every committed event (K-1): it takes none out of the outbox before Kafka has confirmed
- * it. A round publishes the due events of a few buckets, and holds the buckets' locks until they
- * are settled.
+ * it. A batch publishes the due events of a few buckets, and holds the buckets' locks until they
+ * are marked published.
  */
 final class OutboxRelay implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(OutboxRelay.class);
 
-  /** What a round says about the next one. */
+  /** When the next batch starts. */
   enum Pace {
-    /** There is likely a backlog: go on, and let another worker help. */
-    GO_ON,
-    /** Published all there was: wait for a notification, look again soon. */
+    /** There is likely a backlog: continue, and let another worker help. */
+    CONTINUE,
+    /** Published all there was: wait for a notification, poll again soon. */
     CAUGHT_UP,
-    /** Found nothing: wait for a notification, look again ever later. */
+    /** Found nothing: wait for a notification, poll at growing intervals. */
     IDLE,
-    /** A server does not answer: leave it alone for a while. */
+    /** A server is unavailable: retry after a delay. */
     BACK_OFF
   }
 
@@ -35,33 +35,33 @@ final class OutboxRelay implements AutoCloseable {
   private final Broker broker;
   private final RelayMetrics metrics;
   private final RelaySettings settings;
-  private final AtomicBoolean settlementFailed;
-  private final RoundSize size;
+  private final AtomicBoolean markingFailed;
+  private final BatchSize size;
 
   /**
-   * @param settlementFailed shared by all workers of a relay. After a failed settlement, every
-   *     round tests its settlement before it sends. Only such a tested round ends this mode: an
-   *     untested one may succeed without the right that is missing
+   * @param markingFailed shared by all workers of a relay. After marking has failed, every batch
+   *     tests it before sending. Only a tested batch ends this mode: an untested one may succeed
+   *     without the missing privilege
    */
   OutboxRelay(
       Publisher publisher,
       Broker broker,
       RelayMetrics metrics,
       RelaySettings settings,
-      AtomicBoolean settlementFailed) {
+      AtomicBoolean markingFailed) {
     this.publisher = publisher;
     this.broker = broker;
     this.metrics = metrics;
     this.settings = settings;
-    this.settlementFailed = settlementFailed;
-    this.size = new RoundSize(settings);
+    this.markingFailed = markingFailed;
+    this.size = new BatchSize(settings);
   }
 
   /**
-   * Sent before settled: a crash in between repeats the events, the other way round would lose
+   * Sent before marked: a crash in between duplicates the events, the opposite order would lose
    * them.
    *
-   * @throws SQLException when the session is of no more use; what was claimed is claimed again
+   * @throws SQLException when the session is unusable; what was claimed is claimed again
    */
   Pace relayOnce(Outbox outbox) throws SQLException {
     Claim claim = claim(outbox);
@@ -71,14 +71,14 @@ final class OutboxRelay implements AutoCloseable {
       outbox.rollback();
       return Pace.IDLE;
     }
-    boolean testFirst = settlementFailed.get();
-    if (testFirst) { // what cannot be settled would be published again and again
-      outbox.testSettlement(claim.events(), settings.archive().keepPayload());
+    boolean testFirst = markingFailed.get();
+    if (testFirst) { // what cannot be marked would be published again and again
+      outbox.testMarking(claim.events(), settings.archive().keepPayload());
     }
     Publisher.Result result = publish(claim);
-    settle(outbox, result);
+    markPublished(outbox, result);
     if (testFirst) {
-      settlementFailed.set(false);
+      markingFailed.set(false);
     }
     return pace(result, more);
   }
@@ -97,49 +97,49 @@ final class OutboxRelay implements AutoCloseable {
     return result;
   }
 
-  private void settle(Outbox outbox, Publisher.Result result) throws SQLException {
+  private void markPublished(Outbox outbox, Publisher.Result result) throws SQLException {
     if (result.isEmpty()) {
       outbox.rollback();
       return;
     }
     Set<UUID> parked;
     try {
-      parked = new HashSet<>(outbox.refuse(result.refused(), settings.attempts()));
-      outbox.settle(result.confirmed(), settings.archive().keepPayload());
+      parked = new HashSet<>(outbox.reject(result.rejected(), settings.attempts()));
+      outbox.markPublished(result.confirmed(), settings.archive().keepPayload());
     } catch (SQLException e) {
-      settlementFailed.set(true);
-      metrics.unsettled(result.confirmed().size());
+      markingFailed.set(true);
+      metrics.unmarked(result.confirmed().size());
       throw e;
     }
     metrics.published(result.confirmed().size());
-    for (Refused refused : result.refused()) {
-      if (parked.contains(refused.event().id())) {
-        log.warn("Parked {}: {}", refused.event(), refused.failure().reason());
+    for (Rejected rejected : result.rejected()) {
+      if (parked.contains(rejected.event().id())) {
+        log.warn("Parked {}: {}", rejected.event(), rejected.failure().reason());
       } else {
         log.info(
             "Failed to publish {}; retrying later: {}",
-            refused.event(),
-            refused.failure().reason());
+            rejected.event(),
+            rejected.failure().reason());
       }
     }
   }
 
   private Pace pace(Publisher.Result result, boolean more) {
-    Failure trouble = result.trouble();
-    if (trouble != null && trouble.fate() == Failure.Fate.OUTAGE) {
-      broker.failed(trouble.reason());
+    Failure abortCause = result.abortCause();
+    if (abortCause != null && abortCause.kind() == Failure.Kind.OUTAGE) {
+      broker.failed(abortCause.reason());
       return Pace.BACK_OFF;
     }
-    if (trouble != null && result.isEmpty()) {
+    if (abortCause != null && result.isEmpty()) {
       return Pace.BACK_OFF;
     }
     broker.confirmed();
-    return more || trouble != null ? Pace.GO_ON : Pace.CAUGHT_UP;
+    return more || abortCause != null ? Pace.CONTINUE : Pace.CAUGHT_UP;
   }
 
-  /** Ends the round under way, from another thread. */
-  void giveUp() {
-    publisher.giveUp();
+  /** Ends the batch in flight, from another thread. */
+  void abort() {
+    publisher.abort();
   }
 
   @Override

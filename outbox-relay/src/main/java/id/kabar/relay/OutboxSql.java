@@ -1,7 +1,7 @@
 package id.kabar.relay;
 
 /**
- * Claims and settles events so that those of one order are published in the order of their commits,
+ * Claims and marks events so that those of one order are published in the order of their commits,
  * with any number of relays (K-6): all of them are in one bucket, one worker at a time has it
  * {@linkplain #LOCK locked}, and {@linkplain #READ reads} it by position after that.
  *
@@ -32,7 +32,7 @@ final class OutboxSql {
 
   /**
    * Whether event {@code e} may be published now: it is not parked, its time has come, and no
-   * refused event of its aggregate waits before it.
+   * rejected event of its aggregate waits before it.
    */
   static final String DUE =
       """
@@ -46,8 +46,8 @@ final class OutboxSql {
 
   /**
    * The position behind which the due events of bucket {@code b} are: its {@linkplain Watermarks
-   * watermark}, unless a refused event has left the bucket since, or is due again. Takes the counts
-   * of refused events that have left, and the watermarks, of all buckets.
+   * watermark}, unless a rejected event has left the bucket since, or is due again. Takes the
+   * counts of rejected events that have left, and the watermarks, of all buckets.
    */
   static final String START =
       """
@@ -115,10 +115,11 @@ final class OutboxSql {
 
   /**
    * A statement of its own: its snapshot is younger than the locks, so it sees what the previous
-   * owner of a bucket has deleted. The locked buckets share the round's events. Only where a bucket
-   * holds refused events, each event is searched for a refused one before it. A payload larger than
-   * the given size is left out and read by {@link #PAYLOAD}, so that a batch of large events never
-   * is in memory whole; its size is told without turning it into text, unless it is compressed.
+   * owner of a bucket has deleted. The locked buckets share the batch's events. Only where a bucket
+   * holds rejected events, each event is searched for a rejected one before it. A payload larger
+   * than the given size is left out and read by {@link #PAYLOAD}, so that a batch of large events
+   * never is in memory whole; its size is told without turning it into text, unless it is
+   * compressed.
    */
   static final String READ =
       """
@@ -174,10 +175,10 @@ final class OutboxSql {
    * One statement, so that an event is in the outbox or in the archive, never in both or none. It
    * goes to where {@link #READ} found the events, to all of them in one scan: a scan for each would
    * ask the system every time how long the table is, for half of what settling costs. An event that
-   * somebody has changed since is not there any more, and not settled. Unless as many were found as
+   * somebody has changed since is not there any more, and not marked. Unless as many were found as
    * were confirmed, it divides by zero: an error, behind which nothing is executed.
    */
-  static final String SETTLE =
+  static final String MARK_PUBLISHED =
       """
       with settled as (
         delete from outbox_event
@@ -201,10 +202,10 @@ final class OutboxSql {
       """;
 
   /** At once, for the same reason as {@link #CLAIM}. */
-  static final String SETTLE_AND_COMMIT = SETTLE + "; commit";
+  static final String MARK_PUBLISHED_AND_COMMIT = MARK_PUBLISHED + "; commit";
 
   /** Tried again after 1 s, 4 s, 16 s … at most 5 min, by the database's clock alone. */
-  static final String REFUSE =
+  static final String REJECT =
       """
       update outbox_event e
       set attempts = e.attempts + 1,

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param buckets all of them
  * @param pending events not yet published, parked ones included; an estimate when there are many
  * @param deadRows rows of published events that the server has not cleaned yet, by its own estimate
- * @param oldestXminAge how many transactions ago the oldest one or the oldest snapshot began that
- *     this role may know of; published rows younger than that cannot be cleaned
- * @param replays how many replays are under way
+ * @param oldestXminAge age, in transactions, of the oldest transaction or snapshot that this role
+ *     can see; published rows younger than that cannot be cleaned
+ * @param replays how many replays are running
  * @param archiveDaysAhead days after today that have an archive partition
  * @param relays with sessions on this outbox
  * @param workers database sessions that publish, of all relays

@@ -17,7 +17,7 @@ import javax.net.SocketFactory;
  */
 public final class PromptSocketFactory extends SocketFactory {
 
-  /** What the driver sets before it looks whether more has arrived, in ms. */
+  /** What the driver sets before it checks whether more has arrived, in ms. */
   private static final int SHORTEST_TIMEOUT = 1;
 
   @Override

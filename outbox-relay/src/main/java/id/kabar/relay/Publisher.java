@@ -1,7 +1,7 @@
 package id.kabar.relay;
 
 import id.kabar.relay.Claim.Event;
-import id.kabar.relay.EventRecords.UnfitEvent;
+import id.kabar.relay.EventRecords.UnpublishableEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,15 +19,15 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands events to Kafka and waits for the answer to each; never lets an event overtake one of its
- * aggregate that failed before it.
+ * Sends events to Kafka and waits for the response to each. An event never overtakes a failed one
+ * of its aggregate.
  *
- * <p>What an event itself may cause is mostly found before it is sent, and then its aggregate just
- * stops for this round. What only the broker finds (an event too large for its topic, a batch that
- * expired) comes back on the producer's own thread: there the whole producer is closed at once,
- * before anything queued behind the failed record is sent, and the next round starts a new one. As
- * the producer has a single request in flight per broker, nothing behind the failed record was sent
- * before either.
+ * <p>Most faults of an event are found before it is sent, and then only its aggregate stops for
+ * this batch. What only the broker finds (an event too large for its topic, an expired record
+ * batch) is reported on the producer's thread. There the producer is closed at once, before
+ * anything queued behind the failed record is sent, and the next batch opens a new one. The
+ * producer has one request in flight per broker, so nothing behind the failed record was sent
+ * earlier either.
  */
 final class Publisher implements AutoCloseable {
 
@@ -35,14 +35,14 @@ final class Publisher implements AutoCloseable {
    * What became of a claim's events in Kafka.
    *
    * @param confirmed of each aggregate the events before its first one that failed
-   * @param refused of each aggregate at most one event, the first that failed, if that was its own
+   * @param rejected of each aggregate at most one event, the first that failed, if that was its own
    *     fault
-   * @param trouble why the rest was given up, or null when there was no such reason
+   * @param abortCause why the remaining events were not sent, or null
    */
-  record Result(List<Confirmed> confirmed, List<Refused> refused, @Nullable Failure trouble) {
+  record Result(List<Confirmed> confirmed, List<Rejected> rejected, @Nullable Failure abortCause) {
 
     boolean isEmpty() {
-      return confirmed.isEmpty() && refused.isEmpty();
+      return confirmed.isEmpty() && rejected.isEmpty();
     }
   }
 
@@ -50,41 +50,41 @@ final class Publisher implements AutoCloseable {
   record Confirmed(Event event, int partition, long offset) {}
 
   /** An event that will not be accepted as it is. */
-  record Refused(Event event, Failure failure) {}
+  record Rejected(Event event, Failure failure) {}
 
   private final Supplier<Producer<byte[], byte[]>> connect;
   private final EventRecords records;
-  private final Duration patience;
+  private final Duration timeout;
   private volatile @Nullable Producer<byte[], byte[]> producer;
 
   /** Whether the producer must not be used again. */
   private volatile boolean failed;
 
-  /** An event and the broker's answer to it. */
-  private record Sent(Event event, Future<RecordMetadata> answer) {
+  /** An event and the broker's response to it. */
+  private record Sent(Event event, Future<RecordMetadata> response) {
 
     Failure failure() {
-      return answer.state() == Future.State.FAILED
-          ? Failure.of(answer.exceptionNow())
+      return response.state() == Future.State.FAILED
+          ? Failure.of(response.exceptionNow())
           : Failure.outage("timed out waiting for the broker");
     }
   }
 
   /**
    * @param connect opens a producer with one request in flight
-   * @param patience for all of a round
+   * @param timeout for a whole batch
    */
-  Publisher(Supplier<Producer<byte[], byte[]>> connect, EventRecords records, Duration patience) {
+  Publisher(Supplier<Producer<byte[], byte[]>> connect, EventRecords records, Duration timeout) {
     this.connect = connect;
     this.records = records;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
    * @param events in order for each aggregate
    */
   Result publish(List<Event> events) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     Producer<byte[], byte[]> current = producer;
     if (current == null) {
       try {
@@ -94,9 +94,9 @@ final class Publisher implements AutoCloseable {
       }
       producer = current;
     }
-    List<Sent> round = send(events, current, deadline);
-    await(round, deadline);
-    Result result = result(round);
+    List<Sent> batch = send(events, current, deadline);
+    await(batch, deadline);
+    Result result = result(batch);
     if (failed) {
       current.close(Duration.ZERO);
       producer = null;
@@ -114,7 +114,7 @@ final class Publisher implements AutoCloseable {
             producer.close(Duration.ZERO); // nothing more is sent once this returns
           }
         };
-    List<Sent> round = new ArrayList<>(events.size());
+    List<Sent> batch = new ArrayList<>(events.size());
     Set<String> stopped = new HashSet<>();
     for (Event event : events) {
       if (failed || System.nanoTime() > deadline) {
@@ -123,30 +123,30 @@ final class Publisher implements AutoCloseable {
       if (stopped.contains(event.aggregateId())) {
         continue;
       }
-      Future<RecordMetadata> answer;
+      Future<RecordMetadata> response;
       try {
-        answer = producer.send(records.record(event), callback);
-      } catch (UnfitEvent | RuntimeException e) {
-        answer = CompletableFuture.failedFuture(e);
+        response = producer.send(records.record(event), callback);
+      } catch (UnpublishableEvent | RuntimeException e) {
+        response = CompletableFuture.failedFuture(e);
       }
-      Sent sent = new Sent(event, answer);
-      round.add(sent);
-      if (answer.state() == Future.State.FAILED) {
+      Sent sent = new Sent(event, response);
+      batch.add(sent);
+      if (response.state() == Future.State.FAILED) {
         stopped.add(event.aggregateId());
-        if (!sent.failure().isRefusal()) {
+        if (!sent.failure().isRejection()) {
           failed = true; // the next event would wait as long
         }
       }
     }
-    return round;
+    return batch;
   }
 
-  private void await(List<Sent> round, long deadline) {
-    for (Sent sent : round) {
+  private void await(List<Sent> batch, long deadline) {
+    for (Sent sent : batch) {
       try {
-        sent.answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        sent.response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       } catch (ExecutionException e) {
-        // the result tells it
+        // result() reads the failure from the future
       } catch (TimeoutException e) {
         failed = true;
         return;
@@ -158,37 +158,37 @@ final class Publisher implements AutoCloseable {
     }
   }
 
-  private static Result result(List<Sent> round) {
-    List<Confirmed> confirmed = new ArrayList<>(round.size());
-    List<Refused> refused = new ArrayList<>();
+  private static Result result(List<Sent> batch) {
+    List<Confirmed> confirmed = new ArrayList<>(batch.size());
+    List<Rejected> rejected = new ArrayList<>();
     Set<String> stopped = new HashSet<>();
-    Failure trouble = null;
-    for (Sent sent : round) {
+    Failure abortCause = null;
+    for (Sent sent : batch) {
       Event event = sent.event;
-      if (sent.answer.state() == Future.State.SUCCESS) {
+      if (sent.response.state() == Future.State.SUCCESS) {
         // An event can succeed behind a failed one of its aggregate, where the topic got new
-        // partitions in between. It is not settled, so that it is sent again behind that one.
+        // partitions in between. It is not marked, so that it is sent again behind that one.
         if (!stopped.contains(event.aggregateId())) {
-          RecordMetadata place = sent.answer.resultNow();
-          confirmed.add(new Confirmed(event, place.partition(), place.offset()));
+          RecordMetadata metadata = sent.response.resultNow();
+          confirmed.add(new Confirmed(event, metadata.partition(), metadata.offset()));
         }
         continue;
       }
       Failure failure = sent.failure();
       boolean first = stopped.add(event.aggregateId());
-      if (failure.isRefusal()) {
+      if (failure.isRejection()) {
         if (first) {
-          refused.add(new Refused(event, failure));
+          rejected.add(new Rejected(event, failure));
         }
-      } else if (trouble == null || failure.fate() == Failure.Fate.OUTAGE) {
-        trouble = failure;
+      } else if (abortCause == null || failure.kind() == Failure.Kind.OUTAGE) {
+        abortCause = failure;
       }
     }
-    return new Result(confirmed, refused, trouble);
+    return new Result(confirmed, rejected, abortCause);
   }
 
-  /** Gives up what is not confirmed yet, from another thread; the round ends at once. */
-  void giveUp() {
+  /** Aborts the unconfirmed sends, from another thread; the batch ends at once. */
+  void abort() {
     Producer<byte[], byte[]> current = producer;
     if (current != null) {
       current.close(Duration.ZERO);

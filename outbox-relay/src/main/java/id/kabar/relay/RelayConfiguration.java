@@ -17,7 +17,7 @@ import org.springframework.kafka.core.ProducerFactory;
 
 /** Puts the relay together. */
 @Configuration(proxyBeanMethods = false)
-@Import({WakeUp.class, Doorbell.class, OutboxMonitor.class, Housekeeping.class})
+@Import({WakeUp.class, WakeUpListener.class, OutboxMonitor.class, Housekeeping.class})
 class RelayConfiguration {
 
   @Bean
@@ -69,11 +69,11 @@ class RelayConfiguration {
       Availability database,
       Watermarks watermarks,
       WakeUp wakeUp,
-      Doorbell doorbell,
+      WakeUpListener listener,
       Housekeeping housekeeping,
       RelayMetrics metrics) {
     EventRecords records = new EventRecords(settings, broker::failureOf);
-    AtomicBoolean settlementFailed = new AtomicBoolean();
+    AtomicBoolean markingFailed = new AtomicBoolean();
     String relay = UUID.randomUUID().toString().substring(0, 8);
     Stream<Worker> workers =
         Stream.generate(
@@ -86,16 +86,16 @@ class RelayConfiguration {
                         broker,
                         metrics,
                         settings,
-                        settlementFailed),
+                        markingFailed),
                     broker,
                     database,
                     wakeUp,
-                    doorbell,
+                    listener,
                     metrics));
     return new RelayWorkers(
         workers.limit(settings.workers()).toList(),
         wakeUp,
-        doorbell,
+        listener,
         housekeeping,
         settings.timeouts().stop());
   }

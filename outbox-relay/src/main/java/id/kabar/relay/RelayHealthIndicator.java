@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 record RelayHealthIndicator(
     OutboxMonitor monitor,
     RelayMetrics metrics,
-    Doorbell doorbell,
+    WakeUpListener listener,
     Availability database,
     RelaySettings settings)
     implements HealthIndicator {
@@ -22,18 +22,18 @@ record RelayHealthIndicator(
 
   @Override
   public Health health() {
-    return health(monitor.last(), doorbell.isDeaf());
+    return health(monitor.last(), listener.isFailing());
   }
 
   /**
-   * Judges the outbox.
+   * Derives the health from a measurement.
    *
    * @param outbox null while it cannot be measured
    */
-  Health health(@Nullable OutboxStatus outbox, boolean deaf) {
+  Health health(@Nullable OutboxStatus outbox, boolean wakeUpFailing) {
     Health.Builder health = Health.up();
     if (outbox != null) {
-      tell(outbox, health);
+      addMeasurement(outbox, health);
     }
     Availability.Outage outage = database.outage();
     if (outage != null) {
@@ -42,7 +42,7 @@ record RelayHealthIndicator(
           .withDetail("unreachableSince", outage.since())
           .withDetail("reason", outage.reason());
     }
-    if (deaf) {
+    if (wakeUpFailing) {
       health.withDetail(
           "doorbell",
           "Wake-up notifications are not arriving, so new events wait for the next poll; see"
@@ -58,7 +58,7 @@ record RelayHealthIndicator(
     return health.build();
   }
 
-  private void tell(OutboxStatus outbox, Health.Builder health) {
+  private void addMeasurement(OutboxStatus outbox, Health.Builder health) {
     Duration stalledAfter = settings.health().stalledAfter();
     Duration idle = metrics.sinceLastPublished();
     Instant pausedSince = outbox.pausedSince();

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** What this relay did. */
+/** Counts and times this relay's work. */
 final class RelayMetrics {
 
   private final LongSupplier nanoTime;
@@ -16,9 +16,9 @@ final class RelayMetrics {
   private final Timer publish;
   private final Timer claim;
   private final DistributionSummary batch;
-  private final Counter doorbellHits;
-  private final Counter doorbellMisses;
-  private final Counter unsettled;
+  private final Counter wakeUpHits;
+  private final Counter wakeUpMisses;
+  private final Counter unmarked;
   private final Counter replayed;
   private volatile long lastPublished;
 
@@ -42,12 +42,12 @@ final class RelayMetrics {
         DistributionSummary.builder("outbox.batch.size")
             .description("Events per non-empty batch")
             .register(meters);
-    String doorbell = "Batches started by a wake-up notification (hit) or a poll (miss)";
-    doorbellHits = counter("outbox.doorbell", doorbell, meters, "result", "hit");
-    doorbellMisses = counter("outbox.doorbell", doorbell, meters, "result", "miss");
-    String repeats = "Events published again after a failed commit or in a replay";
-    unsettled = counter("outbox.repeats", repeats, meters, "cause", "unsettled");
-    replayed = counter("outbox.repeats", repeats, meters, "cause", "replay");
+    String wakeUps = "Batches started by a wake-up notification (hit) or a poll (miss)";
+    wakeUpHits = counter("outbox.doorbell", wakeUps, meters, "result", "hit");
+    wakeUpMisses = counter("outbox.doorbell", wakeUps, meters, "result", "miss");
+    String duplicates = "Events published again after a failed commit or in a replay";
+    unmarked = counter("outbox.repeats", duplicates, meters, "cause", "unsettled");
+    replayed = counter("outbox.repeats", duplicates, meters, "cause", "replay");
   }
 
   private static Counter counter(
@@ -66,8 +66,8 @@ final class RelayMetrics {
     publish.record(took);
   }
 
-  /** The longest of a few minutes, as the meter registry has it. */
-  Duration longestSend() {
+  /** The maximum of the meter registry's last few minutes. */
+  Duration maxSendTime() {
     return Duration.ofNanos((long) publish.max(TimeUnit.NANOSECONDS));
   }
 
@@ -78,13 +78,13 @@ final class RelayMetrics {
     }
   }
 
-  void foundWork(boolean doorbellRang) {
-    (doorbellRang ? doorbellHits : doorbellMisses).increment();
+  void foundWork(boolean notified) {
+    (notified ? wakeUpHits : wakeUpMisses).increment();
   }
 
-  /** Confirmed, and then not settled. */
-  void unsettled(int events) {
-    unsettled.increment(events);
+  /** Kafka confirmed the events, but marking them published failed. */
+  void unmarked(int events) {
+    unmarked.increment(events);
   }
 
   void replayed(int events) {

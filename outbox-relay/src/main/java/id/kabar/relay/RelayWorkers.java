@@ -8,33 +8,33 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts and stops the workers, the doorbell and housekeeping. At a stop, the rounds under way get
- * time to settle what they have sent.
+ * Starts and stops the workers, the listener and housekeeping. At a stop, the batches in flight get
+ * time to finish.
  */
 final class RelayWorkers implements SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(RelayWorkers.class);
-  private static final Duration GIVE_UP = Duration.ofSeconds(2);
+  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(2);
 
   private final List<Worker> workers;
   private final WakeUp wakeUp;
-  private final Doorbell doorbell;
+  private final WakeUpListener listener;
   private final Housekeeping housekeeping;
   private final Duration finish;
   private List<Thread> threads = List.of();
 
   /**
-   * @param finish how long a round under way may take to end by itself
+   * @param finish how long a batch in flight may take to finish
    */
   RelayWorkers(
       List<Worker> workers,
       WakeUp wakeUp,
-      Doorbell doorbell,
+      WakeUpListener listener,
       Housekeeping housekeeping,
       Duration finish) {
     this.workers = workers;
     this.wakeUp = wakeUp;
-    this.doorbell = doorbell;
+    this.listener = listener;
     this.housekeeping = housekeeping;
     this.finish = finish;
   }
@@ -42,7 +42,7 @@ final class RelayWorkers implements SmartLifecycle {
   @Override
   public synchronized void start() {
     housekeeping.start();
-    doorbell.start();
+    listener.start();
     Thread.Builder thread = Thread.ofPlatform().daemon().name("relay-", 0);
     threads = workers.stream().map(thread::start).toList();
     log.info("Relaying with {} workers", workers.size());
@@ -51,7 +51,7 @@ final class RelayWorkers implements SmartLifecycle {
   @Override
   public synchronized void stop() {
     housekeeping.stop();
-    doorbell.stop();
+    listener.stop();
     workers.forEach(Worker::stop);
     wakeUp.stop();
     boolean ended = ended(finish);
@@ -59,8 +59,8 @@ final class RelayWorkers implements SmartLifecycle {
       log.warn(
           "Kafka did not acknowledge all events within {} s; the rest will be published again",
           finish.toSeconds());
-      workers.forEach(Worker::giveUp);
-      ended = ended(GIVE_UP);
+      workers.forEach(Worker::abort);
+      ended = ended(ABORT_TIMEOUT);
     }
     if (ended) {
       log.info("All batches finished and all bucket locks are released");
@@ -71,8 +71,8 @@ final class RelayWorkers implements SmartLifecycle {
     threads = List.of();
   }
 
-  private boolean ended(Duration longest) {
-    long deadline = System.nanoTime() + longest.toNanos();
+  private boolean ended(Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     try {
       for (Thread thread : threads) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());

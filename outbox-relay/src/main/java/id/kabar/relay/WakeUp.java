@@ -8,16 +8,16 @@ import java.util.concurrent.TimeUnit;
 final class WakeUp {
 
   private final Semaphore signals = new Semaphore(0);
-  private volatile boolean writerRang;
+  private volatile boolean notified;
 
-  /** A worker found more than one round can publish. */
+  /** A worker found more than one batch can publish. */
   void moreToDo() {
     signal();
   }
 
   /** A writer has committed events. */
   void newEvents() {
-    writerRang = true;
+    notified = true;
     signal();
   }
 
@@ -27,16 +27,16 @@ final class WakeUp {
     }
   }
 
-  /** From now on nobody waits. */
+  /** Ends every current and future wait. */
   void stop() {
     signals.release(Integer.MAX_VALUE / 2);
   }
 
-  /** Waits for a signal, but not longer; true when a writer's was among those that came. */
-  boolean await(Duration longest) throws InterruptedException {
-    boolean woken = signals.tryAcquire(longest.toNanos(), TimeUnit.NANOSECONDS);
-    boolean byWriter = woken && writerRang;
-    writerRang = false;
+  /** Waits for a signal or the timeout; true if a writer's notification was among the signals. */
+  boolean await(Duration timeout) throws InterruptedException {
+    boolean woken = signals.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    boolean byWriter = woken && notified;
+    notified = false;
     return byWriter;
   }
 }

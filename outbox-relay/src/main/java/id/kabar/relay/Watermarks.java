@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers for each bucket the position from which a claim reads: at or below this watermark
  * nothing is due and nothing will come. So a claim walks neither the index entries of published
- * events, which PostgreSQL cleans later, nor the events that wait behind a refused one. All of it
+ * events, which PostgreSQL cleans later, nor the events that wait behind a rejected one. All of it
  * is in memory and costs nothing to lose.
  *
  * <p>The first due event alone does not tell: a transaction that drew an earlier position may
  * commit later, and its event would be passed over. So a watermark stays at or below the safe
- * position, up to which every transaction was over when the claim looked; {@link Candidate} says
- * how that is known.
+ * position, up to which every transaction was over when the claim ran; {@link Candidate} says how
+ * that is known.
  *
- * <p>What waits behind a refused event may be published once that one has left the outbox. So a
- * watermark holds for one count of refused events that have left its bucket, which the database
+ * <p>What waits behind a rejected event may be published once that one has left the outbox. So a
+ * watermark holds for one count of rejected events that have left its bucket, which the database
  * keeps, and which each claim compares.
  */
 final class Watermarks {
@@ -30,9 +30,9 @@ final class Watermarks {
   record Starts(long[] positions, long[] released, long safe, long seen, boolean wantTransaction) {}
 
   /**
-   * The next safe position. Whoever drew a position up to this one got its transaction id before
-   * that, and this transaction got its own later: so theirs are smaller. Once no smaller one runs,
-   * the position is safe.
+   * The next safe position. A writer that drew a position up to this one got its transaction id
+   * before that, and this transaction got its own later, so those ids are smaller. Once no smaller
+   * one runs, the position is safe.
    *
    * @param position of an event that was seen before the transaction began
    */
@@ -48,14 +48,14 @@ final class Watermarks {
   private long lastSweep = System.nanoTime();
 
   /**
-   * @param sweepEvery how often one of the buckets, each in turn, is looked at from its first event
-   *     all the same: should a watermark ever be wrong, its events are late and not lost
+   * @param sweepEvery how often one of the buckets, each in turn, is searched from its first event
+   *     regardless: should a watermark ever be wrong, its events are late and not lost
    */
   Watermarks(Duration sweepEvery) {
     this.sweepEvery = sweepEvery.toNanos();
   }
 
-  /** For one who claims. */
+  /** The starts of a claim; advances the sweep. */
   synchronized Starts starts() {
     Starts starts = peek();
     long now = System.nanoTime();
@@ -67,7 +67,7 @@ final class Watermarks {
     return starts;
   }
 
-  /** For one who only looks. */
+  /** The starts without advancing the sweep. */
   synchronized Starts peek() {
     return new Starts(
         positions.clone(), released.clone(), safe, seen, candidate == null && seen > safe);
@@ -77,7 +77,7 @@ final class Watermarks {
    * Returns the safe position for what a claim has read.
    *
    * @param starts what it began with
-   * @param oldestRunning the oldest transaction that was running when it looked
+   * @param oldestRunning the oldest transaction that was running at its snapshot
    * @param transaction its own id, if it was to have one, else zero
    */
   synchronized long safe(Starts starts, long oldestRunning, long transaction) {
@@ -96,12 +96,12 @@ final class Watermarks {
   /**
    * Nothing in the bucket is due before this position.
    *
-   * @param released how many refused events had left the bucket
+   * @param released how many rejected events had left the bucket
    * @param safe as it was for the same statement
    */
   synchronized void nothingDueBefore(int bucket, long position, long released, long safe) {
     if (released < this.released[bucket]) {
-      return; // somebody has seen more since
+      return; // another worker has seen a newer count
     }
     long reached = Math.min(position - 1, safe);
     boolean sameCount = released == this.released[bucket];
@@ -109,13 +109,13 @@ final class Watermarks {
     this.released[bucket] = released;
   }
 
-  /** An event was seen, whether somebody has it in hand or not. */
+  /** Records the position of an event, whether claimed or not. */
   synchronized void seen(long position) {
     seen = Math.max(seen, position);
   }
 
-  /** With a new session: another server may answer now, with an older past. */
-  synchronized void forget() {
+  /** For a new session, which may reach another server with older data. */
+  synchronized void reset() {
     positions = new long[Outbox.BUCKETS];
     released = new long[Outbox.BUCKETS];
     safe = 0;

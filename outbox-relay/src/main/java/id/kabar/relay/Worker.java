@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.backoff.BackOffExecution;
 import org.springframework.util.backoff.ExponentialBackOff;
 
-/** Relays round after round at the pace each round returns, and outlives every failure. */
+/** Publishes batch after batch at the pace that each returns, and continues after every failure. */
 final class Worker implements Runnable {
 
   private static final Logger log = LoggerFactory.getLogger(Worker.class);
@@ -26,7 +26,7 @@ final class Worker implements Runnable {
   private final Broker broker;
   private final Availability database;
   private final WakeUp wakeUp;
-  private final Doorbell doorbell;
+  private final WakeUpListener listener;
   private final RelayMetrics metrics;
   private final ExponentialBackOff polls;
   private final ExponentialBackOff retries = retries();
@@ -34,7 +34,7 @@ final class Worker implements Runnable {
   private @Nullable Outbox session;
   private BackOffExecution poll;
   private BackOffExecution retry = retries.start();
-  private boolean writerRang;
+  private boolean notified;
 
   Worker(
       RelaySettings.Poll settings,
@@ -43,21 +43,21 @@ final class Worker implements Runnable {
       Broker broker,
       Availability database,
       WakeUp wakeUp,
-      Doorbell doorbell,
+      WakeUpListener listener,
       RelayMetrics metrics) {
     this.sessions = sessions;
     this.relay = relay;
     this.broker = broker;
     this.database = database;
     this.wakeUp = wakeUp;
-    this.doorbell = doorbell;
+    this.listener = listener;
     this.metrics = metrics;
     polls = new ExponentialBackOff(Math.max(1, settings.minInterval().toMillis()), 2);
     polls.setMaxInterval(Math.max(1, settings.maxInterval().toMillis()));
     poll = polls.start();
   }
 
-  /** For a server that does not answer; spread, so that many relays do not call in step. */
+  /** For an unavailable server; with jitter, so that relays do not retry in step. */
   static ExponentialBackOff retries() {
     ExponentialBackOff retries = new ExponentialBackOff(100, 2);
     retries.setMaxInterval(5000);
@@ -69,7 +69,7 @@ final class Worker implements Runnable {
   public void run() {
     try {
       while (stop.getCount() > 0) {
-        keepPace(round());
+        keepPace(publishBatch());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -79,8 +79,8 @@ final class Worker implements Runnable {
     }
   }
 
-  /** No lock is taken while the broker is known to be away. */
-  private Pace round() {
+  /** No lock is taken while the broker is known to be unavailable. */
+  private Pace publishBatch() {
     try {
       if (!broker.reachable() && !broker.refresh()) {
         return Pace.BACK_OFF;
@@ -91,15 +91,15 @@ final class Worker implements Runnable {
         session = outbox;
       }
       Pace pace = relay.relayOnce(outbox);
-      database.answered();
+      database.succeeded();
       return pace;
-    } catch (Outbox.SettlementMismatch e) {
+    } catch (Outbox.ClaimedEventsChanged e) {
       log.error("Rolled back the batch; its events will be published again: {}", e.getMessage());
     } catch (SQLException e) {
       if (stop.getCount() > 0) {
-        database.missed(reason(e));
+        database.failed(reason(e));
       }
-    } catch (Throwable e) { // nobody would start the worker again
+    } catch (Throwable e) { // nothing would restart the worker
       log.error("Batch failed; retrying with a new database session", e);
     }
     closeSession();
@@ -113,30 +113,30 @@ final class Worker implements Runnable {
     }
     retry = retries.start();
     if (pace != Pace.IDLE) {
-      metrics.foundWork(writerRang);
+      metrics.foundWork(notified);
       poll = polls.start();
     }
-    if (pace == Pace.GO_ON) {
-      writerRang = false;
+    if (pace == Pace.CONTINUE) {
+      notified = false;
       wakeUp.moreToDo();
     } else {
-      writerRang = wakeUp.await(nextPoll());
+      notified = wakeUp.await(nextPoll());
     }
   }
 
   private Duration nextPoll() {
-    return Duration.ofMillis(Math.min(poll.nextBackOff(), doorbell.longestWait().toMillis()));
+    return Duration.ofMillis(Math.min(poll.nextBackOff(), listener.maxPollInterval().toMillis()));
   }
 
   private static String reason(SQLException e) {
-    String said = String.valueOf(e.getMessage());
+    String message = String.valueOf(e.getMessage());
     return switch (String.valueOf(e.getSQLState())) {
       case "42P01" -> "the outbox tables do not exist yet; order-service's migration creates them";
       case "42703", "42883" ->
           "the outbox schema is out of date; upgrade order-service, which migrates it";
       case "25006", "42501", "53100" ->
-          "publishing is suspended because events cannot be marked published: " + said;
-      default -> said;
+          "publishing is suspended because events cannot be marked published: " + message;
+      default -> message;
     };
   }
 
@@ -152,13 +152,13 @@ final class Worker implements Runnable {
     }
   }
 
-  /** Asks for no further round. */
+  /** Starts no further batch. */
   void stop() {
     stop.countDown();
   }
 
-  /** What is not confirmed by now will be sent again by somebody else. */
-  void giveUp() {
-    relay.giveUp();
+  /** Aborts the batch in flight; its unconfirmed events are claimed again later. */
+  void abort() {
+    relay.abort();
   }
 }

@@ -33,12 +33,12 @@ class ArchitectureTest {
           .and()
           .doNotHaveSimpleName("DatabaseSession")
           .and()
-          .doNotHaveSimpleName("Doorbell")
+          .doNotHaveSimpleName("WakeUpListener")
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(PreparedStatement.class, Statement.class);
 
-  /** Here a clock tells health and metrics since when; what is due, and until when, others say. */
+  /** The host's clock only dates outages for health and metrics. */
   @ArchTest
   static final ArchRule dueTimesAndLeasesAreByTheDatabasesClockAlone =
       noClasses()

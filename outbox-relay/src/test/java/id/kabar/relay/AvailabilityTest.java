@@ -20,17 +20,17 @@ class AvailabilityTest {
 
   @Test
   void clockThatIsSetBackProlongsNoOutage() {
-    kafka.missed("connection refused");
+    kafka.failed("connection refused");
     wall = NOON.minus(Duration.ofHours(1));
     running = Duration.ofSeconds(31);
 
-    assertThat(kafka.notMissedFor(Duration.ofSeconds(30))).isTrue();
+    assertThat(kafka.noFailureFor(Duration.ofSeconds(30))).isTrue();
     assertThat(kafka.outage().since()).isEqualTo(wall.minusSeconds(31));
   }
 
   @Test
-  void whoeverWasNeverMissedIsWell() {
-    assertThat(kafka.notMissedFor(Duration.ofDays(1))).isTrue();
+  void serverThatNeverFailedIsAvailable() {
+    assertThat(kafka.noFailureFor(Duration.ofDays(1))).isTrue();
     assertThat(kafka.outage()).isNull();
   }
 }

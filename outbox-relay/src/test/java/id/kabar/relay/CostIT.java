@@ -18,13 +18,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * What looking at the outbox costs: its plans, and pages, as a busy machine does not matter to
- * these.
+ * What polling the outbox costs: its plans, and pages, as a busy machine does not matter to these.
  */
 @Tag("slow")
 class CostIT {
 
-  private static final long LOOK_AT = 100_000;
+  private static final long SEARCH_LIMIT = 100_000;
   private static final int EVENTS = Proof.size("kabar.cost.events", 20_000, 1_000_000);
   private static final Pattern PAGES =
       Pattern.compile("Buffers: shared hit=(\\d+)(?: read=(\\d+))?");
@@ -68,7 +67,7 @@ class CostIT {
   }
 
   @Test
-  void fewEventsInEveryBucketTakeFewRounds() throws SQLException {
+  void fewEventsInEveryBucketTakeFewBatches() throws SQLException {
     for (int bucket = 0; bucket < 64; bucket++) {
       outbox.append(outbox.keyInBucket(bucket));
     }
@@ -90,7 +89,7 @@ class CostIT {
   }
 
   @Test
-  void backlogBehindAParkedEventIsLookedThroughOnceAndCostsNoLaterClaim() throws SQLException {
+  void backlogBehindAParkedEventIsSearchedOnlyOnce() throws SQLException {
     String held = outbox.keyInBucket(5);
     String neighbour = outbox.neighbourInBucket(5);
     outbox.append("OrderShipped", held, "{}"); // no route
@@ -104,24 +103,30 @@ class CostIT {
       long passed = pagesOfLock(relay.watermarks.peek());
       long walked = pagesOfLock(ZERO);
       System.out.printf(
-          "claim behind %d held events: %d pages, once looked through %d%n",
-          EVENTS, walked, passed);
+          "claim behind %d held events: %d pages, once searched %d%n", EVENTS, walked, passed);
       assertThat(passed).isLessThan(1500);
       assertThat(walked)
           .as("what the watermark saves")
-          .isGreaterThan(Math.min(EVENTS, LOOK_AT)); // no claim looks at more
+          .isGreaterThan(Math.min(EVENTS, SEARCH_LIMIT)); // no claim looks at more
       assertThat(outbox.pending()).isEqualTo(EVENTS + 1);
       await().until(() -> relay.monitor.last().parked() == 1);
     }
   }
 
   private long pagesOfLock(Watermarks.Starts starts) throws SQLException {
-    return pages(OutboxSql.LOCK, starts.released(), starts.positions(), LOOK_AT, LOOK_AT, 8, false);
+    return pages(
+        OutboxSql.LOCK,
+        starts.released(),
+        starts.positions(),
+        SEARCH_LIMIT,
+        SEARCH_LIMIT,
+        8,
+        false);
   }
 
   /** Of the buckets 0 to 7. */
   private long pagesOfRead(Watermarks.Starts starts) throws SQLException {
-    return pages(OutboxSql.READ, 4096, starts.released(), starts.positions(), LOOK_AT, 8 * 64);
+    return pages(OutboxSql.READ, 4096, starts.released(), starts.positions(), SEARCH_LIMIT, 8 * 64);
   }
 
   private long pages(String sql, Object... parameters) throws SQLException {
@@ -146,7 +151,7 @@ class CostIT {
   }
 
   @Test
-  void plansNeverReadTheWholeTableHoweverItLooked() throws SQLException {
+  void plansNeverReadTheWholeTableWhateverItsStatistics() throws SQLException {
     assertPlansUseIndexes("empty, never analyzed");
     outbox.execute("analyze outbox_event");
     assertPlansUseIndexes("empty, analyzed");
@@ -156,18 +161,20 @@ class CostIT {
     assertPlansUseIndexes("full");
     outbox.execute("update outbox_event set attempts = 1 where position % 100 = 0");
     outbox.execute("analyze outbox_event");
-    assertPlansUseIndexes("with refused events");
+    assertPlansUseIndexes("with rejected events");
   }
 
   private void assertPlansUseIndexes(String state) throws SQLException {
     for (String sql :
-        List.of(OutboxSql.LOCK, OutboxSql.READ, OutboxSql.SETTLE, MonitorSql.BUCKETS)) {
+        List.of(OutboxSql.LOCK, OutboxSql.READ, OutboxSql.MARK_PUBLISHED, MonitorSql.BUCKETS)) {
       assertThat(plan(sql))
           .as("%s: %s", state, sql)
           .doesNotContain("Seq Scan on outbox_event")
           .doesNotContain("Bitmap");
     }
-    assertThat(plan(OutboxSql.SETTLE)).as(state).contains("TID Cond: (ctid = ANY", "Hash Join");
+    assertThat(plan(OutboxSql.MARK_PUBLISHED))
+        .as(state)
+        .contains("TID Cond: (ctid = ANY", "Hash Join");
     for (String sql : List.of(OutboxSql.LOCK, OutboxSql.READ, MonitorSql.BUCKETS)) {
       assertThat(plan(sql))
           .as(state)

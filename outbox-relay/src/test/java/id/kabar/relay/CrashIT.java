@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real relay processes, killed at random and frozen in the middle of a round. */
+/** Real relay processes, killed at random and frozen in the middle of a batch. */
 @Tag("slow")
 class CrashIT {
 
@@ -52,15 +52,15 @@ class CrashIT {
 
     int total = KILLS * KEYS * EVENTS;
     List<Message> messages = topic.messages();
-    int repeats = messages.size() - total;
-    System.out.printf("%d events, %d kills, %d repeats%n", total, KILLS, repeats);
-    assertThat(repeats).as("what was in flight").isLessThanOrEqualTo(KILLS * 2 * BATCH);
+    int duplicates = messages.size() - total;
+    System.out.printf("%d events, %d kills, %d duplicates%n", total, KILLS, duplicates);
+    assertThat(duplicates).as("what was in flight").isLessThanOrEqualTo(KILLS * 2 * BATCH);
     assertThat(outbox.archived()).isEqualTo(total);
     assertThat(GivenTopic.firstArrivals(messages)).isEqualTo(outbox.archivedByKey());
   }
 
   @Test
-  void relayFrozenInTheMiddleOfARoundIsEndedByItsSilence() {
+  void relayFrozenInABatchLosesItsLocksAtTheSessionTimeout() {
     UUID event = outbox.append("a");
     try (ServerProcess frozen =
             launch(
@@ -70,7 +70,7 @@ class CrashIT {
                 "relay.timeouts.batch=2500ms",
                 "relay.timeouts.session=3s");
         GivenRelay successor = new GivenRelay(outbox, topic)) {
-      await().until(() -> outbox.relaysInARound() > 0);
+      await().until(() -> outbox.batchesInFlight() > 0);
       frozen.freeze();
       successor.start();
       outbox.awaitPublished();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import id.kabar.relay.Claim.Event;
-import id.kabar.relay.EventRecords.UnfitEvent;
+import id.kabar.relay.EventRecords.UnpublishableEvent;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ class EventRecordsTest {
       new EventRecords(Settings.of("routes.OrderPaid=order.paid"), topic -> null);
 
   @Test
-  void bareRowBecomesACompleteCloudEvent() throws UnfitEvent {
+  void bareRowBecomesACompleteCloudEvent() throws UnpublishableEvent {
     Map<String, String> headers = new HashMap<>();
     records
         .record(event("{}"))
@@ -45,9 +45,10 @@ class EventRecordsTest {
   @ValueSource(strings = {"[]", "\"text\"", "null", "{\"a\":1}", "{\"a\":{}}", "{\"a\":null}"})
   void headersThatAreNoFlatTextsParkTheEvent(String headers) {
     Failure failure =
-        catchThrowableOfType(UnfitEvent.class, () -> records.record(event(headers))).failure();
+        catchThrowableOfType(UnpublishableEvent.class, () -> records.record(event(headers)))
+            .failure();
 
-    assertThat(failure.fate()).isEqualTo(Failure.Fate.PARK);
+    assertThat(failure.kind()).isEqualTo(Failure.Kind.PARK);
     assertThat(failure.reason()).startsWith("headers");
   }
 

@@ -2,7 +2,7 @@ package id.kabar.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.relay.Failure.Fate;
+import id.kabar.relay.Failure.Kind;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
@@ -29,35 +29,35 @@ class FailureTest {
     "OUTAGE, OutOfOrderSequence UnknownProducerId UnsupportedVersion InvalidRequiredAcks",
     "OUTAGE, InvalidConfiguration InvalidTimestamp"
   })
-  void everyErrorKnowsItsFate(Fate fate, String errors) throws ReflectiveOperationException {
+  void classifiesKafkaErrors(Kind kind, String errors) throws ReflectiveOperationException {
     for (String error : errors.split(" ", -1)) {
       var type = Class.forName("org.apache.kafka.common.errors." + error + "Exception");
       var exception = (Exception) type.getConstructor(String.class).newInstance("m");
 
-      assertThat(Failure.of(exception).fate()).as(error).isEqualTo(fate);
+      assertThat(Failure.of(exception).kind()).as(error).isEqualTo(kind);
     }
   }
 
   @Test
-  void errorsOfOtherPackagesKnowItToo() {
-    assertThat(Failure.of(new InvalidRecordException("m")).fate()).isEqualTo(Fate.RETRY);
-    assertThat(Failure.of(new KafkaException("Producer is closed forcefully.")).fate())
-        .isEqualTo(Fate.BYSTANDER);
-    assertThat(Failure.of(new IllegalStateException("closed")).fate()).isEqualTo(Fate.BYSTANDER);
-    assertThat(Failure.of(new BufferExhaustedException("m")).fate()).isEqualTo(Fate.OUTAGE);
-    assertThat(Failure.of(new NullPointerException("m")).fate()).isEqualTo(Fate.OUTAGE);
+  void classifiesErrorsOfOtherPackages() {
+    assertThat(Failure.of(new InvalidRecordException("m")).kind()).isEqualTo(Kind.RETRY);
+    assertThat(Failure.of(new KafkaException("Producer is closed forcefully.")).kind())
+        .isEqualTo(Kind.ABORTED);
+    assertThat(Failure.of(new IllegalStateException("closed")).kind()).isEqualTo(Kind.ABORTED);
+    assertThat(Failure.of(new BufferExhaustedException("m")).kind()).isEqualTo(Kind.OUTAGE);
+    assertThat(Failure.of(new NullPointerException("m")).kind()).isEqualTo(Kind.OUTAGE);
   }
 
   @Test
   void onlyWhatTheEventItselfCausesIsCounted() {
-    assertThat(Failure.of(new RecordTooLargeException("m")).isRefusal()).isTrue();
-    assertThat(Failure.of(new UnknownTopicOrPartitionException("m")).isRefusal()).isTrue();
-    assertThat(Failure.of(new TimeoutException("m")).isRefusal()).isFalse();
-    assertThat(Failure.of(new KafkaException("m")).isRefusal()).isFalse();
+    assertThat(Failure.of(new RecordTooLargeException("m")).isRejection()).isTrue();
+    assertThat(Failure.of(new UnknownTopicOrPartitionException("m")).isRejection()).isTrue();
+    assertThat(Failure.of(new TimeoutException("m")).isRejection()).isFalse();
+    assertThat(Failure.of(new KafkaException("m")).isRejection()).isFalse();
   }
 
   @Test
-  void reasonNamesTheKindAndWhatWasSaid() {
+  void reasonHasTheExceptionsTypeAndMessage() {
     assertThat(Failure.of(new InvalidTopicException("a/b is no name")).reason())
         .isEqualTo("InvalidTopicException: a/b is no name");
     assertThat(Failure.of(new TimeoutException()).reason()).isEqualTo("TimeoutException");

@@ -213,7 +213,7 @@ final class GivenOutbox {
   }
 
   /** How many sessions of relays have a transaction open, as the relays' own role sees them. */
-  int relaysInARound() {
+  int batchesInFlight() {
     return relay
         .texts(
             """

@@ -27,12 +27,12 @@ final class GivenRelay implements AutoCloseable {
   private final AnnotationConfigApplicationContext context =
       new AnnotationConfigApplicationContext();
   private final RelaySettings settings;
-  private final AtomicBoolean unsettled = new AtomicBoolean();
+  private final AtomicBoolean markingFailed = new AtomicBoolean();
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final Broker broker;
   final Availability database;
   final Watermarks watermarks;
-  final Doorbell doorbell;
+  final WakeUpListener listener;
   final OutboxMonitor monitor;
 
   /** One that publishes OrderPaid to the topic. */
@@ -59,18 +59,17 @@ final class GivenRelay implements AutoCloseable {
         KafkaConnectionDetails.class,
         () -> () -> List.of(servers.get("bootstrap.servers").toString()));
     context.register(RelayConfiguration.class, OutboxGauges.class, PoolerAutoConfiguration.class);
-    context.registerBean(
-        "lifecycleProcessor", DefaultLifecycleProcessor.class, NothingStartsByItself::new);
+    context.registerBean("lifecycleProcessor", DefaultLifecycleProcessor.class, NoAutoStartup::new);
     context.refresh();
     broker = context.getBean(Broker.class);
     database = context.getBean(Availability.class);
     watermarks = context.getBean(Watermarks.class);
-    doorbell = context.getBean(Doorbell.class);
+    listener = context.getBean(WakeUpListener.class);
     monitor = context.getBean(OutboxMonitor.class);
     context.getBean(OutboxGauges.class).bindTo(meters);
   }
 
-  private static final class NothingStartsByItself extends DefaultLifecycleProcessor {
+  private static final class NoAutoStartup extends DefaultLifecycleProcessor {
     @Override
     public void onRefresh() {}
   }
@@ -89,7 +88,7 @@ final class GivenRelay implements AutoCloseable {
     return publisherThatFirst(() -> {});
   }
 
-  /** Acts when a first round holds its events and has not sent them yet. */
+  /** Acts when a first batch holds its events and has not sent them yet. */
   Publisher publisherThatFirst(Runnable act) {
     broker.refresh();
     return new Publisher(
@@ -101,10 +100,10 @@ final class GivenRelay implements AutoCloseable {
         settings.timeouts().batch());
   }
 
-  /** For rounds by hand. */
-  OutboxRelay rounds(Publisher publisher) {
+  /** For tests that run each batch themselves. */
+  OutboxRelay outboxRelay(Publisher publisher) {
     return new OutboxRelay(
-        publisher, broker, context.getBean(RelayMetrics.class), settings, unsettled);
+        publisher, broker, context.getBean(RelayMetrics.class), settings, markingFailed);
   }
 
   /** Events that this relay has published. */
@@ -112,18 +111,18 @@ final class GivenRelay implements AutoCloseable {
     return meters.counter("outbox.published").count();
   }
 
-  /** Rounds by hand, until one finds nothing; returns how many there were. */
+  /** Runs batches until one finds nothing; returns how many there were. */
   int relayUntilIdle() throws SQLException {
     try (Outbox session = outbox.session(watermarks);
-        OutboxRelay relay = rounds(publisher())) {
-      int rounds = 0;
+        OutboxRelay relay = outboxRelay(publisher())) {
+      int batches = 0;
       while (relay.relayOnce(session) != Pace.IDLE) {
-        rounds++;
-        if (rounds > 10_000) {
-          throw new IllegalStateException("still not idle after 10,000 rounds");
+        batches++;
+        if (batches > 10_000) {
+          throw new IllegalStateException("still not idle after 10,000 batches");
         }
       }
-      return rounds;
+      return batches;
     }
   }
 

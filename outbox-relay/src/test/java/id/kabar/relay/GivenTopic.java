@@ -42,7 +42,7 @@ final class GivenTopic {
     return topic;
   }
 
-  /** It wants a second replica, and there is no other broker: whoever sends to it has to wait. */
+  /** It wants a second replica, and there is no other broker: every send waits. */
   static GivenTopic thatConfirmsNothing() {
     GivenTopic topic = fresh();
     topic.configure("min.insync.replicas", "2");

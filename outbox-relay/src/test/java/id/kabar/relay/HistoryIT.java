@@ -19,20 +19,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random histories of appends, rollbacks, late commits, crashes, refusals and outages on a real
- * database and a broker that fails at will. Whatever happens: nothing is lost, nothing is settled
- * that was not confirmed, and the events of an aggregate first arrive in the order of their
- * commits. {@code -Dkabar.history.seed -Dkabar.histories=1} repeats the history of a seed.
+ * Random histories of appends, rollbacks, late commits, crashes, rejections and outages on a real
+ * database and a broker that fails at random. Whatever happens: nothing is lost, nothing is marked
+ * published that was not confirmed, and the events of an aggregate first arrive in the order of
+ * their commits. {@code -Dkabar.history.seed -Dkabar.histories=1} duplicates the history of a seed.
  */
 class HistoryIT {
 
   private static final int STEPS = Integer.getInteger("kabar.history.steps", 300);
   private static final int KEYS = 6;
-  private static final List<FickleBroker.Mood> MOODS = List.of(FickleBroker.Mood.values());
+  private static final List<FaultyBroker.Mode> MODES = List.of(FaultyBroker.Mode.values());
 
   private final GivenOutbox outbox = GivenOutbox.fresh();
   private final List<String> keys = keysOfTwoBuckets();
-  private final FickleBroker broker = new FickleBroker();
+  private final FaultyBroker broker = new FaultyBroker();
   private final Watermarks watermarks = new Watermarks(Duration.ofDays(1)); // hides no mistake
   private final RelaySettings settings =
       Settings.of("routes.OrderPaid=t", "buckets=1", "max-buckets=1", "batch.size=7");
@@ -77,10 +77,10 @@ class HistoryIT {
       case 0, 1, 2, 3 -> append();
       case 4, 5 -> end(true);
       case 6 -> end(false);
-      case 7, 8, 9 -> round();
+      case 7, 8, 9 -> batch();
       case 10 -> crash();
-      case 11 -> broker.turn(MOODS.get(random.nextInt(MOODS.size())));
-      default -> makeRefusedDue();
+      case 11 -> broker.setMode(MODES.get(random.nextInt(MODES.size())));
+      default -> makeRejectedDue();
     }
   }
 
@@ -114,12 +114,12 @@ class HistoryIT {
     }
   }
 
-  private void round() throws SQLException {
+  private void batch() throws SQLException {
     while (relays.size() < 2) {
       relays.add(open());
     }
     Open relay = relays.get(random.nextInt(relays.size()));
-    broker.onNextAnswer(relay.connection(), crashing);
+    broker.onNextResponse(relay.connection(), crashing);
     try {
       relay.relay().relayOnce(relay.session());
     } catch (SQLException e) {
@@ -129,10 +129,10 @@ class HistoryIT {
     assertThat(broker.confirmed()).containsAll(archived());
   }
 
-  /** The relay is gone after the broker's first confirmation and before its own settlement. */
+  /** The relay is gone after the broker's first confirmation and before it marks the event. */
   private void crash() throws SQLException {
     crashing = true;
-    round();
+    batch();
     crashing = false;
   }
 
@@ -144,7 +144,7 @@ class HistoryIT {
     Connection connection = DatabaseSession.open(outbox.relay(), settings.timeouts(), "test");
     EventRecords records = new EventRecords(settings, topic -> null);
     Publisher publisher = new Publisher(broker::connect, records, settings.timeouts().batch());
-    return new Open(connection, new Outbox(connection, watermarks), given.rounds(publisher));
+    return new Open(connection, new Outbox(connection, watermarks), given.outboxRelay(publisher));
   }
 
   private static void close(Open relay) throws SQLException {
@@ -152,7 +152,7 @@ class HistoryIT {
     relay.session().close();
   }
 
-  private void makeRefusedDue() {
+  private void makeRejectedDue() {
     outbox.execute(
         "update outbox_event set due_at = now() where attempts > 0 and parked_at is null");
     if (random.nextInt(4) == 0) {
@@ -172,12 +172,12 @@ class HistoryIT {
     while (!writing.isEmpty()) {
       end(true);
     }
-    broker.turn(FickleBroker.Mood.WELL);
-    for (int round = 0; round < 1000 && outbox.pending() > 0; round++) {
+    broker.setMode(FaultyBroker.Mode.HEALTHY);
+    for (int batch = 0; batch < 1000 && outbox.pending() > 0; batch++) {
       outbox.execute(
           "update outbox_event set attempts = 0, parked_at = null, due_at = null where attempts >"
               + " 0");
-      round();
+      batch();
     }
     for (Open relay : relays) {
       close(relay);
@@ -195,7 +195,7 @@ class HistoryIT {
     List.of(expected, arrived).forEach(keys -> keys.values().removeIf(List::isEmpty));
     assertThat(arrived).as(seed).containsAllEntriesOf(expected).hasSameSizeAs(expected);
     assertThat(outbox.texts("select id from outbox_archive"))
-        .as("%s: settled once each, and only what was confirmed", seed)
+        .as("%s: marked once each, and only what was confirmed", seed)
         .containsExactlyInAnyOrderElementsOf(
             expected.values().stream().flatMap(List::stream).map(UUID::toString).toList());
   }

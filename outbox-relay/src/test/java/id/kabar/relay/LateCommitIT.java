@@ -33,7 +33,7 @@ class LateCommitIT {
     late = outbox.owner().connect();
     late.setAutoCommit(false);
     session = outbox.session(watermarks);
-    relay = given.rounds(given.publisher());
+    relay = given.outboxRelay(given.publisher());
   }
 
   @AfterEach
@@ -60,12 +60,12 @@ class LateCommitIT {
   }
 
   @Test
-  void eventThatCommitsWhileARoundIsUnderWayIsNotPassedOver() throws SQLException {
+  void eventThatCommitsDuringABatchIsNotSkipped() throws SQLException {
     outbox.append(neighbour);
     relayAll();
     UUID early = GivenOutbox.append(late, "OrderPaid", key, "{}");
     outbox.append(neighbour);
-    try (OutboxRelay slow = given.rounds(given.publisherThatFirst(this::commitLate))) {
+    try (OutboxRelay slow = given.outboxRelay(given.publisherThatFirst(this::commitLate))) {
       slow.relayOnce(session);
     }
     assertThat(topic.ids()).hasSize(2).doesNotContain(early);
@@ -89,9 +89,9 @@ class LateCommitIT {
     outbox.append(neighbour);
     try (Outbox other = outbox.session();
         OutboxRelay others =
-            given.rounds(
+            given.outboxRelay(
                 given.publisherThatFirst(
-                    () -> assertThat(round()).as("in other hands").isEqualTo(Pace.IDLE)))) {
+                    () -> assertThat(batch()).as("in other hands").isEqualTo(Pace.IDLE)))) {
       others.relayOnce(other);
     }
     late.rollback();
@@ -100,7 +100,7 @@ class LateCommitIT {
     assertThat(topic.ids()).hasSize(1);
   }
 
-  /** The watermark passes a refused event and what waits behind it, until that one goes on. */
+  /** The watermark passes a rejected event and what waits behind it, until that one goes on. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -112,7 +112,7 @@ class LateCommitIT {
           """)
   void eventsOfAnAggregateKeepTheirOrderThoughTheWatermarkPassedTheFirst(
       String waiting, String goesOn) {
-    UUID refused = outbox.append("OrderShipped", key, "{}"); // no route
+    UUID rejected = outbox.append("OrderShipped", key, "{}"); // no route
     UUID held = outbox.append(key);
     relayAll();
     outbox.execute("update outbox_event set " + waiting + " where attempts > 0");
@@ -125,10 +125,10 @@ class LateCommitIT {
 
     assertThat(GivenTopic.firstArrivals(topic.messages()).get(key))
         .isEqualTo(
-            goesOn.startsWith("delete") ? List.of(held, later) : List.of(refused, held, later));
+            goesOn.startsWith("delete") ? List.of(held, later) : List.of(rejected, held, later));
   }
 
-  private Pace round() {
+  private Pace batch() {
     try {
       return relay.relayOnce(session);
     } catch (SQLException e) {
@@ -137,14 +137,14 @@ class LateCommitIT {
   }
 
   private void relayAll() {
-    while (round() != Pace.IDLE) {
+    while (batch() != Pace.IDLE) {
       assertThat(outbox.archived()).isLessThan(100);
     }
-    round(); // learns what is safe of what it has published
-    round();
+    batch(); // learns what is safe of what it has published
+    batch();
   }
 
-  /** Should anybody else write on this server just now, that takes a few rounds more. */
+  /** Should anybody else write on this server just now, that takes a few batches more. */
   private void awaitThatTheWatermarkPassesAll() {
     long last = outbox.number("select last_value from outbox_event_position_seq");
     await()

@@ -73,7 +73,7 @@ class OperationsPageTest {
   private static PrometheusMeterRegistry exported() {
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     new RelayMetrics(meters, System::nanoTime).claimed(1, Duration.ofMillis(1));
-    new OutboxGauges(mock(OutboxMonitor.class), mock(Doorbell.class)).bindTo(meters);
+    new OutboxGauges(mock(OutboxMonitor.class), mock(WakeUpListener.class)).bindTo(meters);
     return meters;
   }
 

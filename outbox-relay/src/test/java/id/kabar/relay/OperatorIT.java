@@ -25,7 +25,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 
-/** What an operator can do with an outbox: look, stop it, and decide about single events. */
+/** What an operator can do with an outbox: inspect it, pause it, and decide about single events. */
 class OperatorIT {
 
   private static final String PARKED = "/outbox/parked";
@@ -57,7 +57,7 @@ class OperatorIT {
         RestClient.builder()
             .baseUrl("http://localhost:" + relay.getEnvironment().getProperty("local.server.port"))
             .defaultHeaders(headers -> headers.setBasicAuth("operator", "secret"))
-            .defaultStatusHandler(HttpStatusCode::isError, (request, refusal) -> {})
+            .defaultStatusHandler(HttpStatusCode::isError, (request, rejection) -> {})
             .build();
   }
 
@@ -73,7 +73,7 @@ class OperatorIT {
   }
 
   @Test
-  void parkedEventsAreRetriedAndDiscardedAndEachActionIsWrittenDown() {
+  void retriesAndDiscardsParkedEventsAndAuditsEachAction() {
     UUID lost = outbox.append("OrderMoved", "a", "{}");
     UUID behind = outbox.append("a");
     UUID late = outbox.append("OrderMoved", "b", "{}");
@@ -86,12 +86,12 @@ class OperatorIT {
     assertThat(listed.path(0).path("error").asString()).contains("relay.routes.OrderMoved");
     assertThat(listed.path(0).path("attempts").asInt()).isEqualTo(1);
 
-    assertThat(refusal(PARKED + "/retry", "{}")).isEqualTo("nothing-selected");
-    assertThat(refusal(PARKED + "/discard", "{'all':true}")).isEqualTo("reason-missing");
-    assertThat(refusal(PARKED + "/retry", "{'all':true,'dryrun':true}"))
+    assertThat(rejection(PARKED + "/retry", "{}")).isEqualTo("nothing-selected");
+    assertThat(rejection(PARKED + "/discard", "{'all':true}")).isEqualTo("reason-missing");
+    assertThat(rejection(PARKED + "/retry", "{'all':true,'dryrun':true}"))
         .as("a misspelt dryRun must not act")
         .isEqualTo("invalid-body");
-    assertThat(refusal(PARKED + "/" + behind + "/retry", "")).isEqualTo("no-such-parked-event");
+    assertThat(rejection(PARKED + "/" + behind + "/retry", "")).isEqualTo("no-such-parked-event");
     assertThat(selected("/retry", "{'error':'No route','dryRun':true}")).isEqualTo(3);
     assertThat(outbox.parked()).isEqualTo(3);
 
@@ -119,7 +119,7 @@ class OperatorIT {
 
   @Test
   void pauseHoldsForAllRelaysAndOutlivesThem() {
-    assertThat(refusal("/outbox/pause", "{}")).isEqualTo("reason-missing");
+    assertThat(rejection("/outbox/pause", "{}")).isEqualTo("reason-missing");
     assertThat(post("/outbox/pause", "{'reason':'a drill'}").toString())
         .isEqualTo("{\"paused\":true,\"changed\":true}");
     assertThat(post("/outbox/pause", "{'reason':'again'}").path("changed").asBoolean()).isFalse();
@@ -152,17 +152,17 @@ class OperatorIT {
   }
 
   @Test
-  void replaySendsPublishedEventsAgainUnderTheirIdsInTheirOrderAndNoFasterThanSaid() {
+  void replayKeepsIdsAndOrderAndLimitsItsRate() {
     String key = "replayed";
     List<UUID> published = List.of(outbox.append(key), outbox.append(key), outbox.append(key));
     UUID other = outbox.append("other");
     outbox.awaitPublished();
     List<Message> before = messages(key);
 
-    assertThat(refusal(REPLAYS, "{'reason':'x'}")).isEqualTo("nothing-selected");
-    assertThat(refusal(REPLAYS, "{'aggregateId':'replayed'}")).isEqualTo("reason-missing");
-    assertThat(refusal(REPLAYS, "{'all':true,'perSecond':0}")).isEqualTo("invalid-rate");
-    assertThat(refusal(REPLAYS, "{'publishedFrom':'2020-01-01','reason':'x'}"))
+    assertThat(rejection(REPLAYS, "{'reason':'x'}")).isEqualTo("nothing-selected");
+    assertThat(rejection(REPLAYS, "{'aggregateId':'replayed'}")).isEqualTo("reason-missing");
+    assertThat(rejection(REPLAYS, "{'all':true,'perSecond':0}")).isEqualTo("invalid-rate");
+    assertThat(rejection(REPLAYS, "{'publishedFrom':'2020-01-01','reason':'x'}"))
         .isEqualTo("too-many-events");
     assertThat(post(REPLAYS, "{'aggregateId':'replayed','dryRun':true}").toString())
         .contains("\"events\":3,\"dryRun\":true");
@@ -184,7 +184,7 @@ class OperatorIT {
     JsonNode replay = get(REPLAYS + "/" + id, JsonNode.class);
     assertThat(replay.path("sent").asInt()).isEqualTo(3);
     assertThat(replay.path("finishedAt").isNull()).isFalse();
-    assertThat(refusal(REPLAYS + "/" + id + "/cancel", "{}")).isEqualTo("no-such-replay");
+    assertThat(rejection(REPLAYS + "/" + id + "/cancel", "{}")).isEqualTo("no-such-replay");
     outbox.awaitPublished();
     assertThat(outbox.number("select count(*) from outbox_archive where payload is not null"))
         .as("kept once")
@@ -220,8 +220,8 @@ class OperatorIT {
     return request.body(json.replace('\'', '"')).retrieve().body(JsonNode.class);
   }
 
-  /** The last word of a refusal's type, such as {@code reason-missing}. */
-  private static String refusal(String path, String json) {
+  /** The last word of a rejection's type, such as {@code reason-missing}. */
+  private static String rejection(String path, String json) {
     return post(path, json).path("type").asString().replaceAll(".*/", "");
   }
 

@@ -31,7 +31,7 @@ class OutageIT {
   private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
-  void brokerThatHangsCostsNoAttemptHoldsNoRoundForLongAndNoRelayThatIsToStop() {
+  void hangingBrokerCostsNoAttemptAndBlocksNeitherBatchesNorShutdown() {
     try (GivenRelay relay = new GivenRelay(outbox, topic, QUICK).start();
         GivenRelay later = new GivenRelay(outbox, topic)) {
       outbox.append("key-1");
@@ -52,7 +52,7 @@ class OutageIT {
         long start = System.nanoTime();
         relay.stop();
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
-        assertThat(outbox.relaysInARound()).isZero();
+        assertThat(outbox.batchesInFlight()).isZero();
       } finally {
         TestKafka.shared().thaw();
       }
@@ -64,7 +64,7 @@ class OutageIT {
   }
 
   @Test
-  void relayWaitsForTheTablesAndSaysSo() {
+  void relayWaitsForTheTablesAndReportsIt() {
     GivenOutbox early = GivenOutbox.withoutTables();
     try (GivenRelay relay = new GivenRelay(early, topic, QUICK).start()) {
       await().until(() -> relay.database.outage() != null);
@@ -88,7 +88,7 @@ class OutageIT {
       await().until(() -> relay.broker.outage() != null);
 
       assertThat(relay.broker.reachable()).isFalse();
-      assertThat(outbox.relaysInARound()).as("no lock is held meanwhile").isZero();
+      assertThat(outbox.batchesInFlight()).as("no lock is held meanwhile").isZero();
       assertThat(outbox.number("select sum(attempts) from outbox_event")).isZero();
     }
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the outbox's statements promise, on the schema as order-service makes it. */
+/** What the outbox's statements guarantee, on the schema as order-service makes it. */
 class OutboxIT {
 
   private static final long ALL_BYTES = 1 << 20;
@@ -49,7 +49,7 @@ class OutboxIT {
   }
 
   @Test
-  void endedSessionFreesItsBucketsAndSettlesNothing() throws SQLException {
+  void endedSessionFreesItsBucketsAndMarksNothing() throws SQLException {
     given.append("a");
     try (Outbox first = given.session();
         Outbox second = given.session()) {
@@ -66,7 +66,7 @@ class OutboxIT {
 
       assertThat(claim(second, 8, 500).events()).hasSameSizeAs(lost.events());
       assertThatExceptionOfType(SQLException.class)
-          .isThrownBy(() -> first.settle(confirmed(lost), true));
+          .isThrownBy(() -> first.markPublished(confirmed(lost), true));
       assertThat(given.pending()).isEqualTo(1);
     }
   }
@@ -125,7 +125,7 @@ class OutboxIT {
   }
 
   @Test
-  void dueEventBehindALongHeldLineIsFoundThoughSomebodyElsesTransactionRuns() throws SQLException {
+  void findsADueEventBehindManyBlockedOnesWhileAnotherTransactionRuns() throws SQLException {
     String held = given.keyInBucket(5);
     given.appendTo(held, 100_001);
     given.execute("update outbox_event set attempts = 5, parked_at = now() where position = 1");
@@ -155,33 +155,33 @@ class OutboxIT {
 
   /** Locking and reading in one statement would have one snapshot, older than the lock. */
   @Test
-  void noRoundReadsWhatAnotherOneHasJustSettled() throws Exception {
+  void noClaimReadsWhatAnotherHasJustMarkedPublished() throws Exception {
     given.appendTo(given.keyInBucket(1), 500);
     given.appendTo(given.keyInBucket(2), 500);
-    List<Callable<Integer>> relays = Collections.nCopies(4, this::settleOneByOne);
-    int settled = 0;
+    List<Callable<Integer>> relays = Collections.nCopies(4, this::markOneByOne);
+    int marked = 0;
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       for (Future<Integer> relay : threads.invokeAll(relays)) {
-        settled += relay.get();
+        marked += relay.get();
       }
     }
-    assertThat(settled).isEqualTo(1000);
+    assertThat(marked).isEqualTo(1000);
     assertThat(given.archived()).isEqualTo(1000);
   }
 
   /** Fails when anything read is not there any more. */
-  private int settleOneByOne() throws SQLException {
-    int settled = 0;
+  private int markOneByOne() throws SQLException {
+    int marked = 0;
     try (Outbox outbox = given.session()) {
       while (given.pending() > 0) {
-        for (int round = 0; round < 100; round++) {
+        for (int batch = 0; batch < 100; batch++) {
           Claim claim = claim(outbox, 1, 1);
-          outbox.settle(confirmed(claim), false);
-          settled += claim.events().size();
+          outbox.markPublished(confirmed(claim), false);
+          marked += claim.events().size();
         }
       }
     }
-    return settled;
+    return marked;
   }
 
   static Claim claim(Outbox outbox, int buckets, int size) throws SQLException {

@@ -22,7 +22,7 @@ class OutboxTablesIT {
   private final GivenOutbox given = GivenOutbox.fresh();
 
   @Test
-  void onlyARefusedEventMayWait() {
+  void onlyARejectedEventMayWait() {
     given.append("a");
 
     assertThatException()
@@ -46,32 +46,32 @@ class OutboxTablesIT {
   }
 
   @Test
-  void archiveKeepsThePayloadOnlyWhenAsked() throws SQLException {
+  void archiveKeepsThePayloadOnlyIfConfigured() throws SQLException {
     given.append("OrderPaid", "a", "{\"n\":1}");
     given.append("OrderPaid", "b", "{\"n\":2}");
     try (Outbox outbox = given.session()) {
       List<Confirmed> all = confirmed(claim(outbox, 64, 500));
-      outbox.settle(all.subList(0, 1), true);
-      outbox.settle(all.subList(1, 2), false);
+      outbox.markPublished(all.subList(0, 1), true);
+      outbox.markPublished(all.subList(1, 2), false);
     }
     assertThat(given.texts("select payload::text from outbox_archive order by position"))
         .containsExactly("{\"n\":1}", null);
   }
 
   @Test
-  void statusTellsTheDaysAheadAndWhatKeepsRowsFromBeingCleaned() throws SQLException {
+  void statusShowsTheDaysAheadAndTheOldestSnapshot() throws SQLException {
     try (GivenRelay relay = new GivenRelay(given, Settings.defaults(), Map.of());
         Connection writer = given.owner().connect()) {
-      assertThat(relay.monitor.look().archiveDaysAhead()).isZero();
+      assertThat(relay.monitor.measureNow().archiveDaysAhead()).isZero();
       given.relay().execute("select outbox_archive_extend(7)");
-      assertThat(relay.monitor.look().archiveDaysAhead()).isEqualTo(7);
+      assertThat(relay.monitor.measureNow().archiveDaysAhead()).isEqualTo(7);
 
       writer.setAutoCommit(false);
       GivenOutbox.append(writer, "OrderPaid", "a", "{}");
       for (int i = 0; i < 20; i++) {
         given.append("b");
       }
-      assertThat(relay.monitor.look().oldestXminAge()).isBetween(20L, 10_000L);
+      assertThat(relay.monitor.measureNow().oldestXminAge()).isBetween(20L, 10_000L);
     }
   }
 
@@ -84,7 +84,7 @@ class OutboxTablesIT {
         where position in (select position from outbox_event order by position limit 3)
         """);
     try (GivenRelay relay = new GivenRelay(given, Settings.defaults(), Map.of())) {
-      OutboxStatus status = relay.monitor.look();
+      OutboxStatus status = relay.monitor.measureNow();
 
       assertThat(status.pending()).isEqualTo(20);
       assertThat(status.parked()).isEqualTo(3);

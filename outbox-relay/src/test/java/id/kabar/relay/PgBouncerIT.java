@@ -19,7 +19,7 @@ class PgBouncerIT {
   private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
-  void relayBehindATransactionPoolFindsItsDoorbellDeafAndRelaysAllTheSame(CapturedOutput log) {
+  void relayBehindATransactionPoolerPublishesWithoutNotifications(CapturedOutput log) {
     try (PgBouncer bouncer = PgBouncer.start(outbox.relay(), "transaction");
         GivenRelay relay =
             new GivenRelay(
@@ -28,7 +28,7 @@ class PgBouncerIT {
                     "wake-up.test-interval=1s",
                     "wake-up.test-timeout=500ms")
                 .start()) {
-      await().until(() -> relay.doorbell.isDeaf());
+      await().until(() -> relay.listener.isFailing());
       outbox.append("a");
       outbox.awaitPublished();
       assertThat(relay.database.outage()).isNull();
@@ -36,7 +36,7 @@ class PgBouncerIT {
 
       bouncer.restart("session");
 
-      await().until(() -> !relay.doorbell.isDeaf());
+      await().until(() -> !relay.listener.isFailing());
       outbox.append("a");
       outbox.awaitPublished();
     }

@@ -34,7 +34,7 @@ class PromptSocketFactoryTest {
   }
 
   @Test
-  void glanceDoesNotWaitForMore() throws IOException {
+  void shortestTimeoutDoesNotWait() throws IOException {
     here.setSoTimeout(1);
     assertThatThrownBy(() -> here.getInputStream().read(new byte[8]))
         .isInstanceOf(SocketTimeoutException.class)
@@ -42,14 +42,14 @@ class PromptSocketFactoryTest {
   }
 
   @Test
-  void whoeverHasMorePatienceIsToldWhatComes() throws IOException {
+  void longerTimeoutWaitsForData() throws IOException {
     here.setSoTimeout(30_000);
     Thread.ofVirtual().start(this::send);
     assertThat(here.getInputStream().readNBytes(2)).containsExactly(4, 2);
   }
 
   @Test
-  void glanceSeesWhatIsThere() throws IOException {
+  void shortestTimeoutReturnsAvailableData() throws IOException {
     here.setSoTimeout(30_000);
     send();
     assertThat(here.getInputStream().read(new byte[1])).isOne();

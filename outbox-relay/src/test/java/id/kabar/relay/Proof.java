@@ -20,7 +20,7 @@ final class Proof {
   /**
    * Returns and prints a seed: a new one in a proof, always the same in a build.
    *
-   * @param property repeats this one; {@code kabar.prove.seed} is for all of them
+   * @param property duplicates this one; {@code kabar.prove.seed} is for all of them
    */
   static long seed(String property) {
     long seed =

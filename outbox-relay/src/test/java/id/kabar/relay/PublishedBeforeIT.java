@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What was published before is nobody's burden. */
+/** The size of the archive does not affect a starting relay. */
 @Tag("slow")
 class PublishedBeforeIT {
 

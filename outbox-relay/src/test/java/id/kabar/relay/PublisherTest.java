@@ -38,27 +38,27 @@ class PublisherTest {
 
   @Test
   void confirmedEventsComeBackWithTheirPlaceInKafka() {
-    Publisher.Result verdicts = publish(events("a1", "b1", "a2"), 3, broker::confirmAll);
+    Publisher.Result result = publish(events("a1", "b1", "a2"), 3, broker::confirmAll);
 
-    assertThat(names(verdicts)).containsExactly("a1", "b1", "a2");
-    assertThat(verdicts.confirmed()).extracting(Confirmed::offset).doesNotHaveDuplicates();
-    assertThat(verdicts.refused()).isEmpty();
-    assertThat(verdicts.trouble()).isNull();
+    assertThat(names(result)).containsExactly("a1", "b1", "a2");
+    assertThat(result.confirmed()).extracting(Confirmed::offset).doesNotHaveDuplicates();
+    assertThat(result.rejected()).isEmpty();
+    assertThat(result.abortCause()).isNull();
   }
 
   @Test
-  void eventRefusedBeforeSendingStopsItsAggregateAndNoOther() {
-    Publisher.Result verdicts = publish(events("a1", "a2!", "a3", "b1"), 2, broker::confirmAll);
+  void eventRejectedBeforeSendingStopsItsAggregateAndNoOther() {
+    Publisher.Result result = publish(events("a1", "a2!", "a3", "b1"), 2, broker::confirmAll);
 
-    assertThat(names(verdicts)).containsExactly("a1", "b1");
-    assertThat(verdicts.refused()).extracting(r -> name(r.event())).containsExactly("a2!");
+    assertThat(names(result)).containsExactly("a1", "b1");
+    assertThat(result.rejected()).extracting(r -> name(r.event())).containsExactly("a2!");
     assertThat(broker.history()).as("a3 was never sent").hasSize(2);
-    assertThat(verdicts.trouble()).isNull();
+    assertThat(result.abortCause()).isNull();
   }
 
   @Test
-  void eventRefusedByTheBrokerStopsEverythingQueuedBehindIt() {
-    Publisher.Result verdicts =
+  void eventRejectedByTheBrokerStopsEverythingQueuedBehindIt() {
+    Publisher.Result result =
         publish(
             events("a1", "a2", "a3", "b1"),
             4,
@@ -67,15 +67,15 @@ class PublisherTest {
               broker.errorNext(new RecordTooLargeException("too large"));
             });
 
-    assertThat(names(verdicts)).containsExactly("a1");
-    assertThat(verdicts.refused()).extracting(r -> name(r.event())).containsExactly("a2");
+    assertThat(names(result)).containsExactly("a1");
+    assertThat(result.rejected()).extracting(r -> name(r.event())).containsExactly("a2");
     assertThat(broker.closed()).isTrue();
-    assertThat(verdicts.trouble().fate()).isEqualTo(Failure.Fate.BYSTANDER);
+    assertThat(result.abortCause().kind()).isEqualTo(Failure.Kind.ABORTED);
   }
 
   @Test
-  void outageSettlesWhatWasConfirmedAndBlamesNobody() {
-    Publisher.Result verdicts =
+  void outageKeepsConfirmationsAndRejectsNoEvent() {
+    Publisher.Result result =
         publish(
             events("a1", "b1", "a2"),
             3,
@@ -84,35 +84,35 @@ class PublisherTest {
               broker.errorNext(new TimeoutException("expired"));
             });
 
-    assertThat(names(verdicts)).containsExactly("a1");
-    assertThat(verdicts.refused()).isEmpty();
-    assertThat(verdicts.trouble().fate()).isEqualTo(Failure.Fate.OUTAGE);
+    assertThat(names(result)).containsExactly("a1");
+    assertThat(result.rejected()).isEmpty();
+    assertThat(result.abortCause().kind()).isEqualTo(Failure.Kind.OUTAGE);
   }
 
   @Test
   void confirmationBehindAFailureOfTheSameAggregateDoesNotCount() {
-    // must not happen with one request in flight; were it to, settling a2 would lose the order
+    // must not happen with one request in flight; were it to, marking a2 would lose the order
     CompletableFuture<RecordMetadata> first = new CompletableFuture<>();
     TopicPartition place = new TopicPartition("order.paid", 0);
-    broker.answers.add(first);
-    broker.answers.add(completedFuture(new RecordMetadata(place, 0, 0, 0, 0, 0)));
+    broker.responses.add(first);
+    broker.responses.add(completedFuture(new RecordMetadata(place, 0, 0, 0, 0, 0)));
 
-    Publisher.Result verdicts =
+    Publisher.Result result =
         publish(
             events("a1", "a2"),
             2,
             () -> first.completeExceptionally(new TimeoutException("expired")));
 
-    assertThat(verdicts.confirmed()).isEmpty();
+    assertThat(result.confirmed()).isEmpty();
   }
 
   @Test
-  void silentBrokerEndsTheRoundInTime() {
+  void silentBrokerEndsTheBatchInTime() {
     try (Publisher publisher = new Publisher(() -> broker, records, Duration.ofMillis(300))) {
-      Publisher.Result verdicts = publisher.publish(events("a1", "b1"));
+      Publisher.Result result = publisher.publish(events("a1", "b1"));
 
-      assertThat(verdicts.isEmpty()).isTrue();
-      assertThat(verdicts.trouble()).isNotNull();
+      assertThat(result.isEmpty()).isTrue();
+      assertThat(result.abortCause()).isNotNull();
       assertThat(broker.closed()).isTrue();
     }
   }
@@ -121,11 +121,11 @@ class PublisherTest {
   void brokerThatDoesNotTakeAnEventInTimeIsNotHandedTheNext() {
     broker.sendException = new TimeoutException("no metadata within max.block.ms");
     try (Publisher publisher = publisher()) {
-      Publisher.Result verdicts = publisher.publish(events("a1", "b1", "c1"));
+      Publisher.Result result = publisher.publish(events("a1", "b1", "c1"));
 
       assertThat(broker.sent()).as("events that waited for max.block.ms").isOne();
-      assertThat(verdicts.isEmpty()).isTrue();
-      assertThat(verdicts.trouble().fate()).isEqualTo(Failure.Fate.OUTAGE);
+      assertThat(result.isEmpty()).isTrue();
+      assertThat(result.abortCause().kind()).isEqualTo(Failure.Kind.OUTAGE);
     }
   }
 
@@ -137,7 +137,7 @@ class PublisherTest {
         };
     Publisher publisher = new Publisher(unknown, records, Duration.ofSeconds(10));
 
-    assertThat(publisher.publish(events("a1")).trouble())
+    assertThat(publisher.publish(events("a1")).abortCause())
         .isEqualTo(Failure.outage("No resolvable bootstrap urls"));
   }
 
@@ -145,14 +145,14 @@ class PublisherTest {
     return new Publisher(() -> broker, records, Duration.ofSeconds(10));
   }
 
-  /** The broker answers once so many events are sent. */
-  private Publisher.Result publish(List<Event> events, int sent, Runnable answer) {
+  /** The broker responds once so many events are sent. */
+  private Publisher.Result publish(List<Event> events, int sent, Runnable response) {
     try (Publisher publisher = publisher()) {
-      CompletableFuture<Publisher.Result> round =
+      CompletableFuture<Publisher.Result> batch =
           CompletableFuture.supplyAsync(() -> publisher.publish(events));
       await().until(() -> broker.sent() == sent);
-      answer.run();
-      return round.join();
+      response.run();
+      return batch.join();
     }
   }
 
@@ -176,8 +176,8 @@ class PublisherTest {
     return events;
   }
 
-  private static List<String> names(Publisher.Result verdicts) {
-    return verdicts.confirmed().stream().map(c -> name(c.event())).toList();
+  private static List<String> names(Publisher.Result result) {
+    return result.confirmed().stream().map(c -> name(c.event())).toList();
   }
 
   private static String name(Event event) {
@@ -187,7 +187,7 @@ class PublisherTest {
   /** Closing it fails what is open. */
   private static final class Broker extends MockProducer<byte[], byte[]> {
 
-    private final Queue<Future<RecordMetadata>> answers = new ArrayDeque<>();
+    private final Queue<Future<RecordMetadata>> responses = new ArrayDeque<>();
     private int sent;
 
     Broker() {
@@ -199,7 +199,7 @@ class PublisherTest {
     public synchronized Future<RecordMetadata> send(
         ProducerRecord<byte[], byte[]> record, Callback callback) {
       sent++;
-      return answers.isEmpty() ? super.send(record, callback) : answers.remove();
+      return responses.isEmpty() ? super.send(record, callback) : responses.remove();
     }
 
     synchronized int sent() {

@@ -26,7 +26,11 @@ class RelayHealthIndicatorTest {
       new Availability("PostgreSQL", Clock.fixed(START, ZoneOffset.UTC), () -> running.toNanos());
   private final RelayHealthIndicator indicator =
       new RelayHealthIndicator(
-          mock(OutboxMonitor.class), metrics, mock(Doorbell.class), database, Settings.defaults());
+          mock(OutboxMonitor.class),
+          metrics,
+          mock(WakeUpListener.class),
+          database,
+          Settings.defaults());
 
   @Test
   void dueWorkAndNothingPublishedIsDown() {
@@ -50,7 +54,7 @@ class RelayHealthIndicatorTest {
   }
 
   @Test
-  void pauseIsSaidAndIsNoIllness() {
+  void showsAPauseAndStaysUp() {
     running = Duration.ofSeconds(90);
     OutboxStatus outbox = outbox(Duration.ofSeconds(80), START, 7);
 
@@ -61,7 +65,7 @@ class RelayHealthIndicatorTest {
   }
 
   @Test
-  void deafDoorbellAndFewDaysAheadAreSaid() {
+  void showsFailingNotificationsAndTooFewPartitions() {
     OutboxStatus outbox = outbox(Duration.ZERO, null, 2);
 
     Health health = indicator.health(outbox, true);
@@ -71,7 +75,7 @@ class RelayHealthIndicatorTest {
   }
 
   @Test
-  void allWellSaysNoMoreThanTheFigures() {
+  void healthyRelayShowsOnlyTheMeasurement() {
     OutboxStatus outbox = outbox(Duration.ZERO, null, 7);
 
     assertThat(indicator.health(outbox, false).getDetails())
@@ -80,7 +84,7 @@ class RelayHealthIndicatorTest {
 
   @Test
   void outboxThatCannotBeMeasuredHasNoFigures() {
-    database.missed("connection refused");
+    database.failed("connection refused");
     running = Duration.ofSeconds(90);
 
     assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);

@@ -80,7 +80,7 @@ class RelayIT {
     assertThat(GivenTopic.firstArrivals(topic.messages()).get("a")).isEqualTo(expected);
   }
 
-  /** One too far ahead is refused by Kafka's defaults; here they refuse what is no longer new. */
+  /** One too far ahead is rejected by Kafka's defaults; here they reject what is no longer new. */
   @Test
   void clockOfTheRelayIsNoFaultOfTheEvents() {
     topic.configure("message.timestamp.before.max.ms", "0");
@@ -97,7 +97,7 @@ class RelayIT {
   }
 
   @Test
-  void absentTopicIsTheTroubleOfItsOwnEvents() {
+  void missingTopicDelaysOnlyItsOwnEvents() {
     GivenTopic absent = GivenTopic.absent();
     UUID lost = outbox.append("OrderCancelled", "a", "{}");
     UUID held = outbox.append("a");
@@ -126,7 +126,7 @@ class RelayIT {
   }
 
   @Test
-  void secondEventTypeFlowsBySettingsAloneToATopicMadeAsTheySay() throws SQLException {
+  void secondEventTypeNeedsOnlySettingsAndGetsItsTopicCreated() throws SQLException {
     GivenTopic cancelled = GivenTopic.absent();
     UUID id = outbox.append("OrderCancelled", "a", "{\"reason\":\"changed my mind\"}");
     try (GivenRelay relay =

@@ -24,7 +24,7 @@ class ReplicasIT {
   private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
-  void threeRelaysKeepTheOrderOfEveryKeyAndRepeatNothing() {
+  void threeRelaysKeepTheOrderOfEveryKeyWithoutDuplicates() {
     try (GivenRelay _ = new GivenRelay(outbox, topic).start();
         GivenRelay _ = new GivenRelay(outbox, topic).start();
         GivenRelay _ = new GivenRelay(outbox, topic).start()) {
@@ -38,21 +38,22 @@ class ReplicasIT {
 
   /** Relays that waited for each other's locks would never meet. */
   @Test
-  void fourRelaysHaveTheirRoundsUnderWayAtTheSameTime()
+  void fourRelaysHaveBatchesInFlightAtTheSameTime()
       throws InterruptedException, ExecutionException {
     outbox.appendMany(1000, 10);
     CyclicBarrier meeting = new CyclicBarrier(4);
     try (GivenRelay relay = new GivenRelay(outbox, topic);
         ExecutorService relays = Executors.newVirtualThreadPerTaskExecutor()) {
-      Callable<Pace> round =
+      Callable<Pace> batch =
           () -> {
             try (Outbox session = outbox.session();
-                OutboxRelay one = relay.rounds(relay.publisherThatFirst(() -> meet(meeting)))) {
+                OutboxRelay one =
+                    relay.outboxRelay(relay.publisherThatFirst(() -> meet(meeting)))) {
               return one.relayOnce(session);
             }
           };
-      for (Future<Pace> one : relays.invokeAll(Collections.nCopies(4, round))) {
-        assertThat(one.get()).isEqualTo(Pace.GO_ON);
+      for (Future<Pace> one : relays.invokeAll(Collections.nCopies(4, batch))) {
+        assertThat(one.get()).isEqualTo(Pace.CONTINUE);
       }
     }
     assertThat(topic.ids()).hasSizeGreaterThan(1000).doesNotHaveDuplicates();

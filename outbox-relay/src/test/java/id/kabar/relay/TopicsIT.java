@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TopicsIT {
 
-  /** A record that was on its way to a topic that is gone is given up soon. */
+  /** A record that was on its way to a topic that is gone times out soon. */
   private static final String[] QUICK = {
     "timeouts.max-block=500ms", "timeouts.delivery=1s", "timeouts.batch=2s"
   };
@@ -42,17 +42,17 @@ class TopicsIT {
 
   @Test
   void topicThatIsGoneStopsItsOwnEventsOnly() {
-    GivenTopic doomed = GivenTopic.fresh();
+    GivenTopic failing = GivenTopic.fresh();
     String[] settings =
         Stream.concat(
                 Stream.of(QUICK),
-                Stream.of("routes.OrderCancelled=" + doomed.name(), "topics.create=false"))
+                Stream.of("routes.OrderCancelled=" + failing.name(), "topics.create=false"))
             .toArray(String[]::new);
     try (GivenRelay relay = new GivenRelay(outbox, topic, settings).start()) {
       outbox.append("OrderCancelled", "a", "{}");
       outbox.awaitPublished();
 
-      doomed.delete();
+      failing.delete();
       outbox.append("OrderCancelled", "a", "{}");
       await()
           .until(() -> outbox.number("select count(*) from outbox_event where attempts > 0") == 1);
@@ -63,7 +63,7 @@ class TopicsIT {
   }
 
   @Test
-  void whereNoTopicIsThereEventsWaitAndAreNotRefused() {
+  void whereNoTopicIsThereEventsWaitAndAreNotRejected() {
     topic.delete();
     UUID waiting = outbox.append("a");
     try (GivenRelay relay = new GivenRelay(outbox, topic, "topics.create=false").start()) {
@@ -81,7 +81,7 @@ class TopicsIT {
   }
 
   @Test
-  void whileAllRelaysArePausedATopicIsLeftToWhoeverMovesIt() {
+  void createsNoTopicWhileAllRelaysArePaused() {
     try (GivenRelay relay = new GivenRelay(outbox, topic)) {
       outbox.execute("update outbox_bucket set paused_at = now()");
       topic.delete();

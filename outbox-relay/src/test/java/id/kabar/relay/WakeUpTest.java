@@ -12,7 +12,7 @@ class WakeUpTest {
   private final WakeUp wakeUp = new WakeUp();
 
   @Test
-  void signalThatFindsNobodyWaitingIsKeptForTheNext() throws InterruptedException {
+  void keepsASignalForTheNextWait() throws InterruptedException {
     wakeUp.newEvents();
     wakeUp.newEvents();
 
@@ -22,14 +22,14 @@ class WakeUpTest {
   }
 
   @Test
-  void anotherWorkersCallForHelpIsNoWritersSignal() throws InterruptedException {
+  void workersSignalIsNotANotification() throws InterruptedException {
     wakeUp.moreToDo();
 
     assertThat(wakeUp.await(LONG)).isFalse();
   }
 
   @Test
-  void nobodyWaitsOnceAllIsToStop() throws InterruptedException {
+  void doesNotWaitAfterStop() throws InterruptedException {
     wakeUp.stop();
 
     for (int worker = 0; worker < 5; worker++) {

@@ -44,7 +44,7 @@ class WatermarksTest {
   }
 
   @Test
-  void watermarkHoldsForOneCountOfRefusedEventsThatHaveLeft() {
+  void watermarkHoldsForOneCountOfRejectedEventsThatHaveLeft() {
     watermarks.nothingDueBefore(3, 101, 0, 100);
 
     watermarks.nothingDueBefore(3, 21, 1, 100);
@@ -56,7 +56,7 @@ class WatermarksTest {
   }
 
   @Test
-  void sweepLooksAtOneBucketAfterTheOtherFromItsFirstEvent() {
+  void sweepSearchesEachBucketInTurnFromItsFirstEvent() {
     Watermarks sweeping = new Watermarks(Duration.ZERO);
     for (int bucket = 0; bucket < Outbox.BUCKETS; bucket++) {
       sweeping.nothingDueBefore(bucket, 11, 0, 10);

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Writes down who did what to the outbox, and why, in the transaction that does it. */
+/** Records who did what to the outbox, and why, in the transaction that does it. */
 @Component
 record AuditLog(JdbcClient jdbc) {
 

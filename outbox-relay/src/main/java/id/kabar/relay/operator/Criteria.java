@@ -25,7 +25,7 @@ final class Criteria {
     return values;
   }
 
-  /** As it is written down for later readers. */
+  /** The text for audit records. */
   @Override
   public String toString() {
     return isEverything()

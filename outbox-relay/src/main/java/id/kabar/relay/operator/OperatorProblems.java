@@ -21,7 +21,8 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /** Why an operator's request was not carried out. */
 @RestControllerAdvice
-@Order(Ordered.HIGHEST_PRECEDENCE) // before Boot's own, which only says that a request was not read
+@Order(
+    Ordered.HIGHEST_PRECEDENCE) // before Boot's own, which only reports that a request was not read
 class OperatorProblems {
 
   private static final Logger log = LoggerFactory.getLogger(OperatorProblems.class);
@@ -43,7 +44,7 @@ class OperatorProblems {
   }
 
   @ExceptionHandler({SQLException.class, DataAccessException.class, TransactionException.class})
-  ProblemDetail databaseAway(Exception e) {
+  ProblemDetail databaseUnavailable(Exception e) {
     log.warn("Database access failed for an operator request: {}", e.getMessage());
     return detail(
         HttpStatus.SERVICE_UNAVAILABLE,
@@ -53,7 +54,7 @@ class OperatorProblems {
 
   /** Names the field, in words of this API. */
   @ExceptionHandler
-  ProblemDetail notUnderstood(HttpMessageNotReadableException e) {
+  ProblemDetail unreadableBody(HttpMessageNotReadableException e) {
     String text =
         switch (e.getCause()) {
           case UnrecognizedPropertyException unknown ->

@@ -58,7 +58,7 @@ final class OperatorSql {
       """;
 
   /** One operator at a time: two that lock the same buckets in different orders would deadlock. */
-  static final String TURN =
+  static final String SERIALIZE_OPERATORS =
       """
       select pg_advisory_xact_lock(hashtext('outbox_operator'))
       """;
@@ -75,7 +75,7 @@ final class OperatorSql {
       limit 1
       """;
 
-  /** Waits for the rounds under way, which hold their buckets; then no relay gets any. */
+  /** Waits for the batches under way, which hold their buckets; then no relay gets any. */
   static final String PAUSE =
       """
       with all_of_them as (select bucket from outbox_bucket order by bucket for update)

@@ -61,7 +61,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
   @Operation(operationId = "getOutboxStatus", summary = "Get the outbox status")
   @GetMapping
   Status status() {
-    OutboxStatus outbox = monitor.look();
+    OutboxStatus outbox = monitor.measureNow();
     return new Status(
         outbox.pending(),
         outbox.due(),
@@ -70,7 +70,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
         outbox.relays(),
         outbox.workers(),
         pause.paused(),
-        monitor.doorbell(),
+        monitor.wakeUpState(),
         outbox.archiveDaysAhead(),
         outbox.replays(),
         outbox.buckets().stream()
@@ -86,7 +86,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
             .toList());
   }
 
-  /** Answers when no relay publishes any more. */
+  /** Responds when no relay publishes any more. */
   @Operation(operationId = "pauseRelays", summary = "Pause all relays")
   @PostMapping("/pause")
   Switched pause(@RequestBody Reason why, Principal operator) {

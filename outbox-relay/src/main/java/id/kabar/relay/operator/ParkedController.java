@@ -25,12 +25,12 @@ import org.springframework.web.bind.annotation.RestController;
 record ParkedController(ParkedEvents parked) {
 
   private static final Logger log = LoggerFactory.getLogger(ParkedController.class);
-  private static final int LONGEST_LIST = 1000;
+  private static final int MAX_PAGE_SIZE = 1000;
 
   /**
    * A page of parked events.
    *
-   * @param after ask with this for the next page; null when there is none
+   * @param after the parameter for the next page; null when there is none
    */
   record Page(List<ParkedEvents.Parked> parked, @Nullable Long after) {}
 
@@ -61,8 +61,8 @@ record ParkedController(ParkedEvents parked) {
       @RequestParam(required = false) @Nullable String error,
       @RequestParam(defaultValue = "0") long after,
       @RequestParam(defaultValue = "100") int limit) {
-    if (limit < 1 || limit > LONGEST_LIST) {
-      throw problem(HttpStatus.BAD_REQUEST, "invalid-limit", "limit must be 1 to " + LONGEST_LIST);
+    if (limit < 1 || limit > MAX_PAGE_SIZE) {
+      throw problem(HttpStatus.BAD_REQUEST, "invalid-limit", "limit must be 1 to " + MAX_PAGE_SIZE);
     }
     List<ParkedEvents.Parked> page =
         parked.list(criteria(id, eventType, aggregateId, error), after, limit);

@@ -11,7 +11,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Events that wait for an operator. An action and its audit line are one transaction, which waits
- * for a round that has locked the event's bucket.
+ * for a batch that has locked the event's bucket.
  */
 @Component
 class ParkedEvents {
@@ -75,7 +75,7 @@ class ParkedEvents {
   /** Returns how many it was done to. */
   @Transactional
   int act(Action action, Criteria which, String operator, @Nullable String reason) {
-    jdbc.sql(OperatorSql.TURN).query().singleRow();
+    jdbc.sql(OperatorSql.SERIALIZE_OPERATORS).query().singleRow();
     int count = jdbc.sql(action.sql).params(which.parameters()).update();
     String name = action.name().toLowerCase(Locale.ROOT);
     audit.add(operator, name, which.toString(), count, reason);

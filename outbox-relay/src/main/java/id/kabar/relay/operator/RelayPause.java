@@ -8,7 +8,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Pauses and resumes all relays on this outbox. The pause is a mark on the rows that relays lock:
- * it outlives every process, and once it is committed no round is under way and none can begin.
+ * it outlives every process, and once it is committed no batch is in flight and none can begin.
  */
 @Component
 class RelayPause {
@@ -16,7 +16,7 @@ class RelayPause {
   /**
    * When, by whom and why all relays were stopped.
    *
-   * @param operator null, like the reason, when somebody stopped them by hand
+   * @param operator null, like the reason, if they were paused directly in the database
    */
   record Pause(Instant since, @Nullable String operator, @Nullable String reason) {}
 
@@ -43,7 +43,7 @@ class RelayPause {
   }
 
   private boolean change(String sql, String action, String operator, @Nullable String reason) {
-    jdbc.sql(OperatorSql.TURN).query().singleRow();
+    jdbc.sql(OperatorSql.SERIALIZE_OPERATORS).query().singleRow();
     int buckets = jdbc.sql(sql).update();
     if (buckets > 0) {
       audit.add(operator, action, "all relays", buckets, reason);

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Sends published events again when an operator asks. */
+/** Sends published events again at an operator's request. */
 @RestController
 @RequestMapping("/outbox/replays")
 record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings settings) {
@@ -32,7 +32,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
   /**
    * Which published events, how fast, and whether to act or only to count.
    *
-   * @param publishedFrom as people type it, see {@link TypedTime}
+   * @param publishedFrom as an operator types it, see {@link TypedTime}
    * @param firstId the first id of a range; the last one belongs to it too
    * @param all needed when nothing else narrows the choice
    */
@@ -84,7 +84,7 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
     String reason = requireReason(selection.reason(), "Consumers will receive these events again");
     Replays.Replay replay =
         replays.start(which, perSecond, operator.getName(), reason).orElseThrow(this::tooMany);
-    monitor.look(); // so that this relay begins at once
+    monitor.measureNow(); // so that this relay begins at once
     log.info(
         "Operator {}: replay {} of {} events, {}",
         operator.getName(),

@@ -11,15 +11,15 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Sends published events again, from the archive. They go through the outbox under their own ids,
- * in the order they first had: to a reader that removes repeats by event id nothing has happened,
- * and to one that has lost them everything is there again. The database's functions do the copying,
- * so that the relay's role can repeat what was published and invent nothing.
+ * in the order they first had: a consumer that deduplicates by event id ignores them, and one that
+ * lost them gets them back. The database's functions do the copying, so that the relay's role can
+ * replay published events but cannot insert new ones.
  */
 @Component
 class Replays {
 
   /**
-   * A replay, under way or over.
+   * A replay, running or finished.
    *
    * @param sent events put back into the outbox so far
    */
@@ -45,7 +45,7 @@ class Replays {
     this.settings = settings;
   }
 
-  /** By the database's clock, which says when an event was published. */
+  /** By the database's clock, which records when an event was published. */
   Instant now() {
     return jdbc.sql("select clock_timestamp()")
         .query((row, n) -> row.getObject(1, OffsetDateTime.class).toInstant())
@@ -91,14 +91,13 @@ class Replays {
    */
   @Transactional
   Optional<Integer> cancel(long id, String operator) {
-    Optional<Integer> forgotten =
+    Optional<Integer> unsent =
         jdbc.sql("select outbox_replay_cancel(?)")
             .param(id)
             .query((row, n) -> row.getObject(1, Integer.class))
             .optional();
-    forgotten.ifPresent(
-        events -> audit.add(operator, "cancel-replay", "replay " + id, events, null));
-    return forgotten;
+    unsent.ifPresent(events -> audit.add(operator, "cancel-replay", "replay " + id, events, null));
+    return unsent;
   }
 
   /** The latest first. */

@@ -18,7 +18,7 @@ final class TypedTime {
   static final String EXAMPLES =
       "2026-12-18, 2026-12-18 21:00, 2026-12-18T21:00:00+07:00, yesterday or 2h (two hours ago)";
 
-  /** The plus of an offset arrives as a space from whoever forgot to encode it. */
+  /** The plus of an offset arrives as a space from a client that did not encode it. */
   private static final Pattern DATE =
       Pattern.compile(
           "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"

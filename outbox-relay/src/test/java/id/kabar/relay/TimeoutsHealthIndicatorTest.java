@@ -8,15 +8,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Status;
 
-class LadderHealthIndicatorTest {
+class TimeoutsHealthIndicatorTest {
 
   private final RelayMetrics metrics =
       new RelayMetrics(new SimpleMeterRegistry(), System::nanoTime);
-  private final LadderHealthIndicator indicator =
-      new LadderHealthIndicator(Settings.of("timeouts.batch=12500ms"), metrics);
+  private final TimeoutsHealthIndicator indicator =
+      new TimeoutsHealthIndicator(Settings.of("timeouts.batch=12500ms"), metrics);
 
   @Test
-  void timeoutsInEffectAreTold() {
+  void showsTheTimeoutsInEffect() {
     metrics.sent(Duration.ofMillis(19_999));
 
     assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
@@ -30,7 +30,7 @@ class LadderHealthIndicatorTest {
   }
 
   @Test
-  void roundAsLongAsItsSessionMayLiveIsDown() {
+  void isDownWhenASendExceedsTheSessionTimeout() {
     metrics.sent(Duration.ofSeconds(21));
 
     assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);

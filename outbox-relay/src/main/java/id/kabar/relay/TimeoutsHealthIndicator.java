@@ -6,26 +6,26 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows the ladder of time-outs, of which each must end before the next ({@link
- * RelaySettings.Timeouts}). Down while rounds hold their locks for so long that the database is
- * about to end their sessions, as it is when a machine stands still for moments.
+ * Shows the {@linkplain RelaySettings.Timeouts timeouts}, each shorter than the next. Down while
+ * batches hold their locks so long that the database is about to end their sessions, as happens
+ * when a machine stalls.
  */
-@Component
-record LadderHealthIndicator(RelaySettings settings, RelayMetrics metrics)
+@Component("ladderHealthIndicator") // the released name of this health component
+record TimeoutsHealthIndicator(RelaySettings settings, RelayMetrics metrics)
     implements HealthIndicator {
 
   @Override
   public Health health() {
     RelaySettings.Timeouts timeouts = settings.timeouts();
-    Duration longest = metrics.longestSend();
+    Duration maxSendTime = metrics.maxSendTime();
     Health.Builder health = Health.up();
-    if (longest.compareTo(timeouts.session()) >= 0) {
+    if (maxSendTime.compareTo(timeouts.session()) >= 0) {
       health
           .down()
           .withDetail(
               "reason",
               "Recent Kafka acknowledgments took "
-                  + longest.toSeconds()
+                  + maxSendTime.toSeconds()
                   + " s, longer than relay.timeouts.session allows");
     }
     return health
@@ -33,7 +33,7 @@ record LadderHealthIndicator(RelaySettings settings, RelayMetrics metrics)
         .withDetail("relay.timeouts.delivery", RelaySettings.text(timeouts.delivery()))
         .withDetail("relay.timeouts.round", RelaySettings.text(timeouts.batch()))
         .withDetail("relay.timeouts.session", RelaySettings.text(timeouts.session()))
-        .withDetail("longestSendMillis", longest.toMillis())
+        .withDetail("longestSendMillis", maxSendTime.toMillis())
         .build();
   }
 }

@@ -8,11 +8,11 @@ import java.util.Collections;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RoundSizeTest {
+class BatchSizeTest {
 
   private static final Event EVENT = mock(Event.class);
 
-  private final RoundSize size = new RoundSize(Settings.defaults());
+  private final BatchSize size = new BatchSize(Settings.defaults());
 
   @Test
   void growsWhileClaimsAreFullAndNoLonger() {
@@ -27,7 +27,7 @@ class RoundSizeTest {
   }
 
   @Test
-  void asksForLittleMoreThanPayloadsAllow() {
+  void claimsLittleMoreThanPayloadsAllow() {
     size.learn(claim(48, 8, true, true));
     assertThat(size.events()).isEqualTo(96);
 
@@ -71,7 +71,7 @@ class RoundSizeTest {
   }
 
   @Test
-  void takesFewBucketsWhereTheseFillARound() {
+  void takesFewBucketsWhereTheseFillABatch() {
     size.learn(claim(126, 8, true, false));
     assertThat(size.buckets()).as("far enough from a batch").isEqualTo(8);
 
@@ -90,7 +90,7 @@ class RoundSizeTest {
     assertThat(size.buckets()).isEqualTo(8);
   }
 
-  private static Claim claim(int events, int buckets, boolean full, boolean heavy) {
-    return new Claim(Collections.nCopies(events, EVENT), buckets, full, heavy);
+  private static Claim claim(int events, int buckets, boolean full, boolean byteLimited) {
+    return new Claim(Collections.nCopies(events, EVENT), buckets, full, byteLimited);
   }
 }

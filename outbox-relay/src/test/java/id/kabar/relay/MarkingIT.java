@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import id.kabar.relay.Claim.Event;
 import id.kabar.relay.Publisher.Confirmed;
-import id.kabar.relay.Publisher.Refused;
+import id.kabar.relay.Publisher.Rejected;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,18 +17,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a claimed event once its verdict is in. */
-class SettlementIT {
+/** What becomes of a claimed event once Kafka has confirmed or rejected it. */
+class MarkingIT {
 
   private final GivenOutbox given = GivenOutbox.fresh();
 
   @Test
-  void refusedEventComesAgainOnceDueAndItsAggregateBehindIt() throws SQLException {
+  void rejectedEventComesAgainOnceDueAndItsAggregateBehindIt() throws SQLException {
     UUID first = given.append("a");
     UUID second = given.append("a");
     try (Outbox outbox = given.session()) {
       Claim claim = claim(outbox, 8, 500);
-      refuse(outbox, claim.events().getFirst(), Failure.retry("not now"), 5);
+      reject(outbox, claim.events().getFirst(), Failure.retry("not now"), 5);
       assertThat(claim(outbox, 8, 500).events()).isEmpty();
       outbox.rollback();
 
@@ -39,13 +39,13 @@ class SettlementIT {
   }
 
   @Test
-  void refusalsBackOffByTheDatabasesClockAndParkInTheEnd() throws SQLException {
+  void rejectionsBackOffByTheDatabasesClockAndParkInTheEnd() throws SQLException {
     given.append("a");
     List<Long> waits = new ArrayList<>();
     try (Outbox outbox = given.session()) {
       for (int attempt = 1; attempt <= 3; attempt++) {
         Event event = claim(outbox, 8, 500).events().getFirst();
-        List<UUID> parked = refuse(outbox, event, Failure.retry("x".repeat(900)), 3);
+        List<UUID> parked = reject(outbox, event, Failure.retry("x".repeat(900)), 3);
         assertThat(parked).hasSize(attempt == 3 ? 1 : 0);
         waits.add(
             given.number(
@@ -60,13 +60,13 @@ class SettlementIT {
   }
 
   @Test
-  void settlesExactlyWhatWasConfirmed() throws SQLException {
+  void marksExactlyWhatWasConfirmed() throws SQLException {
     given.appendMany(10, 3);
     try (Outbox outbox = given.session()) {
       Claim claim = claim(outbox, 64, 500);
       List<Confirmed> some = confirmed(claim).subList(0, 7);
 
-      outbox.settle(some, true);
+      outbox.markPublished(some, true);
 
       assertThat(given.texts("select id from outbox_archive"))
           .containsExactlyInAnyOrderElementsOf(
@@ -80,14 +80,13 @@ class SettlementIT {
     "delete from outbox_event, 2",
     "update outbox_event set aggregate_type = 'Nobody sent this', 3"
   })
-  void settlementThatFindsOtherRowsThanItsOwnIsNotCommitted(String change, int left)
-      throws SQLException {
+  void marksNothingWhenAClaimedRowHasChanged(String change, int left) throws SQLException {
     given.appendMany(1, 3);
     try (Outbox outbox = given.session()) {
       Claim claim = claim(outbox, 8, 500);
       given.execute(change + " where position = 2");
 
-      assertSettledNothing(outbox, claim);
+      assertMarksNothing(outbox, claim);
     }
     assertThat(given.pending()).isEqualTo(left);
     assertThat(given.archived()).isZero();
@@ -95,7 +94,7 @@ class SettlementIT {
 
   /** A row's place is another's as soon as it was vacuumed: its position has to fit as well. */
   @Test
-  void eventThatCameToTheCtidOfOneThatLeftIsNotSettledInItsPlace() throws SQLException {
+  void doesNotMarkAnotherEventThatReusesTheCtid() throws SQLException {
     given.appendMany(1, 3);
     try (Outbox outbox = given.session()) {
       Claim claim = claim(outbox, 8, 500);
@@ -106,23 +105,23 @@ class SettlementIT {
       assertThat(given.texts("select ctid from outbox_event where id = '%s'".formatted(other)))
           .containsExactly(claim.events().get(1).ctid());
 
-      assertSettledNothing(outbox, claim);
+      assertMarksNothing(outbox, claim);
     }
     assertThat(given.pending()).isEqualTo(3);
     assertThat(given.archived()).isZero();
   }
 
-  private static void assertSettledNothing(Outbox outbox, Claim claim) throws SQLException {
-    assertThatExceptionOfType(Outbox.SettlementMismatch.class)
-        .isThrownBy(() -> outbox.settle(confirmed(claim), true))
+  private static void assertMarksNothing(Outbox outbox, Claim claim) throws SQLException {
+    assertThatExceptionOfType(Outbox.ClaimedEventsChanged.class)
+        .isThrownBy(() -> outbox.markPublished(confirmed(claim), true))
         .withMessage("3 events were to be marked published, but fewer were found");
     outbox.rollback();
   }
 
-  private static List<UUID> refuse(Outbox outbox, Event event, Failure failure, int attempts)
+  private static List<UUID> reject(Outbox outbox, Event event, Failure failure, int attempts)
       throws SQLException {
-    List<UUID> parked = outbox.refuse(List.of(new Refused(event, failure)), attempts);
-    outbox.settle(List.of(), true);
+    List<UUID> parked = outbox.reject(List.of(new Rejected(event, failure)), attempts);
+    outbox.markPublished(List.of(), true);
     return parked;
   }
 }

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What cannot be settled is published once at most, and not again and again. */
+/** What cannot be marked published is sent at most once. */
 @Tag("slow")
-class CannotSettleIT {
+class MarkingFailureIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();
   private final GivenTopic topic = GivenTopic.fresh();
@@ -24,8 +24,8 @@ class CannotSettleIT {
           revoke delete on outbox_event from outbox_relay   | grant delete on outbox_event to outbox_relay   | permission denied
           create trigger disk_is_full before insert on outbox_archive for each row execute function disk_full() | drop trigger disk_is_full on outbox_archive | No space left
           """)
-  void relayThatCannotSettlePublishesNothingFurtherAndSaysWhy(
-      String breaks, String mends, String reason) {
+  void relayThatCannotMarkEventsStopsPublishingAndReportsWhy(
+      String breaks, String fixes, String reason) {
     outbox.execute(
         """
         create function disk_full() returns trigger language plpgsql as $$ begin
@@ -35,12 +35,12 @@ class CannotSettleIT {
     outbox.execute(breaks);
     outbox.appendMany(100, 2);
     try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
-      awaitRoundsInVain(relay);
+      awaitFailedBatches(relay);
 
       assertThat(topic.ids()).doesNotHaveDuplicates();
       assertThat(relay.database.outage().reason()).contains("publishing is suspended", reason);
 
-      outbox.execute(mends);
+      outbox.execute(fixes);
       outbox.awaitPublished();
       assertThat(relay.database.outage()).isNull();
     }
@@ -49,12 +49,12 @@ class CannotSettleIT {
   }
 
   @Test
-  void refusalThatCannotBeNotedRepeatsNothingEither() {
+  void rejectionThatCannotBeRecordedDuplicatesNothing() {
     outbox.execute("revoke update on outbox_event from outbox_relay");
     outbox.append("OrderShipped", "key-1", "{}"); // no route
     outbox.appendMany(20, 1);
     try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
-      awaitRoundsInVain(relay);
+      awaitFailedBatches(relay);
 
       assertThat(topic.ids()).doesNotHaveDuplicates();
     }
@@ -75,9 +75,9 @@ class CannotSettleIT {
     }
   }
 
-  private static void awaitRoundsInVain(GivenRelay relay) {
+  private static void awaitFailedBatches(GivenRelay relay) {
     await().until(() -> relay.database.outage() != null);
-    long rounds = relay.meters.timer("outbox.claim").count();
-    await().until(() -> relay.meters.timer("outbox.claim").count() >= rounds + 4);
+    long batches = relay.meters.timer("outbox.claim").count();
+    await().until(() -> relay.meters.timer("outbox.claim").count() >= batches + 4);
   }
 }

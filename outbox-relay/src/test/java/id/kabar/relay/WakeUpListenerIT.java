@@ -8,14 +8,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What wakes a relay, and how little it asks when nothing does. */
-class DoorbellIT {
+/** What wakes a relay, and how seldom it polls otherwise. */
+class WakeUpListenerIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();
   private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
-  void doorbellAloneBringsEveryEventToTheBroker() {
+  void publishesEveryEventOnNotificationsAlone() {
     try (GivenRelay relay =
         new GivenRelay(outbox, topic, "poll.min-interval=1h", "poll.max-interval=1h").start()) {
       for (int i = 1; i <= 20; i++) {
@@ -31,19 +31,19 @@ class DoorbellIT {
     }
   }
 
-  /** As a proxy that pools transactions has it: LISTEN is accepted, and nothing is delivered. */
+  /** As behind a transaction pooler: LISTEN is accepted, and nothing is delivered. */
   @Test
-  void doorbellThatDoesNotHearItsOwnTestIsDeafAndTheWorkersLookMoreOften() {
+  void pollsMoreOftenWhenTheTestNotificationDoesNotArrive() {
     JdbcClient elsewhere = JdbcClient.create(GivenOutbox.withoutTables().dataSource());
     RelaySettings settings = Settings.of("wake-up.test-timeout=100ms");
-    Doorbell doorbell = new Doorbell(outbox.relay(), elsewhere, new WakeUp(), settings);
-    assertThat(doorbell.longestWait()).isEqualTo(Duration.ofSeconds(1));
-    doorbell.start();
+    WakeUpListener listener = new WakeUpListener(outbox.relay(), elsewhere, new WakeUp(), settings);
+    assertThat(listener.maxPollInterval()).isEqualTo(Duration.ofSeconds(1));
+    listener.start();
 
-    await().until(doorbell::isDeaf);
+    await().until(listener::isFailing);
 
-    assertThat(doorbell.longestWait()).isEqualTo(Duration.ofMillis(400));
-    doorbell.stop();
+    assertThat(listener.maxPollInterval()).isEqualTo(Duration.ofMillis(400));
+    listener.stop();
   }
 
   /** A lower bound on the time, so a slow machine cannot fail it. */

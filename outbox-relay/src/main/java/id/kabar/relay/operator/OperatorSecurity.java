@@ -9,10 +9,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 
-/** Health and metrics are open; all else on this port is the operators'. */
+/** Health and metrics are open; every other route requires an operator account. */
 @Configuration(proxyBeanMethods = false)
 @Import(OperatorAccess.class)
-class OperatorPort {
+class OperatorSecurity {
 
   @Bean
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {

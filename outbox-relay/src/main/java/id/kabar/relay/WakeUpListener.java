@@ -21,13 +21,13 @@ import org.springframework.util.backoff.BackOffExecution;
  * only save waiting: the workers poll as well.
  *
  * <p>A proxy that pools transactions accepts LISTEN and delivers nothing, which looks like an
- * outbox without writers. So the relay now and then sends itself a test notification, on a channel
- * of its own and through another connection. While none arrives, the log and health say so, the
- * workers poll more often, and the session is opened anew.
+ * outbox without writers. So the relay periodically sends itself a test notification, on a channel
+ * of its own and through another connection. While none arrives, the log and health report it, the
+ * workers poll more often, and the session is reopened.
  */
-final class Doorbell implements Runnable {
+final class WakeUpListener implements Runnable {
 
-  private static final Logger log = LoggerFactory.getLogger(Doorbell.class);
+  private static final Logger log = LoggerFactory.getLogger(WakeUpListener.class);
   private static final String CHANNEL = "outbox";
   private static final int LISTEN_FOR_MILLIS = 1000;
 
@@ -37,14 +37,15 @@ final class Doorbell implements Runnable {
   private final RelaySettings settings;
   private final String testChannel = CHANNEL + "_" + UUID.randomUUID().toString().replace('-', '_');
   private final CountDownLatch stop = new CountDownLatch(1);
-  private volatile boolean deaf;
+  private volatile boolean failing;
   private boolean awaitsTest;
   private long testedAt;
 
   /**
    * @param jdbc sends the test notifications
    */
-  Doorbell(JdbcConnectionDetails database, JdbcClient jdbc, WakeUp wakeUp, RelaySettings settings) {
+  WakeUpListener(
+      JdbcConnectionDetails database, JdbcClient jdbc, WakeUp wakeUp, RelaySettings settings) {
     this.database = database;
     this.jdbc = jdbc;
     this.wakeUp = wakeUp;
@@ -52,7 +53,7 @@ final class Doorbell implements Runnable {
   }
 
   /** Wakes a worker of each relay. */
-  static void ring(JdbcClient jdbc) {
+  static void notifyRelays(JdbcClient jdbc) {
     notify(jdbc, CHANNEL);
   }
 
@@ -63,7 +64,7 @@ final class Doorbell implements Runnable {
   /** Listens on a thread of its own, unless it is switched off. */
   void start() {
     if (settings.wakeUp().enabled()) {
-      Thread.ofPlatform().daemon().name("doorbell").start(this);
+      Thread.ofPlatform().daemon().name("wake-up-listener").start(this);
     }
   }
 
@@ -85,14 +86,17 @@ final class Doorbell implements Runnable {
     }
   }
 
-  /** Returns when the session is lost or of no use: whether it has received a test notification. */
+  /**
+   * Returns when the session is lost or receives nothing: whether it has received a test
+   * notification.
+   */
   private boolean listen() {
     boolean received = false;
     try (Connection connection =
             DatabaseSession.open(database, settings.timeouts(), "outbox-relay-doorbell");
         Statement statement = connection.createStatement()) {
       statement.execute("listen " + CHANNEL + "; listen " + testChannel);
-      wakeUp.newEvents(); // what was committed while nobody listened
+      wakeUp.newEvents(); // what was committed before this session listened
       PGConnection listening = connection.unwrap(PGConnection.class);
       test();
       while (stop.getCount() > 0) {
@@ -106,7 +110,7 @@ final class Doorbell implements Runnable {
         }
         Duration sinceTest = Duration.ofNanos(System.nanoTime() - testedAt);
         if (awaitsTest && sinceTest.compareTo(settings.wakeUp().testTimeout()) > 0) {
-          testIsLost();
+          testTimedOut();
           return received;
         }
         if (!awaitsTest && sinceTest.compareTo(settings.wakeUp().testInterval()) > 0) {
@@ -134,15 +138,15 @@ final class Doorbell implements Runnable {
 
   private void testArrived() {
     awaitsTest = false;
-    if (deaf) {
-      deaf = false;
+    if (failing) {
+      failing = false;
       log.info("The relay receives its test notifications again");
     }
   }
 
-  private void testIsLost() {
-    if (!deaf) {
-      deaf = true;
+  private void testTimedOut() {
+    if (!failing) {
+      failing = true;
       log.warn(
           "Test wake-up notification timed out after {} ms; polling more often."
               + " A proxy that pools transactions cannot deliver notifications:"
@@ -152,18 +156,18 @@ final class Doorbell implements Runnable {
   }
 
   /** Whether the test notification does not arrive, so that new events wait for the poll. */
-  boolean isDeaf() {
-    return deaf;
+  boolean isFailing() {
+    return failing;
   }
 
   /** {@code hears}, {@code deaf} or {@code off}. */
   String state() {
-    return settings.wakeUp().enabled() ? (deaf ? "deaf" : "hears") : "off";
+    return settings.wakeUp().enabled() ? (failing ? "deaf" : "hears") : "off";
   }
 
   /** How long a worker may wait for a notification before it polls. */
-  Duration longestWait() {
+  Duration maxPollInterval() {
     RelaySettings.Poll poll = settings.poll();
-    return settings.wakeUp().enabled() && !deaf ? poll.maxInterval() : poll.fallbackInterval();
+    return settings.wakeUp().enabled() && !failing ? poll.maxInterval() : poll.fallbackInterval();
   }
 }

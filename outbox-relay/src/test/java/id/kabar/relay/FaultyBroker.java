@@ -28,34 +28,34 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** A broker that keeps its records in order, and answers as its mood is. */
-final class FickleBroker {
+/** A broker that keeps its records in order, and fails according to its mode. */
+final class FaultyBroker {
 
-  enum Mood {
-    WELL,
-    REFUSES_SOME,
-    HOPELESS_FOR_SOME,
-    AWAY,
-    LOSES_ANSWERS
+  enum Mode {
+    HEALTHY,
+    REJECTS_SOME,
+    REJECTS_SOME_PERMANENTLY,
+    UNAVAILABLE,
+    LOSES_RESPONSES
   }
 
   private final List<Message> log = new ArrayList<>();
   private final Set<UUID> confirmed = new HashSet<>();
   private Random random = new Random();
-  private Mood mood = Mood.WELL;
-  private @Nullable Connection doomed;
+  private Mode mode = Mode.HEALTHY;
+  private @Nullable Connection failing;
 
   synchronized void seed(long seed) {
     random = new Random(seed);
   }
 
-  synchronized void turn(Mood mood) {
-    this.mood = mood;
+  synchronized void setMode(Mode mode) {
+    this.mode = mode;
   }
 
-  /** Whether the session of the relay that hears the next answer ends just before. */
-  synchronized void onNextAnswer(Connection session, boolean ends) {
-    doomed = ends ? session : null;
+  /** Whether the session of the relay that gets the next response ends just before. */
+  synchronized void onNextResponse(Connection session, boolean ends) {
+    failing = ends ? session : null;
   }
 
   synchronized Set<UUID> confirmed() {
@@ -73,38 +73,38 @@ final class FickleBroker {
 
   /** Null when the record was appended and is confirmed. */
   private synchronized @Nullable RuntimeException receive(ProducerRecord<byte[], byte[]> record) {
-    endDoomed();
+    abortSession();
     boolean some = random.nextInt(5) == 0;
-    if (mood == Mood.AWAY) {
-      return new TimeoutException("away");
+    if (mode == Mode.UNAVAILABLE) {
+      return new TimeoutException("unavailable");
     }
-    if (some && mood == Mood.REFUSES_SOME) {
+    if (some && mode == Mode.REJECTS_SOME) {
       return new TopicAuthorizationException(Set.of(record.topic()));
     }
-    if (some && mood == Mood.HOPELESS_FOR_SOME) {
-      return new RecordTooLargeException("hopeless");
+    if (some && mode == Mode.REJECTS_SOME_PERMANENTLY) {
+      return new RecordTooLargeException("too large");
     }
     UUID id = UUID.fromString(new String(record.headers().lastHeader("ce_id").value(), UTF_8));
     log.add(new Message(new String(record.key(), UTF_8), id, "", Map.of(), 0));
-    if (some && mood == Mood.LOSES_ANSWERS) {
-      return new TimeoutException("appended, but nobody heard");
+    if (some && mode == Mode.LOSES_RESPONSES) {
+      return new TimeoutException("appended, but the response was lost");
     }
     confirmed.add(id);
     return null;
   }
 
-  private void endDoomed() {
-    if (doomed != null) {
+  private void abortSession() {
+    if (failing != null) {
       try {
-        doomed.abort(Runnable::run);
+        failing.abort(Runnable::run);
       } catch (SQLException e) {
         throw new IllegalStateException(e);
       }
-      doomed = null;
+      failing = null;
     }
   }
 
-  /** A producer with one record in flight, which answers on a thread of its own. */
+  /** A producer with one record in flight, which responds on a thread of its own. */
   private final class Client extends MockProducer<byte[], byte[]> {
 
     private final BlockingQueue<ProducerRecord<byte[], byte[]>> queue = new LinkedBlockingQueue<>();
@@ -112,25 +112,25 @@ final class FickleBroker {
 
     Client() {
       super(false, null, new ByteArraySerializer(), new ByteArraySerializer());
-      thread = Thread.ofVirtual().start(this::answer);
+      thread = Thread.ofVirtual().start(this::respond);
     }
 
     @Override
     public synchronized Future<RecordMetadata> send(
         ProducerRecord<byte[], byte[]> record, Callback callback) {
-      Future<RecordMetadata> answer = super.send(record, callback);
+      Future<RecordMetadata> response = super.send(record, callback);
       queue.add(record);
-      return answer;
+      return response;
     }
 
-    private void answer() {
+    private void respond() {
       try {
         while (!closed()) {
-          RuntimeException refusal = receive(queue.take());
-          if (refusal == null) {
+          RuntimeException rejection = receive(queue.take());
+          if (rejection == null) {
             completeNext();
           } else {
-            errorNext(refusal);
+            errorNext(rejection);
           }
         }
       } catch (InterruptedException closed) {
