@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-class OutboxRelayApplication {
+public class OutboxRelayApplication {
 
   static void main(String[] args) {
     SpringApplication.run(OutboxRelayApplication.class, args);

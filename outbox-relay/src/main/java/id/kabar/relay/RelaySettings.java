@@ -23,7 +23,7 @@ import org.springframework.util.unit.DataSize;
  * @param attempts Failed attempts before an event is parked. An outage counts no attempt.
  */
 @ConfigurationProperties("relay")
-record RelaySettings(
+public record RelaySettings(
     @DefaultValue Map<String, String> routes,
     @DefaultValue Map<String, String> types,
     @DefaultValue("2") int workers,
@@ -38,7 +38,7 @@ record RelaySettings(
     @DefaultValue Archive archive,
     @DefaultValue Health health) {
 
-  RelaySettings {
+  public RelaySettings {
     routes = inAnyCase(routes);
     routes
         .values()
@@ -61,11 +61,11 @@ record RelaySettings(
   }
 
   /** The topic of an event type, or null when no route leads anywhere. */
-  @Nullable String topicOf(String eventType) {
+  public @Nullable String topicOf(String eventType) {
     return routes.get(eventType);
   }
 
-  String ceTypeOf(String eventType) {
+  public String ceTypeOf(String eventType) {
     return types.getOrDefault(eventType, eventType);
   }
 
@@ -76,11 +76,11 @@ record RelaySettings(
    * @param maxSize Maximum number of events per batch, reached during a backlog.
    * @param bytes Maximum payload per batch. A larger event is still published.
    */
-  record Batch(
+  public record Batch(
       @DefaultValue("500") int size,
       @DefaultValue("2000") int maxSize,
       @DefaultValue("1MB") DataSize bytes) {
-    Batch {
+    public Batch {
       require(size >= 1, "relay.batch.size", size, "1 or more");
       require(maxSize >= size, "relay.batch.max-size", maxSize, "at least relay.batch.size");
       require(bytes.toBytes() >= 1024, "relay.batch.bytes", bytes, "1KB or more");
@@ -102,7 +102,7 @@ record RelaySettings(
    * @param statement Timeout for one SQL statement of a worker.
    * @param stop Time to finish the batches in flight at shutdown.
    */
-  record Timeouts(
+  public record Timeouts(
       @DefaultValue("5s") Duration maxBlock,
       @DefaultValue("10s") Duration delivery,
       @DefaultValue("12s") Duration batch,
@@ -110,7 +110,7 @@ record RelaySettings(
       @DefaultValue("30s") Duration statement,
       @DefaultValue("4s") Duration stop) {
 
-    Timeouts {
+    public Timeouts {
       require(maxBlock.isPositive(), "relay.timeouts.max-block", text(maxBlock), "more than 0s");
       requireShorter("max-block", maxBlock, "delivery", delivery);
       requireShorter("delivery", delivery, "batch", batch);
@@ -131,7 +131,7 @@ record RelaySettings(
   }
 
   /** A length such as "12s" or "1500ms". */
-  static String text(Duration length) {
+  public static String text(Duration length) {
     return length.toMillis() % 1000 == 0 ? length.toSeconds() + "s" : length.toMillis() + "ms";
   }
 
@@ -143,7 +143,7 @@ record RelaySettings(
    * @param fallbackInterval Maximum poll interval while wake-up notifications are disabled or do
    *     not arrive.
    */
-  record Poll(
+  public record Poll(
       @DefaultValue("20ms") Duration minInterval,
       @DefaultValue("1s") Duration maxInterval,
       @DefaultValue("400ms") Duration fallbackInterval) {}
@@ -156,11 +156,11 @@ record RelaySettings(
    * @param testInterval Interval between the test notifications that the relay sends itself.
    * @param testTimeout Timeout for a test notification.
    */
-  record WakeUp(
+  public record WakeUp(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("30s") Duration testInterval,
       @DefaultValue("2s") Duration testTimeout) {
-    WakeUp {
+    public WakeUp {
       require(
           testInterval.isPositive(), "relay.wake-up.test-interval", testInterval, "more than 0s");
       require(testTimeout.isPositive(), "relay.wake-up.test-timeout", testTimeout, "more than 0s");
@@ -175,12 +175,12 @@ record RelaySettings(
    * @param replicationFactor Replication factor of a new topic; -1 uses the broker's default.
    * @param refresh Interval between checks of the topics.
    */
-  record Topics(
+  public record Topics(
       @DefaultValue("true") boolean create,
       @DefaultValue("3") int partitions,
       @DefaultValue("-1") short replicationFactor,
       @DefaultValue("15s") Duration refresh) {
-    Topics {
+    public Topics {
       require(refresh.toMillis() >= 1, "relay.topics.refresh", text(refresh), "1ms or more");
     }
   }
@@ -192,11 +192,11 @@ record RelaySettings(
    * @param retention How long published events are kept, in whole days.
    * @param daysAhead How many daily partitions are created in advance.
    */
-  record Archive(
+  public record Archive(
       @DefaultValue("true") boolean keepPayload,
       @DefaultValue("7d") Duration retention,
       @DefaultValue("7") int daysAhead) {
-    Archive {
+    public Archive {
       require(retention.toDays() >= 1, "relay.archive.retention", retention, "1d or more");
       require(
           daysAhead >= 0 && daysAhead <= 366, "relay.archive.days-ahead", daysAhead, "0 to 366");
@@ -210,9 +210,9 @@ record RelaySettings(
    *     long.
    * @param sampleInterval Interval between measurements of the outbox.
    */
-  record Health(
+  public record Health(
       @DefaultValue("60s") Duration stalledAfter, @DefaultValue("5s") Duration sampleInterval) {
-    Health {
+    public Health {
       require(
           sampleInterval.toMillis() >= 1,
           "relay.health.sample-interval",

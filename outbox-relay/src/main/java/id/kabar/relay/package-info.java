@@ -1,9 +1,6 @@
 /**
- * Moves committed outbox events to Kafka. Writing them is the business of order-service.
- *
- * <p>To read: a {@link id.kabar.relay.Worker} repeats {@link id.kabar.relay.OutboxRelay}'s batch,
- * in which {@link id.kabar.relay.Outbox} claims and marks events, and {@link
- * id.kabar.relay.Publisher} sends them.
+ * Publishes committed outbox events to Kafka; order-service writes them. This package holds only
+ * the application and what its subpackages share, and depends on none of them.
  */
 @NullMarked
 package id.kabar.relay;

@@ -1,8 +1,11 @@
 package id.kabar.relay;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -11,17 +14,42 @@ import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 
 @AnalyzeClasses(packages = "id.kabar.relay", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
+  /** A package may use only those before it. */
+  private static final List<String> PACKAGES =
+      List.of("relay", "outbox", "wakeup", "publish", "monitoring", "maintenance", "operator");
+
   @ArchTest
-  static final ArchRule publicIsOnlyWhatOperatorsAndTheDriverNeed =
-      classes()
+  static void packagesDependInOneDirection(JavaClasses relay) {
+    for (int i = 1; i < PACKAGES.size(); i++) {
+      noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(OutboxMonitor|OutboxStatus(\\$.*)?|PromptSocketFactory)")
+          .resideInAnyPackage(
+              PACKAGES.subList(0, i).stream().map(name -> ".." + name).toArray(String[]::new))
           .should()
-          .notBePublic();
+          .dependOnClassesThat()
+          .resideInAPackage("id.kabar.relay." + PACKAGES.get(i))
+          .check(relay);
+    }
+  }
+
+  @ArchTest
+  static void typeIsPublicOnlyIfAnotherPackageUsesIt(JavaClasses relay) {
+    assertThat(relay)
+        .filteredOn(type -> type.isTopLevelClass() && type.getModifiers().contains(PUBLIC))
+        .filteredOn(
+            type ->
+                type.getDirectDependenciesToSelf().stream()
+                    .allMatch(use -> use.getOriginClass().getPackage().equals(type.getPackage())))
+        .extracting(JavaClass::getSimpleName)
+        .as("public for tests and for the driver")
+        .containsExactlyInAnyOrder(
+            "OutboxRelayApplication", "PromptSocketFactory", "OutboxSql", "MonitorSql");
+  }
 
   @ArchTest
   static final ArchRule statementsAreRunByTheirOwnSessionsOrThroughSpring =
@@ -43,7 +71,7 @@ class ArchitectureTest {
   static final ArchRule dueTimesAndLeasesAreByTheDatabasesClockAlone =
       noClasses()
           .that()
-          .doNotHaveSimpleName("RelayConfiguration")
+          .doNotHaveSimpleName("PublishConfiguration")
           .and()
           .doNotHaveSimpleName("RelayMetrics")
           .and()

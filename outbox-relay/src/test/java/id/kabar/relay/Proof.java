@@ -4,7 +4,7 @@ package id.kabar.relay;
  * How far a test goes: as far as its claim needs it in {@code verify}, and as far as a machine can
  * go in a few minutes with {@code -Dkabar.prove=true}.
  */
-final class Proof {
+public final class Proof {
 
   static final boolean LONG = Boolean.getBoolean("kabar.prove");
 
@@ -13,7 +13,7 @@ final class Proof {
   /**
    * @param property sets another number
    */
-  static int size(String property, int inVerify, int inProof) {
+  public static int size(String property, int inVerify, int inProof) {
     return Integer.getInteger(property, LONG ? inProof : inVerify);
   }
 
@@ -22,7 +22,7 @@ final class Proof {
    *
    * @param property duplicates this one; {@code kabar.prove.seed} is for all of them
    */
-  static long seed(String property) {
+  public static long seed(String property) {
     long seed =
         Long.getLong(property, Long.getLong("kabar.prove.seed", LONG ? System.nanoTime() : 19));
     System.out.println(property + "=" + seed);

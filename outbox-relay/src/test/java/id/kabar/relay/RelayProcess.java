@@ -2,6 +2,7 @@ package id.kabar.relay;
 
 import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestKafka;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** The relay as a real process of its own, to be killed and frozen. */
-final class RelayProcess {
+public final class RelayProcess {
 
   private RelayProcess() {}
 
@@ -21,7 +22,7 @@ final class RelayProcess {
    *
    * @param settings as variables of the environment, in capitals, or as properties
    */
-  static ServerProcess of(GivenOutbox outbox, String... settings) {
+  public static ServerProcess of(GivenOutbox outbox, String... settings) {
     List<String> command =
         new ArrayList<>(
             Java.command(

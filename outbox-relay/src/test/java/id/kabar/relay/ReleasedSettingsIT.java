@@ -2,6 +2,7 @@ package id.kabar.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.ReleasedSettings;

@@ -1,5 +1,6 @@
 package id.kabar.relay;
 
+import id.kabar.relay.publish.GivenTopic;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -7,16 +8,16 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** The relay's settings as a test wants them, bound as the application binds them. */
-final class Settings {
+public final class Settings {
 
   private Settings() {}
 
-  static RelaySettings defaults() {
+  public static RelaySettings defaults() {
     return of();
   }
 
   /** OrderPaid goes to this topic. */
-  static RelaySettings routing(GivenTopic topic, String... more) {
+  public static RelaySettings routing(GivenTopic topic, String... more) {
     return of(
         Stream.concat(Stream.of("routes.OrderPaid=" + topic.name()), Stream.of(more))
             .toArray(String[]::new));
@@ -25,7 +26,7 @@ final class Settings {
   /**
    * @param settings without their prefix, as in {@code workers=3}
    */
-  static RelaySettings of(String... settings) {
+  public static RelaySettings of(String... settings) {
     Map<String, String> properties = new HashMap<>();
     for (String setting : settings) {
       String[] pair = setting.split("=", 2);

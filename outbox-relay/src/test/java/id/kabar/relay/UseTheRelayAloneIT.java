@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.relay.GivenTopic.Message;
+import id.kabar.relay.outbox.GivenOutbox;
+import id.kabar.relay.publish.GivenTopic;
+import id.kabar.relay.publish.GivenTopic.Message;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestKafka;
 import jakarta.persistence.EntityManagerFactory;

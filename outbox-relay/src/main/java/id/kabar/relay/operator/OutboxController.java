@@ -2,8 +2,8 @@ package id.kabar.relay.operator;
 
 import static id.kabar.relay.operator.OperatorProblems.requireReason;
 
-import id.kabar.relay.OutboxMonitor;
-import id.kabar.relay.OutboxStatus;
+import id.kabar.relay.monitoring.OutboxMonitor;
+import id.kabar.relay.monitoring.OutboxStatus;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;

@@ -3,7 +3,7 @@ package id.kabar.relay.operator;
 import static id.kabar.relay.operator.OperatorProblems.problem;
 import static id.kabar.relay.operator.OperatorProblems.requireReason;
 
-import id.kabar.relay.OutboxMonitor;
+import id.kabar.relay.monitoring.OutboxMonitor;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Instant;

@@ -1,6 +1,4 @@
-/**
- * What operators see of the outbox and do to it. Publishing is the business of the package above.
- */
+/** The operators' HTTP API: outbox status, pause, parked events and replays. */
 @NullMarked
 package id.kabar.relay.operator;
 

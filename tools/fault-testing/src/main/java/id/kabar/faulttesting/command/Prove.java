@@ -47,7 +47,7 @@ public final class Prove implements Callable<Integer> {
       data-loss    | 12 | system-tests: DataLossIT,ChaosIT  | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
-      outbox       | 15 | outbox-relay: id/kabar/relay/*IT  | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
+      outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
       upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
       soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
       """

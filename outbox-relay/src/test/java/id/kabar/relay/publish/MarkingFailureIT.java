@@ -1,0 +1,84 @@
+package id.kabar.relay.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.relay.outbox.GivenOutbox;
+import id.kabar.testservers.TestPostgres;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What cannot be marked published is sent at most once. */
+@Tag("slow")
+class MarkingFailureIT {
+
+  private final GivenOutbox outbox = GivenOutbox.fresh();
+  private final GivenTopic topic = GivenTopic.fresh();
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          revoke delete on outbox_event from outbox_relay   | grant delete on outbox_event to outbox_relay   | permission denied
+          create trigger disk_is_full before insert on outbox_archive for each row execute function disk_full() | drop trigger disk_is_full on outbox_archive | No space left
+          """)
+  void relayThatCannotMarkEventsStopsPublishingAndReportsWhy(
+      String breaks, String fixes, String reason) {
+    outbox.execute(
+        """
+        create function disk_full() returns trigger language plpgsql as $$ begin
+          raise exception 'could not extend file: No space left on device' using errcode = 'disk_full';
+        end $$
+        """);
+    outbox.execute(breaks);
+    outbox.appendMany(100, 2);
+    try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
+      awaitFailedBatches(relay);
+
+      assertThat(topic.ids()).doesNotHaveDuplicates();
+      assertThat(relay.database.outage().reason()).contains("publishing is suspended", reason);
+
+      outbox.execute(fixes);
+      outbox.awaitPublished();
+      assertThat(relay.database.outage()).isNull();
+    }
+    assertThat(outbox.archived()).isEqualTo(200);
+    assertThat(topic.ids().stream().distinct()).hasSize(200);
+  }
+
+  @Test
+  void rejectionThatCannotBeRecordedDuplicatesNothing() {
+    outbox.execute("revoke update on outbox_event from outbox_relay");
+    outbox.append("OrderShipped", "key-1", "{}"); // no route
+    outbox.appendMany(20, 1);
+    try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
+      awaitFailedBatches(relay);
+
+      assertThat(topic.ids()).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void readOnlyDatabaseGetsNothingPublished() {
+    outbox.append("a");
+    String database = outbox.texts("select current_database()").getFirst();
+    TestPostgres.shared()
+        .admin()
+        .execute("alter database " + database + " set default_transaction_read_only = on");
+    try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
+      await().until(() -> relay.database.outage() != null);
+
+      assertThat(relay.database.outage().reason()).contains("read-only transaction");
+      assertThat(topic.ids()).isEmpty();
+    }
+  }
+
+  private static void awaitFailedBatches(GivenRelay relay) {
+    await().until(() -> relay.database.outage() != null);
+    long batches = relay.meters.timer("outbox.claim").count();
+    await().until(() -> relay.meters.timer("outbox.claim").count() >= batches + 4);
+  }
+}

@@ -1,0 +1,72 @@
+package id.kabar.relay.wakeup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.relay.RelaySettings;
+import id.kabar.relay.Settings;
+import id.kabar.relay.outbox.GivenOutbox;
+import id.kabar.relay.publish.GivenRelay;
+import id.kabar.relay.publish.GivenTopic;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** What wakes a relay, and how seldom it polls otherwise. */
+class WakeUpListenerIT {
+
+  private final GivenOutbox outbox = GivenOutbox.fresh();
+  private final GivenTopic topic = GivenTopic.fresh();
+
+  @Test
+  void publishesEveryEventOnNotificationsAlone() {
+    try (GivenRelay relay =
+        new GivenRelay(outbox, topic, "poll.min-interval=1h", "poll.max-interval=1h").start()) {
+      for (int i = 1; i <= 20; i++) {
+        outbox.append("key-" + i);
+        await() // once it listens
+            .until(
+                () -> {
+                  outbox.execute("notify outbox");
+                  return outbox.pending() == 0;
+                });
+      }
+      assertThat(relay.meters.counter("outbox.doorbell", "result", "hit").count()).isPositive();
+    }
+  }
+
+  /** As behind a transaction pooler: LISTEN is accepted, and nothing is delivered. */
+  @Test
+  void pollsMoreOftenWhenTheTestNotificationDoesNotArrive() {
+    JdbcClient elsewhere = JdbcClient.create(GivenOutbox.withoutTables().dataSource());
+    RelaySettings settings = Settings.of("wake-up.test-timeout=100ms");
+    WakeUpListener listener = new WakeUpListener(outbox.relay(), elsewhere, new WakeUp(), settings);
+    assertThat(listener.maxPollInterval()).isEqualTo(Duration.ofSeconds(1));
+    listener.start();
+
+    await().until(listener::isFailing);
+
+    assertThat(listener.maxPollInterval()).isEqualTo(Duration.ofMillis(400));
+    listener.stop();
+  }
+
+  /** A lower bound on the time, so a slow machine cannot fail it. */
+  @Test
+  void idleRelayBacksOffToItsMaximumPollInterval() {
+    try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.max-interval=250ms").start()) {
+      outbox.append("a");
+      outbox.awaitPublished();
+      Timer polls = relay.meters.timer("outbox.claim");
+      long backedOff = polls.count() + 12; // each of two workers doubles 20 ms four times
+      await().until(() -> polls.count() >= backedOff);
+
+      long start = System.nanoTime();
+      long before = polls.count();
+      await().until(() -> polls.count() >= before + 12);
+
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+      assertThat(relay.watermarks.starts().wantTransaction()).isFalse();
+    }
+  }
+}
