@@ -47,8 +47,7 @@ class ArchitectureTest {
                     .allMatch(use -> use.getOriginClass().getPackage().equals(type.getPackage())))
         .extracting(JavaClass::getSimpleName)
         .as("public for tests and for the driver")
-        .containsExactlyInAnyOrder(
-            "OutboxRelayApplication", "PromptSocketFactory", "OutboxSql", "MonitorSql");
+        .containsExactlyInAnyOrder("OutboxRelayApplication", "PromptSocketFactory");
   }
 
   @ArchTest

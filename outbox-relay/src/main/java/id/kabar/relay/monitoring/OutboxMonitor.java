@@ -1,5 +1,6 @@
 package id.kabar.relay.monitoring;
 
+import id.kabar.relay.outbox.OutboxSql;
 import id.kabar.relay.outbox.Watermarks;
 import id.kabar.relay.wakeup.WakeUpListener;
 import java.sql.ResultSet;
@@ -19,6 +20,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Measures the outbox by short index scans, however many events it holds. */
 @Component
 public final class OutboxMonitor {
+
+  private static final String INDEX_SCANS_ONLY =
+      OutboxSql.load(OutboxMonitor.class, "index_scans_only.sql");
+  private static final String MEASURE_BUCKETS =
+      OutboxSql.load(OutboxMonitor.class, "measure_buckets.sql");
+  private static final String MEASURE_OUTBOX =
+      OutboxSql.load(OutboxMonitor.class, "measure_outbox.sql");
 
   private static final int EVENTS_FOR_METRICS = 200;
   private static final int EVENTS_FOR_OPERATORS = 1000;
@@ -66,7 +74,7 @@ public final class OutboxMonitor {
   private OutboxStatus measure(int eventsOfEachBucket) {
     return transaction.execute(
         _ -> {
-          jdbc.sql(MonitorSql.INDEX_SCANS_ONLY).query().singleRow();
+          jdbc.sql(INDEX_SCANS_ONLY).query().singleRow();
           return read(eventsOfEachBucket);
         });
   }
@@ -74,7 +82,7 @@ public final class OutboxMonitor {
   private OutboxStatus read(int eventsOfEachBucket) {
     Watermarks.Starts starts = watermarks.peek();
     List<OutboxStatus.Bucket> buckets =
-        jdbc.sql(MonitorSql.BUCKETS)
+        jdbc.sql(MEASURE_BUCKETS)
             .param(starts.released())
             .param(starts.positions())
             .param(eventsOfEachBucket)
@@ -83,7 +91,7 @@ public final class OutboxMonitor {
             .list();
     long near = buckets.stream().mapToLong(OutboxStatus.Bucket::pending).sum();
     boolean more = buckets.stream().anyMatch(bucket -> bucket.pending() == eventsOfEachBucket);
-    return jdbc.sql(MonitorSql.OUTBOX)
+    return jdbc.sql(MEASURE_OUTBOX)
         .query(
             (row, n) ->
                 new OutboxStatus(

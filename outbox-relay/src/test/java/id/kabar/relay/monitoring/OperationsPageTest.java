@@ -98,7 +98,8 @@ class OperationsPageTest {
   /** Behind a proxy that pools transactions, a role must have what a relay sets for its session. */
   @Test
   void everySettingOfASessionIsNamed() {
-    assertThat(all("set_config\\('(\\w+)'", OutboxSql.SESSION))
+    assertThat(
+            all("set_config\\('(\\w+)'", OutboxSql.load(OutboxSql.class, "configure_session.sql")))
         .hasSizeGreaterThan(5)
         .allSatisfy(name -> assertThat(read("operations/outbox.md")).contains(name + " = "));
   }

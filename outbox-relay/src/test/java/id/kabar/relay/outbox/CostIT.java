@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.relay.Proof;
 import id.kabar.relay.Settings;
-import id.kabar.relay.monitoring.MonitorSql;
+import id.kabar.relay.monitoring.OutboxMonitor;
 import id.kabar.relay.publish.GivenRelay;
 import id.kabar.relay.publish.GivenTopic;
 import java.sql.Connection;
@@ -28,6 +28,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 @Tag("slow")
 class CostIT {
 
+  private static final String MEASURE_BUCKETS =
+      OutboxSql.load(OutboxMonitor.class, "measure_buckets.sql");
   private static final long SEARCH_LIMIT = 100_000;
   private static final int EVENTS = Proof.size("kabar.cost.events", 20_000, 1_000_000);
   private static final Pattern PAGES =
@@ -88,7 +90,7 @@ class CostIT {
     outbox.execute("vacuum analyze outbox_event");
 
     assertThat(pagesOfLock(ZERO)).isLessThan(1500);
-    assertThat(pages(MonitorSql.BUCKETS, ZERO.released(), ZERO.positions(), 200, 200))
+    assertThat(pages(MEASURE_BUCKETS, ZERO.released(), ZERO.positions(), 200, 200))
         .as("200 index entries of each bucket, twice")
         .isLessThan(64 * 450);
   }
@@ -171,7 +173,7 @@ class CostIT {
 
   private void assertPlansUseIndexes(String state) throws SQLException {
     for (String sql :
-        List.of(OutboxSql.LOCK, OutboxSql.READ, OutboxSql.MARK_PUBLISHED, MonitorSql.BUCKETS)) {
+        List.of(OutboxSql.LOCK, OutboxSql.READ, OutboxSql.MARK_PUBLISHED, MEASURE_BUCKETS)) {
       assertThat(plan(sql))
           .as("%s: %s", state, sql)
           .doesNotContain("Seq Scan on outbox_event")
@@ -180,7 +182,7 @@ class CostIT {
     assertThat(plan(OutboxSql.MARK_PUBLISHED))
         .as(state)
         .contains("TID Cond: (ctid = ANY", "Hash Join");
-    for (String sql : List.of(OutboxSql.LOCK, OutboxSql.READ, MonitorSql.BUCKETS)) {
+    for (String sql : List.of(OutboxSql.LOCK, OutboxSql.READ, MEASURE_BUCKETS)) {
       assertThat(plan(sql))
           .as(state)
           .contains("using outbox_event_refused", "using outbox_event_retried");

@@ -1,0 +1,11 @@
+-- The position after which the due events of bucket b lie: its watermark, unless a rejected event
+-- has left the bucket since, or is due again.
+select case
+  when b.released = (?::bigint[])[b.bucket + 1] -- the counts for which the watermarks hold
+    and not exists (
+      select from outbox_event retried
+      where retried.bucket + 0 = b.bucket and retried.parked_at is null
+        and retried.due_at <= now())
+  then (?::bigint[])[b.bucket + 1] -- the watermarks
+  else 0 end as position
+offset 0
