@@ -251,6 +251,12 @@ class OperatorIT {
   }
 
   @Test
+  void keepsReleasedHealthComponents() {
+    assertThat(get("/actuator/health", JsonNode.class).path("components").propertyNames())
+        .contains("broker", "db", "ladder", "relay");
+  }
+
+  @Test
   void keepsReleasedRoutesParametersAndFields() throws Exception {
     JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
 
