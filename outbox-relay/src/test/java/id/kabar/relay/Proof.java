@@ -11,6 +11,8 @@ public final class Proof {
   private Proof() {}
 
   /**
+   * Returns the size for this kind of run.
+   *
    * @param property sets another number
    */
   public static int size(String property, int inVerify, int inProof) {
