@@ -36,14 +36,14 @@ record Email(
       email = null;
     }
     if (email == null || email.to == null) {
-      throw new Refusal(
+      throw new Rejection(
           "Send a JSON object {\"from\",\"to\",\"subject\",\"text\",\"html\"}; 'to' is required.");
     }
     if (!ONE_ADDRESS.matcher(email.to).matches()) {
-      throw new Refusal("'to' must be exactly one address, such as name@example.com.");
+      throw new Rejection("'to' must be exactly one address, such as name@example.com.");
     }
     if (email.subject != null && CONTROL.matcher(email.subject).find()) {
-      throw new Refusal("'subject' must be one line without control characters.");
+      throw new Rejection("'subject' must be one line without control characters.");
     }
     return email;
   }

@@ -22,8 +22,8 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   static final String NAME = "email-provider";
 
-  private static final int LONGEST_BODY = 5 * 1024 * 1024;
-  private static final int LONGEST_KEY = 255;
+  private static final int MAX_BODY_BYTES = 5 * 1024 * 1024;
+  private static final int MAX_KEY_LENGTH = 255;
   private static final int KEYS_AT_ONCE = 100_000;
 
   private final Inbox inbox;
@@ -54,18 +54,18 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
   public Response transform(Response response, ServeEvent event) {
     try {
       return receive(event.getRequest(), response);
-    } catch (Refusal e) {
-      return refused(e.answer().upon(response));
+    } catch (Rejection e) {
+      return rejected(e.response().upon(response));
     } catch (InterruptedException e) {
       // The stub is being stopped: this call ends as a provider's crash would end it.
       Thread.currentThread().interrupt();
-      return refused(Response.Builder.like(response).but().fault(EMPTY_RESPONSE).build());
+      return rejected(Response.Builder.like(response).but().fault(EMPTY_RESPONSE).build());
     }
   }
 
   private Response receive(Request request, Response response) throws InterruptedException {
-    if (request.getBody().length > LONGEST_BODY) {
-      throw new Refusal(413, "too-large", "Too large", "An email must not exceed 5 MB.");
+    if (request.getBody().length > MAX_BODY_BYTES) {
+      throw new Rejection(413, "too-large", "Too large", "An email must not exceed 5 MB.");
     }
     String key = key(request);
     Email email = Email.read(request.getBodyAsString()).tracedBy(traceparent(request));
@@ -76,7 +76,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
     }
     Duration processing = fault.map(Fault::processing).orElse(Duration.ZERO);
     Inbox.Receipt receipt = inbox.receive(key, email, body, processing);
-    Answer answer = Answer.json(202, Map.of("id", receipt.id()));
+    StubResponse answer = StubResponse.json(202, Map.of("id", receipt.id()));
     if (receipt.repeated()) {
       answer = answer.with("Idempotency-Replayed", "true");
     } else if (webhooks != null) {
@@ -90,11 +90,11 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   private Response struck(Fault fault, Response answer) {
     Response struck = fault.strike(answer);
-    return fault.isError() ? refused(struck) : struck;
+    return fault.isError() ? rejected(struck) : struck;
   }
 
-  private Response refused(Response answer) {
-    inbox.refuse();
+  private Response rejected(Response answer) {
+    inbox.countRejection();
     return answer;
   }
 
@@ -107,8 +107,8 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
       return null;
     }
     String key = request.getHeader("Idempotency-Key");
-    if (key.isBlank() || key.length() > LONGEST_KEY) {
-      throw new Refusal("Idempotency-Key must have 1 to " + LONGEST_KEY + " characters.");
+    if (key.isBlank() || key.length() > MAX_KEY_LENGTH) {
+      throw new Rejection("Idempotency-Key must have 1 to " + MAX_KEY_LENGTH + " characters.");
     }
     return key;
   }
@@ -116,31 +116,32 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
   /** A lambda each, not one factory: WireMock finds the route of a task by the task's class. */
   @Override
   public void contributeAdminApiRoutes(Router router) {
-    router.add(RequestMethod.GET, "/inbox", (admin, call, path) -> answer(call, this::inbox));
-    router.add(RequestMethod.GET, "/inbox/keys", (admin, call, path) -> answer(call, this::keys));
+    router.add(RequestMethod.GET, "/inbox", (admin, call, path) -> respond(call, this::inbox));
+    router.add(RequestMethod.GET, "/inbox/keys", (admin, call, path) -> respond(call, this::keys));
     router.add(
-        RequestMethod.DELETE, "/inbox", (admin, call, path) -> answer(call, this::clearInbox));
-    router.add(RequestMethod.GET, "/faults", (admin, call, path) -> answer(call, this::faults));
+        RequestMethod.DELETE, "/inbox", (admin, call, path) -> respond(call, this::clearInbox));
+    router.add(RequestMethod.GET, "/faults", (admin, call, path) -> respond(call, this::faults));
     router.add(
-        RequestMethod.PUT, "/faults", (admin, call, path) -> answer(call, this::replaceFaults));
+        RequestMethod.PUT, "/faults", (admin, call, path) -> respond(call, this::replaceFaults));
     router.add(
-        RequestMethod.DELETE, "/faults", (admin, call, path) -> answer(call, this::clearFaults));
-    router.add(RequestMethod.GET, "/webhooks", (admin, call, path) -> answer(call, this::webhooks));
+        RequestMethod.DELETE, "/faults", (admin, call, path) -> respond(call, this::clearFaults));
+    router.add(
+        RequestMethod.GET, "/webhooks", (admin, call, path) -> respond(call, this::webhooks));
     router.add(
         RequestMethod.PUT,
         "/webhooks",
-        (admin, call, path) -> answer(call, this::replaceWebhookFaults));
+        (admin, call, path) -> respond(call, this::replaceWebhookFaults));
   }
 
-  private Answer inbox(Request request) {
+  private StubResponse inbox(Request request) {
     boolean countsOnly =
         switch (parameter(request, "countsOnly").orElse("false")) {
           case "true" -> true;
           case "false" -> false;
-          default -> throw new Refusal("'countsOnly' must be true or false.");
+          default -> throw new Rejection("'countsOnly' must be true or false.");
         };
     int limit = limit(request, Inbox.MESSAGES_KEPT);
-    return Answer.json(
+    return StubResponse.json(
         200,
         inbox.contents(
             parameter(request, "key").orElse(null),
@@ -149,12 +150,12 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
             countsOnly ? 0 : limit));
   }
 
-  private Answer keys(Request request) {
+  private StubResponse keys(Request request) {
     StringBuilder lines = new StringBuilder();
     inbox
         .keys(parameter(request, "after").orElse(null), limit(request, KEYS_AT_ONCE))
         .forEach(key -> lines.append(Json.write(KeyCounts.of(key))).append('\n'));
-    return Answer.lines(lines.toString());
+    return StubResponse.lines(lines.toString());
   }
 
   private record KeyCounts(String key, int accepted, int repeated, String bodyHash) {
@@ -166,53 +167,53 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
     }
   }
 
-  private Answer clearInbox(Request request) {
+  private StubResponse clearInbox(Request request) {
     inbox.clear();
-    return Answer.nothing(204);
+    return StubResponse.nothing(204);
   }
 
-  private Answer faults(Request request) {
-    return Answer.json(200, faults.inForce());
+  private StubResponse faults(Request request) {
+    return StubResponse.json(200, faults.inForce());
   }
 
-  private Answer replaceFaults(Request request) {
+  private StubResponse replaceFaults(Request request) {
     faults.replaceWith(request.getBodyAsString());
     return faults(request);
   }
 
-  private Answer clearFaults(Request request) {
+  private StubResponse clearFaults(Request request) {
     faults.clear();
-    return Answer.nothing(204);
+    return StubResponse.nothing(204);
   }
 
-  private Answer webhooks(Request request) {
-    return Answer.json(200, wanted().state());
+  private StubResponse webhooks(Request request) {
+    return StubResponse.json(200, wanted().state());
   }
 
-  private Answer replaceWebhookFaults(Request request) {
+  private StubResponse replaceWebhookFaults(Request request) {
     wanted().replaceFaults(request.getBodyAsString());
     return webhooks(request);
   }
 
   private Webhooks wanted() {
     if (webhooks == null) {
-      throw new Refusal("Delivery reports are disabled: EMAIL_STUB_WEBHOOK_URL is not set.");
+      throw new Rejection("Delivery reports are disabled: EMAIL_STUB_WEBHOOK_URL is not set.");
     }
     return webhooks;
   }
 
-  private static ResponseDefinition answer(ServeEvent call, Function<Request, Answer> task) {
+  private static ResponseDefinition respond(ServeEvent call, Function<Request, StubResponse> task) {
     try {
       return task.apply(call.getRequest()).asDefinition();
-    } catch (Refusal e) {
-      return e.answer().asDefinition();
+    } catch (Rejection e) {
+      return e.response().asDefinition();
     }
   }
 
   private static int limit(Request request, int most) {
     String limit = parameter(request, "limit").orElse(Integer.toString(most));
     if (!limit.matches("\\d{1,6}") || Integer.parseInt(limit) > most) {
-      throw new Refusal("'limit' must be a number from 0 to " + most + ".");
+      throw new Rejection("'limit' must be a number from 0 to " + most + ".");
     }
     return Integer.parseInt(limit);
   }

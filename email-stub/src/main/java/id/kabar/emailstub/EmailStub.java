@@ -24,10 +24,11 @@ public final class EmailStub implements AutoCloseable {
   private static final long STOP_MILLIS = 1_000;
 
   private final WireMockServer server;
-  private final @Nullable SmtpDoor smtp;
+  private final @Nullable SmtpEndpoint smtp;
   private final @Nullable Webhooks webhooks;
 
-  private EmailStub(WireMockServer server, @Nullable SmtpDoor smtp, @Nullable Webhooks webhooks) {
+  private EmailStub(
+      WireMockServer server, @Nullable SmtpEndpoint smtp, @Nullable Webhooks webhooks) {
     this.server = server;
     this.smtp = smtp;
     this.webhooks = webhooks;
@@ -98,7 +99,7 @@ public final class EmailStub implements AutoCloseable {
         server,
         settings.smtpPort == null
             ? null
-            : SmtpDoor.open(settings.smtpPort, settings.address, inbox, faults),
+            : SmtpEndpoint.open(settings.smtpPort, settings.address, inbox, faults),
         webhooks);
   }
 

@@ -39,7 +39,7 @@ record Fault(
   private static final Pattern HEADER_VALUE = Pattern.compile("[\\x20-\\x7e]{1,100}");
   private static final int DRIPS = 10;
   private static final int DEFAULT_DELAY_MILLIS = 2_000;
-  private static final int LONGEST_DELAY_MILLIS = 600_000;
+  private static final int MAX_DELAY_MILLIS = 600_000;
 
   /** As it is switched on; what is missing is the usual. */
   Fault {
@@ -53,8 +53,8 @@ record Fault(
         mode == Mode.STATUS ? status != null && status >= 200 && status <= 599 : status == null,
         "'status' must be from 200 to 599 in mode status, and absent in other modes");
     require(
-        delayMillis == null || (delayMillis >= 1 && delayMillis <= LONGEST_DELAY_MILLIS),
-        "'delayMillis' must be from 1 to " + LONGEST_DELAY_MILLIS);
+        delayMillis == null || (delayMillis >= 1 && delayMillis <= MAX_DELAY_MILLIS),
+        "'delayMillis' must be from 1 to " + MAX_DELAY_MILLIS);
     require(share >= 0 && share <= 1, "'share' must be from 0 (no call) to 1 (every call)");
     require(
         retryAfter == null || HEADER_VALUE.matcher(retryAfter).matches(),
@@ -109,7 +109,7 @@ record Fault(
   Response strike(Response answer) {
     Response.Builder struck = Response.Builder.like(answer).but();
     return switch (mode) {
-      case STATUS -> statusAnswer().upon(answer);
+      case STATUS -> statusResponse().upon(answer);
       case DELAY -> struck.incrementInitialDelay(millis()).build();
       // Its head, with the status, is on the wire at the first drip.
       case DRIP -> struck.chunkedDribbleDelay(new ChunkedDribbleDelay(DRIPS, millis())).build();
@@ -120,12 +120,12 @@ record Fault(
     };
   }
 
-  private Answer statusAnswer() {
+  private StubResponse statusResponse() {
     int code = requireNonNull(status);
-    Answer answer =
+    StubResponse answer =
         code < 400
-            ? Answer.nothing(code)
-            : Answer.problem(code, "provider-fault", "Fault", description());
+            ? StubResponse.nothing(code)
+            : StubResponse.problem(code, "provider-fault", "Fault", description());
     return retryAfter == null ? answer : answer.with("Retry-After", retryAfter);
   }
 

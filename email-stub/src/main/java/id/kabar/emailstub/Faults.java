@@ -30,11 +30,11 @@ class Faults {
     try {
       List<Fault> faults = Json.MAPPER.readValue(json, new TypeReference<>() {});
       if (faults == null || faults.contains(null) || faults.size() > MOST) {
-        throw new Refusal("Send a fault, or a list of at most " + MOST + ".");
+        throw new Rejection("Send a fault, or a list of at most " + MOST + ".");
       }
       inForce = faults;
     } catch (JsonProcessingException e) {
-      throw new Refusal(
+      throw new Rejection(
           "Expected a fault such as {\"mode\": \"status\", \"status\": 503}: "
               + e.getOriginalMessage());
     }

@@ -67,7 +67,7 @@ class Inbox {
    * Decides on an email; a new one is delivered after the time that processing takes, and until
    * then its key is in flight.
    *
-   * @throws Refusal if the key is in flight, or belongs to another body
+   * @throws Rejection if the key is in flight, or belongs to another body
    */
   Receipt receive(@Nullable String key, Email email, Sha256 body, Duration processing)
       throws InterruptedException {
@@ -93,7 +93,7 @@ class Inbox {
   }
 
   /** A call was answered with an error, by a fault or by a rule. */
-  synchronized void refuse() {
+  synchronized void countRejection() {
     refused++;
   }
 
@@ -132,7 +132,7 @@ class Inbox {
   /** The histories of keys, oldest first, from the one after the given key on. */
   synchronized List<Map.Entry<String, KeyHistory>> keys(@Nullable String after, int limit) {
     if (after != null && !histories.containsKey(after)) {
-      throw new Refusal("'after' must be a key of this inbox.");
+      throw new Rejection("'after' must be a key of this inbox.");
     }
     return histories.entrySet().stream()
         .dropWhile(entry -> after != null && !entry.getKey().equals(after))
@@ -149,14 +149,14 @@ class Inbox {
       if (inFlight.add(key)) {
         return null;
       }
-      throw new Refusal(
+      throw new Rejection(
           409,
           "idempotency-key-in-flight",
           "Key in flight",
           "A request with this Idempotency-Key is in flight; retry later.");
     }
     if (!history.body().equals(body)) {
-      throw new Refusal(
+      throw new Rejection(
           422,
           "idempotency-key-reused",
           "Idempotency key reused",

@@ -20,8 +20,8 @@ import java.util.Objects;
 /** The addresses the stub answers. As WireMock's own mappings they come back after a reset. */
 class ProviderRoutes extends NotImplementedMappingsSaver implements MappingsSource {
 
-  private static final Answer NOTHING_HERE =
-      Answer.problem(
+  private static final StubResponse NOTHING_HERE =
+      StubResponse.problem(
           404,
           "not-found",
           "Not found",

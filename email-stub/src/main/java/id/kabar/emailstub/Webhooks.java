@@ -179,7 +179,7 @@ final class Webhooks implements AutoCloseable {
     try {
       faults = requireNonNull(Json.MAPPER.readValue(body, new TypeReference<EnumSet<Fault>>() {}));
     } catch (JsonProcessingException | NullPointerException e) { // null is JSON, too
-      throw new Refusal(
+      throw new Rejection(
           "Expected a JSON array of \"late\", \"twice\", \"disordered\" or \"forged\".");
     }
   }

@@ -103,7 +103,7 @@ class InboxTest {
 
     assertThat(receive(after, "k 1", "ann@example.com")).isEqualTo(new Receipt(first.id(), true));
     assertThatThrownBy(() -> receive(after, "2", "eve@example.com"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(Rejection.class)
         .hasMessageContaining("another body");
     Receipt third = receive(after, "3", "ann@example.com");
     assertThat(receive(inbox(Journal.in(file)), "3", "ann@example.com"))

@@ -24,16 +24,16 @@ import org.subethamail.smtp.server.SMTPServer;
  * As a mail server does, it delivers each email that comes; its key is what its Message-ID begins
  * with.
  */
-final class SmtpDoor implements AutoCloseable {
+final class SmtpEndpoint implements AutoCloseable {
 
-  private static final int LONGEST_MESSAGE = 5 * 1024 * 1024;
-  private static final List<Integer> FOR_NOW = List.of(408, 425, 429);
+  private static final int MAX_MESSAGE_BYTES = 5 * 1024 * 1024;
+  private static final List<Integer> TEMPORARY = List.of(408, 425, 429);
 
   private final SMTPServer server;
   private final Inbox inbox;
   private final Faults faults;
 
-  private SmtpDoor(int port, String address, Inbox inbox, Faults faults) throws IOException {
+  private SmtpEndpoint(int port, String address, Inbox inbox, Faults faults) throws IOException {
     this.inbox = inbox;
     this.faults = faults;
     this.server =
@@ -43,17 +43,17 @@ final class SmtpDoor implements AutoCloseable {
             .requireTLS()
             .authenticationHandlerFactory(
                 new EasyAuthenticationHandlerFactory((user, password, context) -> {}))
-            .maxMessageSize(LONGEST_MESSAGE)
+            .maxMessageSize(MAX_MESSAGE_BYTES)
             .messageHandler((context, from, to, data) -> receive(to, data))
             .build();
   }
 
-  static SmtpDoor open(int port, String address, Inbox inbox, Faults faults) {
+  static SmtpEndpoint open(int port, String address, Inbox inbox, Faults faults) {
     try {
-      SmtpDoor door = new SmtpDoor(port, address, inbox, faults);
-      door.server.start();
-      return door;
-    } catch (IOException | RuntimeException e) { // the server wraps what its socket says
+      SmtpEndpoint endpoint = new SmtpEndpoint(port, address, inbox, faults);
+      endpoint.server.start();
+      return endpoint;
+    } catch (IOException | RuntimeException e) { // the server wraps its socket's error
       throw new EmailStub.CannotStart(
           "cannot listen for SMTP on port %s: %s".formatted(port, e.getMessage()), e);
     }
@@ -62,7 +62,7 @@ final class SmtpDoor implements AutoCloseable {
   private void receive(String to, byte[] data) throws RejectException {
     Optional<Fault> fault = faults.striking(to);
     if (fault.isPresent() && fault.get().preventsDelivery()) {
-      refuse(fault.get());
+      reject(fault.get());
     }
     try {
       MimeMessage message =
@@ -84,17 +84,17 @@ final class SmtpDoor implements AutoCloseable {
       throw new DropConnectionException(421, "Shutting down");
     }
     if (fault.isPresent() && !fault.get().mode().isOnlySlow()) {
-      refuse(fault.get());
+      reject(fault.get());
     }
   }
 
-  private void refuse(Fault fault) throws RejectException {
-    inbox.refuse();
+  private void reject(Fault fault) throws RejectException {
+    inbox.countRejection();
     Integer status = fault.status();
     if (fault.mode() != Fault.Mode.STATUS || status == null) {
       throw new DropConnectionException(421, "Injected fault");
     }
-    boolean forGood = status >= 400 && status < 500 && !FOR_NOW.contains(status);
+    boolean forGood = status >= 400 && status < 500 && !TEMPORARY.contains(status);
     throw new RejectException(forGood ? 554 : 451, fault.description());
   }
 

@@ -1,24 +1,24 @@
 package id.kabar.emailstub;
 
 /** A call that cannot be served as it stands; the message says what to send instead. */
-final class Refusal extends RuntimeException {
+final class Rejection extends RuntimeException {
 
   private final int status;
   private final String type;
   private final String title;
 
-  Refusal(String message) {
+  Rejection(String message) {
     this(400, "bad-request", "Bad request", message);
   }
 
-  Refusal(int status, String type, String title, String message) {
+  Rejection(int status, String type, String title, String message) {
     super(message);
     this.status = status;
     this.type = type;
     this.title = title;
   }
 
-  Answer answer() {
-    return Answer.problem(status, type, title, String.valueOf(getMessage()));
+  StubResponse response() {
+    return StubResponse.problem(status, type, title, String.valueOf(getMessage()));
   }
 }

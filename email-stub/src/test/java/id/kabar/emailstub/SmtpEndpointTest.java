@@ -16,7 +16,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
 /** Emails that come over SMTP are in the same inbox, and meet the same faults. */
-class SmtpDoorTest {
+class SmtpEndpointTest {
 
   @Test
   void anEmailIsInTheInboxUnderTheKeyInItsMessageIdAndEachTimeItComes() throws Exception {

@@ -8,32 +8,32 @@ import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a call is told. */
-record Answer(int status, HttpHeaders headers, String body) {
+/** A response, in a form that converts to both of WireMock's response types. */
+record StubResponse(int status, HttpHeaders headers, String body) {
 
-  static Answer json(int status, Object value) {
-    return new Answer(status, contentType("application/json"), Json.write(value));
+  static StubResponse json(int status, Object value) {
+    return new StubResponse(status, contentType("application/json"), Json.write(value));
   }
 
-  static Answer lines(String body) {
-    return new Answer(200, contentType("application/x-ndjson"), body);
+  static StubResponse lines(String body) {
+    return new StubResponse(200, contentType("application/x-ndjson"), body);
   }
 
-  static Answer nothing(int status) {
-    return new Answer(status, HttpHeaders.noHeaders(), "");
+  static StubResponse nothing(int status) {
+    return new StubResponse(status, HttpHeaders.noHeaders(), "");
   }
 
-  static Answer problem(int status, String type, String title, String detail) {
+  static StubResponse problem(int status, String type, String title, String detail) {
     Map<String, Object> problem = new LinkedHashMap<>();
     problem.put("type", "https://kabar.id/problems/" + type);
     problem.put("title", title);
     problem.put("status", status);
     problem.put("detail", detail);
-    return new Answer(status, contentType("application/problem+json"), Json.write(problem));
+    return new StubResponse(status, contentType("application/problem+json"), Json.write(problem));
   }
 
-  Answer with(String header, String value) {
-    return new Answer(status, headers.plus(new HttpHeader(header, value)), body);
+  StubResponse with(String header, String value) {
+    return new StubResponse(status, headers.plus(new HttpHeader(header, value)), body);
   }
 
   /** Built upon the response to this very call: that of an earlier one would bring its delay. */
