@@ -24,6 +24,8 @@ public final class Settings {
   }
 
   /**
+   * Binds these settings over the defaults.
+   *
    * @param settings without their prefix, as in {@code workers=3}
    */
   public static RelaySettings of(String... settings) {
