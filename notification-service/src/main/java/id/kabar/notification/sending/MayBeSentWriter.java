@@ -1,40 +1,91 @@
 package id.kabar.notification.sending;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.provider.HandoverDenied;
-import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.store.DatabaseErrors;
+import java.util.ArrayList;
 import java.util.List;
-import org.springframework.dao.DataAccessException;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 
-/** Makes "this email may be sent" durable before its last bytes leave the process. */
+/**
+ * Makes "this email may be sent" durable before its last bytes leave the process.
+ *
+ * <p>Every mark updates the ledger's one checkpoint row, so marks cannot commit concurrently. This
+ * is a group commit without a delay: one statement at a time marks all emails that have
+ * accumulated.
+ */
 @Component
-class MayBeSentWriter {
+class MayBeSentWriter implements AutoCloseable {
+
+  /**
+   * A mark that a caller waits for.
+   *
+   * @param marked completes after the commit, with whether it includes this email
+   */
+  private record Request(ClaimedEmail email, String provider, CompletableFuture<Boolean> marked) {}
 
   private final Claims claims;
-  private final Routes routes;
+  private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
-  MayBeSentWriter(Claims claims, Routes routes) {
+  /** Not a caller's thread: that one's deadline would interrupt the statement of all callers. */
+  private final ExecutorService writer =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("may-be-sent").factory());
+
+  MayBeSentWriter(Claims claims) {
     this.claims = claims;
-    this.routes = routes;
   }
 
   /**
-   * Returns once the email may be completed.
+   * Returns once the mark is committed, so that the email may be completed.
    *
-   * @throws HandoverDenied if it must not be
+   * @throws HandoverDenied if it must not be. The mark may exist regardless; releasing the claim
+   *     removes it.
    */
   void mark(ClaimedEmail email, String provider) {
+    var request = new Request(email, provider, new CompletableFuture<>());
+    requests.add(request);
+    writer.execute(this::writeAccumulated);
     try {
-      if (routes.markedAtClaim() == null
-          && claims.markMayBeSent(List.of(email), provider).isEmpty()) {
+      if (!request.marked().get()) {
         throw new HandoverDenied("the claim expired or the email was discarded", null);
       }
-    } catch (DataAccessException | TransactionException e) {
-      throw new HandoverDenied(DatabaseErrors.describe(e), e);
+    } catch (ExecutionException e) {
+      throw new HandoverDenied(DatabaseErrors.describe(e), e.getCause());
+    } catch (InterruptedException e) {
+      requests.remove(request);
+      Thread.currentThread().interrupt();
+      throw new HandoverDenied("the call timed out while waiting for the database", e);
     }
+  }
+
+  private void writeAccumulated() {
+    List<Request> accumulated = new ArrayList<>();
+    requests.drainTo(accumulated);
+    accumulated.stream().collect(groupingBy(Request::provider)).forEach(this::write);
+  }
+
+  private void write(String provider, List<Request> group) {
+    try {
+      Set<ClaimedEmail> marked =
+          claims.markMayBeSent(group.stream().map(Request::email).toList(), provider);
+      group.forEach(each -> each.marked().complete(marked.contains(each.email())));
+    } catch (RuntimeException e) {
+      group.forEach(each -> each.marked().completeExceptionally(e));
+    }
+  }
+
+  @Override
+  public void close() {
+    writer.shutdown();
   }
 }

@@ -144,10 +144,10 @@ class ProviderCalls {
 
     @Override
     public void begin() {
-      if (!handedOver) {
+      if (!handedOver && routes.markedAtClaim() == null) {
         mayBeSent.mark(claimed, route.provider().identity());
-        handedOver = true;
       }
+      handedOver = true;
     }
   }
 

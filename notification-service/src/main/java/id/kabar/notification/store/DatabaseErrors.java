@@ -11,7 +11,7 @@ public final class DatabaseErrors {
   private DatabaseErrors() {}
 
   /** The root cause's first line: PostgreSQL's further lines can quote customer data. */
-  public static String describe(RuntimeException failure) {
+  public static String describe(Exception failure) {
     Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
     String message = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
     return message.lines().findFirst().orElse("")

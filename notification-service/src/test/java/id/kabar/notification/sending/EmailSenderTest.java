@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -41,6 +42,7 @@ import org.springframework.dao.DataAccessResourceFailureException;
 class EmailSenderTest {
 
   private final Claims claims = mock();
+  @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims);
   private final EmailComposer composer = mock();
   private final EmailProviders providers = mock();
   private final GivenRoutes given = new GivenRoutes();
@@ -124,12 +126,7 @@ class EmailSenderTest {
     var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
     ProviderCalls.emailRetry().customize(retry);
     var providerCalls =
-        new ProviderCalls(
-            routes,
-            new MayBeSentWriter(claims, routes),
-            mock(),
-            RetryRegistry.of(retry.build()),
-            providers);
+        new ProviderCalls(routes, mayBeSent, mock(), RetryRegistry.of(retry.build()), providers);
     return new EmailSender(
             composer,
             providerCalls,
