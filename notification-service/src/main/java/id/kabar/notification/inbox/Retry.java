@@ -12,4 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Retry(
     ClaimedEmail email, @Nullable FailedAttempt attempt, int failures, Duration delay)
-    implements Result {}
+    implements Result {
+
+  /** Releases the claim and leaves the email as it was. */
+  public static Retry notTried(ClaimedEmail email, Duration delay) {
+    return new Retry(email, null, email.failures(), delay);
+  }
+}

@@ -2,7 +2,7 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Result;
-import id.kabar.notification.sending.failure.RetryPolicy;
+import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
@@ -84,8 +84,7 @@ class Dispatcher {
   private boolean sendWithPermit(ClaimedEmail email, Route route) {
     route.acquirePermit();
     try {
-      Result result =
-          running ? sender.send(email, route) : RetryPolicy.notTried(email, Duration.ZERO);
+      Result result = running ? sender.send(email, route) : Retry.notTried(email, Duration.ZERO);
       if (!route.provider().supportsIdempotencyKeys()) {
         return !writer.writeNow(result);
       }

@@ -12,9 +12,9 @@ import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.failure.RepeatPolicy;
 import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.SendingState;
@@ -53,9 +53,9 @@ class EmailSender {
 
   private final EmailComposer composer;
   private final ProviderCalls calls;
-  private final RetryPolicy policy;
+  private final RepeatPolicy repeats;
+  private final RetryPolicy retries;
   private final SendingState sending;
-  private final EmailProviders providers;
   private final ObservationRegistry observations;
   private final Counter sent;
   private final Counter unaddressed;
@@ -63,16 +63,16 @@ class EmailSender {
   EmailSender(
       EmailComposer composer,
       ProviderCalls calls,
-      RetryPolicy policy,
+      RepeatPolicy repeats,
+      RetryPolicy retries,
       SendingState sending,
-      EmailProviders providers,
       ObservationRegistry observations,
       MeterRegistry meters) {
     this.composer = composer;
     this.calls = calls;
-    this.policy = policy;
+    this.repeats = repeats;
+    this.retries = retries;
     this.sending = sending;
-    this.providers = providers;
     this.observations = observations;
     this.sent = meters.counter("notification.sent");
     this.unaddressed = meters.counter("notification.unaddressed");
@@ -103,7 +103,7 @@ class EmailSender {
   }
 
   private Outcome attempt(ClaimedEmail email, Route route) {
-    Optional<Result> withheld = policy.withhold(email, route.provider(), providers.claimLifetime());
+    Optional<Result> withheld = repeats.withhold(email, route.provider());
     if (withheld.isPresent()) {
       return new Outcome("unknown", withheld.get(), false);
     }
@@ -138,7 +138,7 @@ class EmailSender {
       }
       case RenderFailed _ ->
           new Outcome(
-              "unexpected", policy.afterError(email, route.provider(), message, false), false);
+              "unexpected", retries.afterError(email, route.provider(), message, false), false);
       default -> unexpected(email, route, thrown, false);
     };
   }
@@ -166,12 +166,12 @@ class EmailSender {
   }
 
   private static Outcome notCalled(ClaimedEmail email) {
-    return new Outcome("notcalled", RetryPolicy.notTried(email, NOT_CALLED_RETRY), false);
+    return new Outcome("notcalled", Retry.notTried(email, NOT_CALLED_RETRY), false);
   }
 
   private Outcome failed(ClaimedEmail email, Route route, Failure failure) {
     Result result =
-        policy.afterFailure(
+        retries.afterFailure(
             email, route.provider(), failure, route.state().isActive(), sending.status().forced());
     return new Outcome(failure.outcome(), result, true);
   }
@@ -186,6 +186,6 @@ class EmailSender {
             + "); search notification-service's log for event "
             + email.eventId();
     return new Outcome(
-        "unexpected", policy.afterError(email, route.provider(), detail, mayBeSent), false);
+        "unexpected", retries.afterError(email, route.provider(), detail, mayBeSent), false);
   }
 }

@@ -130,9 +130,9 @@ class EmailSenderTest {
     return new EmailSender(
             composer,
             providerCalls,
+            GivenPolicies.repeats(),
             GivenPolicies.retries(),
             given.sending(),
-            providers,
             ObservationRegistry.NOOP,
             new SimpleMeterRegistry())
         .send(GivenEmails.claimed(0, null), routes.primary());

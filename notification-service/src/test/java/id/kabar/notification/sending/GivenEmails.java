@@ -22,10 +22,8 @@ public final class GivenEmails {
         envelope, "claim", Map.of(), failures, unknown, false, false, System.nanoTime());
   }
 
-  public static UnknownAttempts unknown(String provider, int count, Duration ago) {
-    boolean keyValid =
-        (provider == null || provider.startsWith("http@"))
-            && ago.compareTo(Duration.ofHours(23)) <= 0;
+  public static UnknownAttempts unknown(
+      String provider, int count, Duration ago, boolean keyValid) {
     return new UnknownAttempts(
         OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, provider, keyValid);
   }

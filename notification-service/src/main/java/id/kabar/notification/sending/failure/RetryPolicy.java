@@ -5,19 +5,17 @@ import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
-import id.kabar.notification.inbox.UnknownAttempts;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.SelectedProvider;
-import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Decides whether an email is retried, when, and at what cost. Has no state and does no I/O. */
+/**
+ * Decides whether an email is retried, when, and at what cost. If the provider may have accepted
+ * it, {@link RepeatPolicy} decides whether.
+ */
 @Component
 public class RetryPolicy {
 
@@ -27,60 +25,13 @@ public class RetryPolicy {
   private static final int MAX_DOUBLINGS = 20;
 
   private final Duration backoff;
-  private final int redeliveries;
-  private final @Nullable Duration retryUnknownAfter;
-  private final int maxUnknownAttempts;
+  private final int maxRetries;
+  private final RepeatPolicy repeats;
 
-  RetryPolicy(NotificationSettings settings, EmailSettings email, UnknownOutcomeSettings unknown) {
+  RetryPolicy(NotificationSettings settings, RepeatPolicy repeats) {
     this.backoff = settings.listener().backoff();
-    this.redeliveries = settings.listener().maxRetries();
-    this.retryUnknownAfter = email.retryUnknownAfter();
-    this.maxUnknownAttempts = unknown.maxUnknownAttempts();
-  }
-
-  /**
-   * Withholds an email if sending it could make a duplicate.
-   *
-   * @param claimLifetime how much longer the idempotency key must stay valid
-   * @return empty if the email may be sent
-   */
-  public Optional<Result> withhold(
-      ClaimedEmail email, SelectedProvider provider, Duration claimLifetime) {
-    UnknownAttempts unknown = email.unknown();
-    if (unknown == null) {
-      return Optional.empty();
-    }
-    String earlier = Objects.requireNonNullElse(unknown.provider(), provider.identity());
-    String obstacle;
-    if (!earlier.equals(provider.identity())) {
-      obstacle = "it cannot be repeated safely through " + provider.identity();
-    } else if (unknown.keyValid()) {
-      return Optional.empty();
-    } else if (retryUnknownAfter != null && unknown.count() == 1) {
-      // Not for a count of zero: after a restore, most of those emails have been sent.
-      Duration left = retryUnknownAfter.minus(unknown.ago());
-      return left.isPositive() ? Optional.of(notTried(email, left)) : Optional.empty();
-    } else {
-      obstacle =
-          provider.supportsIdempotencyKeys()
-              ? "its idempotency key has expired"
-              : "that provider does not support idempotency keys";
-    }
-    String when =
-        unknown.count() == 0
-            ? "A database restart or restore may have lost the record of this email. It may have been accepted (provider: "
-                + earlier
-                + ") at any time since "
-                + unknown.since()
-            : "An attempt (provider: "
-                + earlier
-                + ") at "
-                + unknown.since()
-                + " may have been accepted";
-    String detail = when + "; " + obstacle;
-    String name = SelectedProvider.nameOf(earlier);
-    return Optional.of(
-        new Failed(email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail, name, null, true)));
+    this.maxRetries = settings.listener().maxRetries();
+    this.repeats = repeats;
   }
 
   /** Whether the call is retried under the same claim: the provider certainly did not accept it. */
@@ -114,7 +65,7 @@ public class RetryPolicy {
         switch (failure.kind()) {
           case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
           case DEFERRED -> retry(email, attempt, true, doubled(FIRST_DEFERRAL, email.failures()));
-          case BUSY -> notTried(email, backoff);
+          case BUSY -> Retry.notTried(email, backoff);
           case ACCOUNT -> retry(email, attempt, !failure.affectsAll(), backoff);
           case QUOTA ->
               failure.affectsAll()
@@ -152,19 +103,18 @@ public class RetryPolicy {
 
   private Result afterUnknown(
       ClaimedEmail email, SelectedProvider provider, FailedAttempt attempt, boolean spendsAttempt) {
-    int earlier = email.unknown() == null ? 0 : email.unknown().count();
-    if (provider.supportsIdempotencyKeys()) {
-      if (earlier + 1 < maxUnknownAttempts) {
-        return retry(email, attempt, spendsAttempt, growingBackoff(earlier));
+    return switch (repeats.afterUnknownOutcome(email, provider)) {
+      case UNDER_KEY ->
+          retry(email, attempt, spendsAttempt, growingBackoff(RepeatPolicy.unknownAttempts(email)));
+      case ONCE_WITHOUT_KEY -> retry(email, attempt, false, repeats.delayWithoutKey());
+      case NEVER -> {
+        String detail = attempt.detail() + "; it may have been accepted";
+        yield new Failed(
+            email,
+            new FailedAttempt(
+                Cause.OUTCOME_UNKNOWN, detail, provider.name(), attempt.providerStatus(), true));
       }
-    } else if (retryUnknownAfter != null && email.unknown() == null) {
-      return retry(email, attempt, false, retryUnknownAfter);
-    }
-    String detail = attempt.detail() + "; it may have been accepted";
-    return new Failed(
-        email,
-        new FailedAttempt(
-            Cause.OUTCOME_UNKNOWN, detail, provider.name(), attempt.providerStatus(), true));
+    };
   }
 
   private Result retry(
@@ -172,21 +122,16 @@ public class RetryPolicy {
     if (!spendsAttempt) {
       return new Retry(email, attempt, email.failures(), delay);
     }
-    return email.failures() >= redeliveries
+    return email.failures() >= maxRetries
         ? new Failed(email, attempt)
         : new Retry(email, attempt, email.failures() + 1, delay);
   }
 
-  /** Releases the claim and leaves the email as it was. */
-  public static Retry notTried(ClaimedEmail email, Duration delay) {
-    return new Retry(email, null, email.failures(), delay);
-  }
-
   /** An upper bound of every delay that this policy returns. */
   public Duration maxDelay() {
-    return Durations.max(doubled(FIRST_DEFERRAL, redeliveries), Pauses.MAX)
+    return Durations.max(doubled(FIRST_DEFERRAL, maxRetries), Pauses.MAX)
         .plus(backoff)
-        .plus(Objects.requireNonNullElse(retryUnknownAfter, Duration.ZERO));
+        .plus(repeats.delayWithoutKey());
   }
 
   private Duration growingBackoff(int doublings) {

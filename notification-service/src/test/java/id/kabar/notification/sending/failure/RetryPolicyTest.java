@@ -9,13 +9,11 @@ import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
-import id.kabar.notification.inbox.UnknownAttempts;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.GivenEmails;
-import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,7 @@ class RetryPolicyTest {
   private static final SelectedProvider HTTP = GivenEmails.provider("http", (_, _) -> "id");
   private static final Duration REPEAT = Duration.ofMinutes(30);
 
-  private RetryPolicy policy = policy();
+  private RetryPolicy policy = GivenPolicies.retries();
 
   @Test
   void deadLettersAnUnknownOutcomeWithoutIdempotencyKeys() {
@@ -61,49 +59,12 @@ class RetryPolicyTest {
   }
 
   @Test
-  void doesNotResendAfterCrashWithoutIdempotencyKeys() {
-    assertThat(unknownOutcome(withhold(unknown("smtp", 1, REPEAT), SMTP)))
-        .contains("does not support idempotency keys");
-  }
-
-  @Test
-  void repeatsOnlyWhileTheKeyOutlivesTheClaim() {
-    assertThat(withhold(unknown(null, 1, Duration.ofHours(23)), HTTP)).isNull();
-    assertThat(
-            unknownOutcome(
-                withhold(unknown(HTTP.identity(), 1, Duration.ofHours(24).minusSeconds(5)), HTTP)))
-        .contains("expired");
-  }
-
-  @Test
-  void namesAPeriodIfTheLedgerHasNoRecordOfTheAttempt() {
-    assertThat(unknownOutcome(withhold(unknown(HTTP.identity(), 0, Duration.ofDays(2)), HTTP)))
-        .contains("restart or restore", "at any time since")
-        .doesNotContain("An attempt");
-  }
-
-  @Test
   void limitsRepeatsOfAnUnknownOutcomeEvenDuringAnOutage() {
-    assertThat(after(FailureKind.UNKNOWN, claimed(0, unknown(HTTP.identity(), 6, REPEAT)), HTTP))
+    assertThat(
+            after(FailureKind.UNKNOWN, claimed(0, unknown(HTTP.identity(), 6, REPEAT, true)), HTTP))
         .isInstanceOf(Retry.class);
     unknownOutcome(
-        after(FailureKind.UNKNOWN, claimed(0, unknown(HTTP.identity(), 7, REPEAT)), HTTP));
-  }
-
-  @Test
-  void neverRepeatsAnUnknownOutcomeAtAnotherProvider() {
-    policy = policy("retry-unknown-after", "1s");
-    assertThat(unknownOutcome(withhold(unknown("resend", 1, REPEAT), HTTP)))
-        .contains("resend", "safely through http");
-  }
-
-  @Test
-  void neverRepeatsUnderAKeyThatTheServerHasNotSeen() {
-    assertThat(withhold(unknown(HTTP.identity(), 1, REPEAT), HTTP)).isNull();
-    assertThat(unknownOutcome(withhold(unknown("http@old.example", 1, REPEAT), HTTP)))
-        .contains("old.example");
-    // Idempotency keys were turned on after the attempt.
-    unknownOutcome(withhold(unknown("http", 1, REPEAT), HTTP));
+        after(FailureKind.UNKNOWN, claimed(0, unknown(HTTP.identity(), 7, REPEAT, true)), HTTP));
   }
 
   @Test
@@ -115,24 +76,11 @@ class RetryPolicyTest {
   }
 
   @Test
-  void doesNotRepeatEmailsWhoseRecordsARestoreLost() {
-    policy = policy("retry-unknown-after", "1s");
-    unknownOutcome(withhold(unknown("smtp", 0, REPEAT), SMTP));
-  }
-
-  @Test
   void repeatsOnceAfterTheConfiguredTime() {
-    policy = policy("retry-unknown-after", REPEAT.toString());
+    policy = GivenPolicies.retries("retry-unknown-after", REPEAT.toString());
     assertThat(((Retry) after(FailureKind.UNKNOWN, claimed(0, null), SMTP)).delay())
         .isEqualTo(REPEAT);
-
-    Retry early = (Retry) withhold(unknown("smtp", 1, Duration.ofMinutes(29)), SMTP);
-    assertThat(early.attempt()).isNull();
-    assertThat(early.delay()).hasMinutes(1);
-
-    assertThat(withhold(unknown("smtp", 1, REPEAT), SMTP)).isNull();
-    unknownOutcome(after(FailureKind.UNKNOWN, claimed(0, unknown("smtp", 1, REPEAT)), SMTP));
-    unknownOutcome(withhold(unknown("smtp", 2, REPEAT), SMTP));
+    unknownOutcome(after(FailureKind.UNKNOWN, claimed(0, unknown("smtp", 1, REPEAT, false)), SMTP));
   }
 
   /** Asserts a dead letter OUTCOME_UNKNOWN and returns its detail. */
@@ -146,14 +94,5 @@ class RetryPolicyTest {
   private Result after(FailureKind kind, ClaimedEmail email, SelectedProvider provider) {
     var failure = new Failure(FailureReport.noResponse(Stage.END_OF_DATA, "failed"), kind, true);
     return policy.afterFailure(email, provider, failure, false, false);
-  }
-
-  private Result withhold(UnknownAttempts unknown, SelectedProvider provider) {
-    return policy.withhold(claimed(0, unknown), provider, Duration.ofSeconds(15)).orElse(null);
-  }
-
-  private static RetryPolicy policy(String... settings) {
-    return new RetryPolicy(
-        GivenSettings.notification(), GivenSettings.email(settings), new UnknownOutcomeSettings(8));
   }
 }
