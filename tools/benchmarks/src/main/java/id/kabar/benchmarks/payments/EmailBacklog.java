@@ -1,5 +1,7 @@
 package id.kabar.benchmarks.payments;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.benchmarks.Bench;
 import id.kabar.benchmarks.Workload;
 import id.kabar.benchmarks.report.Sample;
@@ -14,6 +16,7 @@ import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
@@ -152,12 +155,14 @@ public final class EmailBacklog implements Workload {
     String order = UUID.randomUUID().toString();
     return new ProducerRecord<>(
         ShopLauncher.TOPIC,
+        null,
         order,
         """
         {"eventId":"%s","orderId":"%s","customerEmail":"customer%s@example.com",\
         "totalAmount":15000000,"currency":"IDR","paidAt":"%s"}\
         """
-            .formatted(UUID.randomUUID(), order, customer, paidAt));
+            .formatted(UUID.randomUUID(), order, customer, paidAt),
+        List.of(new RecordHeader("ce_type", "id.kabar.OrderPaid.v1".getBytes(UTF_8))));
   }
 
   @Override
