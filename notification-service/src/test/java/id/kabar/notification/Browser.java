@@ -37,7 +37,7 @@ import org.springframework.http.HttpHeaders;
  * deprecated API.
  */
 @SuppressWarnings({"deprecation", "removal"})
-final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
+public final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
 
   private ChromeDriver driver;
 
@@ -95,7 +95,7 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
   }
 
   /** Opens a page as this user. Chromium would reuse the cached credentials of another test. */
-  void open(String url, String user, String password) {
+  public void open(String url, String user, String password) {
     driver.get("about:blank");
     driver.executeCdpCommand("Network.enable", Map.of());
     driver.executeCdpCommand(
@@ -109,50 +109,50 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
   }
 
   /** Opens a page with the credentials in its URL, so that the browser itself authenticates. */
-  void open(String url) {
+  public void open(String url) {
     driver.get("about:blank");
     driver.executeCdpCommand("Network.setExtraHTTPHeaders", Map.of("headers", Map.of()));
     driver.get(url);
     find("body[data-role]");
   }
 
-  void size(int width, int height) {
+  public void size(int width, int height) {
     driver.manage().window().setSize(new Dimension(width, height));
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
-  WebElement find(String css) {
+  public WebElement find(String css) {
     return driver.findElement(By.cssSelector(css));
   }
 
-  List<WebElement> all(String css) {
+  public List<WebElement> all(String css) {
     return driver.findElements(By.cssSelector(css));
   }
 
-  void click(String css) {
+  public void click(String css) {
     // The page may not show the element yet, or replace it while it polls.
     RunningService.eventually()
         .ignoreExceptionsInstanceOf(WebDriverException.class)
         .untilAsserted(() -> find(css).click());
   }
 
-  String text(String css) {
+  public String text(String css) {
     return find(css).getText();
   }
 
   /** Waits until an element holds a text. */
-  void shows(String css, String text) {
+  public void shows(String css, String text) {
     RunningService.eventually().untilAsserted(() -> assertThat(text(css)).contains(text));
   }
 
-  boolean isVisible(String css) {
+  public boolean isVisible(String css) {
     return is("[...document.querySelectorAll('" + css + "')].some(it => it.checkVisibility())");
   }
 
   /** Runs axe-core in both color schemes, and saves what it checked in target/screenshots. */
-  void assertAccessible(String name) throws IOException {
+  public void assertAccessible(String name) throws IOException {
     driver.executeScript(
         Files.readString(ExternalProgram.nodeModules().resolve("axe-core/axe.min.js")));
     Path screenshots = Files.createDirectories(Path.of("target", "screenshots"));
@@ -173,7 +173,7 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
     }
   }
 
-  boolean fitsTheWidth() {
+  public boolean fitsTheWidth() {
     return is("document.documentElement.scrollWidth <= innerWidth")
         && is(
             "[...document.querySelectorAll('dialog[open]')]"
@@ -181,14 +181,14 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
   }
 
   /** Presses keys wherever the focus is. */
-  void press(CharSequence... keys) {
+  public void press(CharSequence... keys) {
     driver.switchTo().activeElement().sendKeys(keys);
   }
 
   /**
    * Goes on with the tabulator until an element has the focus, as a person without a mouse does.
    */
-  void tabTo(String css) {
+  public void tabTo(String css) {
     for (int presses = 0; presses < 200; presses++) {
       if (is("document.activeElement.matches('%s')".formatted(css))) {
         return;
@@ -198,12 +198,12 @@ final class Browser implements BeforeAllCallback, BeforeEachCallback, AfterAllCa
     throw new AssertionError("the tabulator never comes to " + css);
   }
 
-  boolean is(String expression) {
+  public boolean is(String expression) {
     return Boolean.TRUE.equals(driver.executeScript("return " + expression));
   }
 
   /** What went wrong in the page, violations of its policy included. */
-  List<String> errors() {
+  public List<String> errors() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
         .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
         .map(LogEntry::getMessage)

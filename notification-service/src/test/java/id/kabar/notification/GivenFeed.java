@@ -15,28 +15,28 @@ import java.util.function.Consumer;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An event feed with pages of three events, whose entries and failures the test sets. */
-final class GivenFeed implements AutoCloseable {
+public final class GivenFeed implements AutoCloseable {
 
   private static final String TYPE = "id.kabar.OrderPaid.v1";
   private static final long FIRST_POSITION = Long.MAX_VALUE / 2;
 
   private final HttpServer server;
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
-  volatile boolean forbidden;
+  public volatile boolean forbidden;
 
   /** The period of entries that were deleted unread, if any. */
-  volatile Map<String, Instant> expired;
+  public volatile Map<String, Instant> expired;
 
   /** An event. Its payload is null if the order no longer exists. */
-  static final class Entry {
-    final UUID id = UUID.randomUUID();
-    final UUID order = UUID.randomUUID();
-    volatile Instant occurredAt = Instant.now();
-    volatile boolean rebuildFails;
-    volatile String state = "PUBLISHED";
-    volatile String payload = OrderPaidRecords.json(id, order);
+  public static final class Entry {
+    public final UUID id = UUID.randomUUID();
+    public final UUID order = UUID.randomUUID();
+    public volatile Instant occurredAt = Instant.now();
+    public volatile boolean rebuildFails;
+    public volatile String state = "PUBLISHED";
+    public volatile String payload = OrderPaidRecords.json(id, order);
 
-    Map<String, String> headers() {
+    public Map<String, String> headers() {
       return Map.of("ce_type", TYPE, "ce_time", occurredAt.toString());
     }
 
@@ -46,7 +46,7 @@ final class GivenFeed implements AutoCloseable {
     }
   }
 
-  GivenFeed() throws IOException {
+  public GivenFeed() throws IOException {
     server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -57,11 +57,11 @@ final class GivenFeed implements AutoCloseable {
     server.start();
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  Entry add(Consumer<Entry> setUp) {
+  public Entry add(Consumer<Entry> setUp) {
     Entry entry = new Entry();
     setUp.accept(entry);
     entries.add(entry);

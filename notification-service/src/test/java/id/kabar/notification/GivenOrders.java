@@ -25,20 +25,20 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An order-service that knows some orders, all of the same customer. */
-final class GivenOrders {
+public final class GivenOrders {
 
   private final WireMockServer server = new WireMockServer(wireMockConfig().dynamicPort());
 
   private final Map<UUID, ArrayNode> events = new ConcurrentHashMap<>();
 
-  GivenOrders() {
+  public GivenOrders() {
     server.start();
     server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
     server.stubFor(post(urlPathMatching("/orders/.*/corrections")).willReturn(okJson("{}")));
   }
 
   /** The shop has corrected this order's address; no other order is listed as corrected. */
-  void corrected(UUID order, String address) {
+  public void corrected(UUID order, String address) {
     answers(order + "/customer", "{\"customerEmail\":\"%s\"}".formatted(address));
     server.stubFor(
         get(urlPathEqualTo("/corrected-orders"))
@@ -47,7 +47,7 @@ final class GivenOrders {
   }
 
   /** Lists this order and event as erased, and no other. */
-  void erased(UUID order, UUID event) {
+  public void erased(UUID order, UUID event) {
     String list =
         "{\"erasedOrderIds\":[\"%s\"],\"erasedEventIds\":[\"%s\"],\"next\":\"%s\"}"
             .formatted(order, event, Instant.now());
@@ -55,7 +55,7 @@ final class GivenOrders {
   }
 
   /** The payment of this number was rejected, so it has no order. */
-  void rejected(String number) {
+  public void rejected(String number) {
     String reports =
         """
         {"open":1,"reports":[{"id":7,"kind":"payment","orderNumber":"%s","attempts":1,"status":400,
@@ -72,7 +72,7 @@ final class GivenOrders {
   }
 
   /** The bodies of the requests to correct this order. */
-  List<String> correctionsOf(UUID order) {
+  public List<String> correctionsOf(UUID order) {
     return server
         .findAll(postRequestedFor(urlPathEqualTo("/orders/" + order + "/corrections")))
         .stream()
@@ -80,16 +80,16 @@ final class GivenOrders {
         .toList();
   }
 
-  String url() {
+  public String url() {
     return server.baseUrl();
   }
 
-  UUID paid() {
+  public UUID paid() {
     return order(Instant.parse("2026-11-30T10:15:30.123456Z"));
   }
 
   /** One that waits for its payment if there is no time of it. */
-  UUID order(Instant paidAt) {
+  public UUID order(Instant paidAt) {
     UUID order = UUID.randomUUID();
     String json =
         """
@@ -120,19 +120,19 @@ final class GivenOrders {
   }
 
   /** Its event is still in the outbox. */
-  void waits(UUID order, String waitsFor) {
+  public void waits(UUID order, String waitsFor) {
     ((ObjectNode) events.get(order).get(0)).put("state", "WAITING").put("waitsFor", waitsFor);
     serveEvents(order);
   }
 
   /** Changes the address in the order's payment event. */
-  void hasCustomer(UUID order, String address) {
+  public void hasCustomer(UUID order, String address) {
     ((ObjectNode) events.get(order).get(0).get("data")).put("customerEmail", address);
     serveEvents(order);
   }
 
   /** Adds a published event to the order. */
-  void published(UUID order, String type, String json) {
+  public void published(UUID order, String type, String json) {
     add(order, type, Instant.now(), json);
     serveEvents(order);
   }
@@ -154,7 +154,7 @@ final class GivenOrders {
   }
 
   /** Responds to this search with HTTP 400. */
-  void rejectsSearch(String parameter, String value) {
+  public void rejectsSearch(String parameter, String value) {
     server.stubFor(
         get(urlPathEqualTo("/orders"))
             .withQueryParam(parameter, equalTo(value))
@@ -162,7 +162,7 @@ final class GivenOrders {
   }
 
   /** Nobody tells of it any more. */
-  void forget(UUID order) {
+  public void forget(UUID order) {
     server.stubFor(get(urlPathEqualTo("/orders/" + order)).willReturn(serverError()));
   }
 

@@ -19,9 +19,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Writes events as the relay does, and looks into topics. */
-final class OrderPaidRecords {
+public final class OrderPaidRecords {
 
-  static final String ADDRESS = "siti.rahayu@pelanggan.example";
+  public static final String ADDRESS = "siti.rahayu@pelanggan.example";
 
   private static final KafkaProducer<byte[], byte[]> PRODUCER =
       new KafkaProducer<>(
@@ -41,39 +41,39 @@ final class OrderPaidRecords {
     this.topic = topic;
   }
 
-  static OrderPaidRecords to(String topic) {
+  public static OrderPaidRecords to(String topic) {
     return new OrderPaidRecords(topic);
   }
 
   /** Pays a new order; returns the event's id. */
-  UUID paid() {
+  public UUID paid() {
     UUID event = UUID.randomUUID();
     paid(event, UUID.randomUUID());
     return event;
   }
 
-  void paid(UUID event, UUID order) {
+  public void paid(UUID event, UUID order) {
     value(order.toString(), json(event, order), "id.kabar.OrderPaid.v1");
   }
 
-  static String json(UUID event, UUID order) {
+  public static String json(UUID event, UUID order) {
     return """
         {"eventId":"%s","orderId":"%s","customerEmail":"%s","totalAmount":15000000,\
         "currency":"IDR","paidAt":"2026-11-30T10:15:30.123456Z"}"""
         .formatted(event, order, ADDRESS);
   }
 
-  void value(String key, String value, String type) {
+  public void value(String key, String value, String type) {
     value(null, key, value, type);
   }
 
   /** Puts a record on a given partition. */
-  void value(Integer partition, String key, String value, String type) {
+  public void value(Integer partition, String key, String value, String type) {
     send(partition, key, value, type == null ? Map.of() : Map.of("ce_type", type));
   }
 
   /** A dead letter from an outage, as the early 0.1.0 build or an operator writes it. */
-  void letter(UUID event, String value) {
+  public void letter(UUID event, String value) {
     send(
         null,
         UUID.randomUUID().toString(),
@@ -84,7 +84,7 @@ final class OrderPaidRecords {
             "dead-letter-cause", "PROVIDER_UNAVAILABLE"));
   }
 
-  void send(Integer partition, String key, String value, Map<String, String> headers) {
+  public void send(Integer partition, String key, String value, Map<String, String> headers) {
     byte[] bytes = value == null ? null : value.getBytes(UTF_8);
     var record = new ProducerRecord<>(topic, partition, key.getBytes(UTF_8), bytes);
     headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
@@ -99,12 +99,12 @@ final class OrderPaidRecords {
     }
   }
 
-  static String header(ConsumerRecord<byte[], byte[]> record, String name) {
+  public static String header(ConsumerRecord<byte[], byte[]> record, String name) {
     return new String(record.headers().lastHeader(name).value(), UTF_8);
   }
 
   /** Reads what a topic holds of an event right now. */
-  List<ConsumerRecord<byte[], byte[]>> of(UUID event) {
+  public List<ConsumerRecord<byte[], byte[]>> of(UUID event) {
     return all().stream()
         .filter(record -> record.value() != null)
         .filter(record -> new String(record.value(), UTF_8).contains(event.toString()))
@@ -112,7 +112,7 @@ final class OrderPaidRecords {
   }
 
   /** Reads everything that is in a topic right now. */
-  List<ConsumerRecord<byte[], byte[]>> all() {
+  public List<ConsumerRecord<byte[], byte[]>> all() {
     try (var consumer =
         new KafkaConsumer<>(
             Map.<String, Object>of("bootstrap.servers", TestKafka.shared().bootstrapServers()),

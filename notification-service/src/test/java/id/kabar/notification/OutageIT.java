@@ -14,7 +14,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 
 /** Our own database or the broker goes away: nothing is lost, nothing is blamed on an event. */
 @Tag("slow")
-class OutageIT extends Impatient {
+class OutageIT extends ServiceWithShortTimeouts {
 
   @Autowired KafkaListenerEndpointRegistry listeners;
   @Autowired MeterRegistry meters;

@@ -59,18 +59,18 @@ import tools.jackson.databind.JsonNode;
       "resilience4j.circuitbreaker.instances.email.minimum-number-of-calls=10000"
     })
 @Import({NotificationsDatabase.class, KafkaBroker.class})
-abstract class RunningService {
+public abstract class RunningService {
 
-  static final FakeProvider PROVIDER = new FakeProvider();
-  static final GivenOrders ORDERS = new GivenOrders();
+  protected static final FakeProvider PROVIDER = new FakeProvider();
+  protected static final GivenOrders ORDERS = new GivenOrders();
 
   private static final AtomicInteger CONTEXTS = new AtomicInteger();
 
-  @Autowired NotificationSettings settings;
-  @Autowired JdbcClient jdbc;
-  @Autowired CircuitBreakerRegistry breakers;
-  @Autowired SendingState sending;
-  @LocalServerPort int port;
+  @Autowired protected NotificationSettings settings;
+  @Autowired protected JdbcClient jdbc;
+  @Autowired protected CircuitBreakerRegistry breakers;
+  @Autowired protected SendingState sending;
+  @LocalServerPort protected int port;
 
   @DynamicPropertySource
   static void ofItsOwn(DynamicPropertyRegistry properties) {
@@ -95,13 +95,13 @@ abstract class RunningService {
     openGate();
   }
 
-  void openGate() {
+  protected void openGate() {
     provider(
         "shut_until = null, outage_since = null, refusal = null, throttled_until = null, manual = 'AUTOMATIC'");
   }
 
   /** As if an instance had found out that the provider is down. */
-  void shutGate() {
+  protected void shutGate() {
     provider("shut_until = now() + interval '5 minutes', outage_since = now()");
   }
 
@@ -110,32 +110,32 @@ abstract class RunningService {
     sending.refresh();
   }
 
-  OrderPaidRecords records() {
+  protected OrderPaidRecords records() {
     return OrderPaidRecords.to(settings.topics().orderPaid());
   }
 
-  OrderPaidRecords deadLetters() {
+  protected OrderPaidRecords deadLetters() {
     return OrderPaidRecords.to(settings.topics().deadLetters());
   }
 
   /** Pays an order that order-service knows; returns its id. */
-  UUID paidOrder(UUID event) {
+  protected UUID paidOrder(UUID event) {
     UUID order = ORDERS.paid();
     records().paid(event, order);
     return order;
   }
 
   /** Pays new orders; returns their events' ids. */
-  List<UUID> pay(int count) {
+  protected List<UUID> pay(int count) {
     return IntStream.range(0, count).mapToObj(_ -> records().paid()).toList();
   }
 
   /** The event of a new order whose email the provider has rejected. */
-  UUID rejected() {
+  protected UUID rejected() {
     return rejected(1).getFirst();
   }
 
-  List<UUID> rejected(int count) {
+  protected List<UUID> rejected(int count) {
     PROVIDER.answers(422);
     List<UUID> events = pay(count);
     events.forEach(event -> awaitLetter(event, "OPEN REJECTED"));
@@ -143,29 +143,29 @@ abstract class RunningService {
     return events;
   }
 
-  ServiceClient anybody() {
+  protected ServiceClient anybody() {
     return ServiceClient.of(URI.create("http://localhost:" + port));
   }
 
-  ServiceClient operator() {
+  protected ServiceClient operator() {
     return ServiceClient.asOperator(anybody().service(), "secret");
   }
 
   /** What the operator is shown. */
-  JsonNode get(String path) {
+  protected JsonNode get(String path) {
     return operator().get(path);
   }
 
   /** What the operator is answered. */
-  ServiceClient.Response post(String path, String json) {
+  protected ServiceClient.Response post(String path, String json) {
     return operator().call("POST", path, json);
   }
 
-  <T> T one(Class<T> type, String sql, Object... parameters) {
+  protected <T> T one(Class<T> type, String sql, Object... parameters) {
     return jdbc.sql(sql).params(parameters).query(type).single();
   }
 
-  String stateOf(UUID event) {
+  protected String stateOf(UUID event) {
     return one(
         String.class,
         "select coalesce((select state from processed_event where event_id = ?), 'ABSENT')",
@@ -173,33 +173,33 @@ abstract class RunningService {
   }
 
   /** The letter of an event, as state and cause: {@code OPEN REJECTED}. */
-  String letterOf(UUID event) {
+  protected String letterOf(UUID event) {
     return one(
         String.class,
         "select coalesce((select state || ' ' || cause from dead_letter where event_id = ?), 'NONE')",
         event);
   }
 
-  long idOf(UUID event) {
+  protected long idOf(UUID event) {
     return one(Long.class, "select id from dead_letter where event_id = ?", event);
   }
 
-  void awaitSent(UUID event) {
+  protected void awaitSent(UUID event) {
     eventually().until(() -> "SENT".equals(stateOf(event)));
   }
 
-  void awaitLetter(UUID event, String stateAndCause) {
+  protected void awaitLetter(UUID event, String stateAndCause) {
     eventually().until(() -> letterOf(event), stateAndCause::equals);
   }
 
-  static ConditionFactory eventually() {
+  public static ConditionFactory eventually() {
     return await()
         .atMost(Duration.ofSeconds(40))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20));
   }
 
-  static <T> List<T> inParallel(int times, Callable<T> task) throws Exception {
+  public static <T> List<T> inParallel(int times, Callable<T> task) throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<T>> futures =
           IntStream.range(0, times).mapToObj(_ -> threads.submit(task)).toList();

@@ -14,21 +14,21 @@ import javax.crypto.spec.SecretKeySpec;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The running service, to which the provider reports what became of emails. */
-abstract class ServiceWithWebhooks extends RunningService {
+public abstract class ServiceWithWebhooks extends RunningService {
 
-  @Autowired EmailSettings email;
+  @Autowired protected EmailSettings email;
 
-  URI webhookPort() {
+  protected URI webhookPort() {
     return URI.create("http://localhost:" + email.webhooks().port());
   }
 
-  String messageOf(UUID event) {
+  protected String messageOf(UUID event) {
     return one(
         String.class, "select provider_message_id from processed_event where event_id = ?", event);
   }
 
   /** What Resend says of an email; returns the status of the answer. */
-  int report(String id, String type, String message) {
+  protected int report(String id, String type, String message) {
     String body =
         """
         {"type":"email.%s","created_at":"%s","data":{"email_id":"%s","to":["%s"],\
@@ -38,7 +38,7 @@ abstract class ServiceWithWebhooks extends RunningService {
     return report(id, Instant.now(), body, "a2FiYXI=");
   }
 
-  int report(String id, Instant at, String body, String secret) {
+  protected int report(String id, Instant at, String body, String secret) {
     String time = Long.toString(at.getEpochSecond());
     try {
       Mac mac = Mac.getInstance("HmacSHA256");

@@ -24,16 +24,16 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Several instances on a database and topics of their own, which the tests of a class share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class SeveralInstances {
+public abstract class SeveralInstances {
 
-  static final FakeProvider PROVIDER = new FakeProvider();
+  protected static final FakeProvider PROVIDER = new FakeProvider();
 
-  final String topic = "instances-of-" + getClass().getSimpleName();
-  final List<ConfigurableApplicationContext> instances = new ArrayList<>();
+  protected final String topic = "instances-of-" + getClass().getSimpleName();
+  protected final List<ConfigurableApplicationContext> instances = new ArrayList<>();
 
-  final Database database =
+  protected final Database database =
       TestPostgres.shared().freshDatabase("notifications", "notification_service");
-  final JdbcClient jdbc =
+  protected final JdbcClient jdbc =
       JdbcClient.create(
           new DriverManagerDataSource(database.jdbcUrl(), database.user(), database.password()));
 
@@ -48,7 +48,7 @@ abstract class SeveralInstances {
   }
 
   /** Starts an instance; each setting is {@code name=value}, and the last of a name counts. */
-  ServiceClient start(String... settings) {
+  protected ServiceClient start(String... settings) {
     TestPropertyValues all =
         TestPropertyValues.of(
                 "server.port=0",
@@ -74,11 +74,11 @@ abstract class SeveralInstances {
         instance.getEnvironment().getRequiredProperty("operator.password"));
   }
 
-  List<UUID> pay(int count) {
+  protected List<UUID> pay(int count) {
     return IntStream.range(0, count).mapToObj(i -> OrderPaidRecords.to(topic).paid()).toList();
   }
 
-  void awaitSent(List<UUID> events) {
+  protected void awaitSent(List<UUID> events) {
     eventually()
         .until(
             () ->
@@ -93,7 +93,7 @@ abstract class SeveralInstances {
                     == events.size());
   }
 
-  static ConditionFactory eventually() {
+  public static ConditionFactory eventually() {
     return RunningService.eventually().atMost(Duration.ofSeconds(60));
   }
 }

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Prunes expired data periodically. */
 @Component
-public class Retention {
+class Retention {
 
   private static final Logger log = LoggerFactory.getLogger(Retention.class);
 
@@ -24,7 +24,7 @@ public class Retention {
   @Scheduled(
       initialDelayString = "${notification.ledger.prune-interval:10m}",
       fixedDelayString = "${notification.ledger.prune-interval:10m}")
-  public void prune() {
+  void prune() {
     long rows = pruning.pruneDeadLetters();
     try {
       rows += pruning.pruneLedger(topics.retention());

@@ -1,0 +1,201 @@
+package id.kabar.notification.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.RunningService;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.testservers.Database;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** A customer who wants to be forgotten. */
+class ErasureIT extends RunningService {
+
+  private static final String RINA = "rina.gone@xn--bcher-kva.example";
+
+  @Autowired Database database;
+  @Autowired CorrectedOrders corrected;
+  @Autowired BeanFactory service;
+
+  private final UUID event = UUID.randomUUID();
+  private final UUID order = UUID.randomUUID();
+  private final String address = "gone-" + UUID.randomUUID() + "@example.com";
+
+  @Test
+  void anErasedCustomerIsInNoTableAndTheEmailThatWaitedIsNotSent() {
+    UUID refused = paidBy(RINA, 422);
+    awaitLetter(refused, "OPEN REJECTED");
+    records().value("rina", "not JSON, but " + RINA, "id.kabar.OrderPaid.v1");
+    eventually().until(() -> database.columnsWith("but rina.gone").size() == 1);
+    post("/dead-letters/" + idOf(refused) + "/discard", "{\"reason\":\"" + RINA + " asked\"}");
+    shutGate();
+    UUID waiting = paidBy(RINA, 202);
+    UUID another = paidBy("ka" + RINA, 202);
+    eventually().until(() -> database.columnsWith(waiting.toString()).size() >= 1);
+    eventually().until(() -> database.columnsWith(another.toString()).size() >= 1);
+
+    Response forgotten =
+        post(
+            "/erasures",
+            "{\"addresses\":[\"rina.gone@b\u00fccher.example\",\"Rina.Gone@xn--bcher-kva.example\"]}");
+
+    assertThat(forgotten.status()).as(forgotten.text()).isEqualTo(200);
+    assertThat(forgotten.json().get("waiting").asInt()).isEqualTo(1);
+    assertThat(forgotten.json().get("letters").asInt()).isEqualTo(2);
+    assertThat(forgotten.json().get("keptInTopicsUntil").has(settings.topics().orderPaid()))
+        .isTrue();
+    assertThat(database.columnsWith("\"rina.gone")).isEmpty();
+    assertThat(database.columnsWith(" rina.gone")).isEmpty();
+    PROVIDER.reset();
+    openGate();
+    eventually().until(() -> stateOf(waiting), "ERASED"::equals);
+    assertThat(PROVIDER.callsFor(waiting)).isZero();
+    awaitSent(another);
+    assertThat(PROVIDER.callsFor(another)).as("who is called much alike").isEqualTo(1);
+  }
+
+  @Test
+  void emailToAnotherAddressOfHisIsErasedWithHisOrder() {
+    shutGate();
+    UUID waiting = paidBy("his.other@example.com", 202);
+    eventually().until(() -> !database.columnsWith("his.other").isEmpty());
+    UUID order = one(UUID.class, "select order_id from inbox where event_id = ?", waiting);
+
+    post("/erasures", "{\"addresses\":[\"%s\"],\"orders\":[\"%s\"]}".formatted(RINA, order));
+
+    assertThat(database.columnsWith("his.other")).isEmpty();
+  }
+
+  @Test
+  void eventThatWasUnreadIsStoredWithoutPersonalDataAndOnlyANewOrderIsMailed() {
+    erase();
+    shutGate();
+    pay(event, order);
+    eventually()
+        .until(
+            () -> one(Boolean.class, "select count(*) = 1 from inbox where event_id = ?", event));
+    assertThat(database.columnsWith(address)).isEmpty();
+
+    UUID next = UUID.randomUUID();
+    pay(next, UUID.randomUUID());
+    openGate();
+
+    awaitSent(next);
+    assertNotMailed();
+  }
+
+  @Test
+  void eventIsNotMailedUnderTheOrderIdThatItHadBeforeAFailover() {
+    ORDERS.erased(order, event);
+    corrected.refresh();
+
+    pay(event, UUID.randomUUID());
+
+    assertNotMailed();
+  }
+
+  @Test
+  void waitingEmailIsNotSentOnceItsOrderIsListed() {
+    shutGate();
+    pay(event, order);
+    eventually().until(() -> !database.columnsWith(address).isEmpty());
+
+    corrected.addErased(List.of(order));
+    openGate();
+
+    assertNotMailed();
+  }
+
+  @Test
+  void unreadableEventIsCopiedWithoutPersonalDataAndClosed() {
+    erase();
+
+    records().value(order.toString(), "not JSON, but " + address, "id.kabar.OrderPaid.v1");
+
+    String copied = "select count(dead_letter_offset) = 1 from dead_letter where order_id = ?";
+    eventually().until(() -> one(Boolean.class, copied, order));
+    assertThat(deadLetters().all())
+        .filteredOn(copy -> Arrays.equals(copy.key(), order.toString().getBytes(UTF_8)))
+        .map(copy -> new String(copy.value(), UTF_8))
+        .containsExactly("erased");
+    GivenErasures.reapply(service);
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(one(String.class, "select state from dead_letter where order_id = ?", order))
+        .isEqualTo("DISCARDED");
+  }
+
+  @Test
+  void deadLetterAndWaitingEmailFromBeforeTheErasureAreErasedWithoutARequest() {
+    PROVIDER.answers(422);
+    pay(event, order);
+    awaitLetter(event, "OPEN REJECTED");
+    shutGate();
+    UUID waiting = UUID.randomUUID();
+    pay(waiting, UUID.randomUUID());
+    eventually().until(() -> !database.columnsWith(waiting.toString()).isEmpty());
+    ORDERS.erased(order, waiting);
+
+    GivenErasures.reapply(service);
+
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(letterOf(event)).isEqualTo("RESOLVED REJECTED");
+    assertThat(stateOf(event)).isEqualTo("ERASED");
+  }
+
+  @Test
+  void rejectsANullOrder() {
+    String request = "{\"addresses\":[\"a@b.example\"],\"orders\":[null]}";
+
+    assertThat(post("/erasures", request).expect(400).text()).contains("orders: must be");
+  }
+
+  private void erase() {
+    post("/erasures", "{\"addresses\":[\"%s\"],\"orders\":[\"%s\"]}".formatted(address, order))
+        .expect(200);
+  }
+
+  private void pay(UUID event, UUID order) {
+    String json = OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address);
+    records().value(order.toString(), json, "id.kabar.OrderPaid.v1");
+  }
+
+  private void assertNotMailed() {
+    eventually().until(() -> stateOf(event), List.of("ERASED", "SENT")::contains);
+    assertThat(PROVIDER.callsFor(event)).isZero();
+  }
+
+  private UUID paidBy(String address, int answer) {
+    PROVIDER.answers(answer);
+    UUID event = UUID.randomUUID();
+    UUID order = UUID.randomUUID();
+    records()
+        .value(
+            order.toString(),
+            OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address),
+            "id.kabar.OrderPaid.v1");
+    return event;
+  }
+
+  @Test
+  void whoMayOnlyLookForgetsNobodyAndSeesNoWholeAddress() {
+    ServiceClient tamu = anybody().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
+    String letter = "/dead-letters/" + idOf(rejected());
+    assertThat(tamu.get(letter).toString()).contains("s***@");
+    for (Response refused :
+        List.of(
+            tamu.call("GET", letter + "?full=true", null),
+            tamu.call("POST", "/provider/pause", "{\"reason\":\"x\"}"),
+            tamu.call("POST", "/erasures", "{\"addresses\":[\"a@b\"]}"))) {
+      assertThat(refused.status()).isEqualTo(403);
+      assertThat(refused.text()).contains("problems/read-only");
+    }
+  }
+}

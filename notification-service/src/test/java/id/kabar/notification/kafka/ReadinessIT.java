@@ -1,0 +1,115 @@
+package id.kabar.notification.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.ServiceWithShortTimeouts;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.Lifecycle;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.listener.MessageListenerContainer;
+
+/**
+ * An instance is stuck when work is due and none is finished, however long emails wait for other
+ * reasons. Its readiness and the alert NotificationsStuck go by the same figure.
+ */
+@Tag("slow")
+class ReadinessIT extends ServiceWithShortTimeouts {
+
+  @Autowired KafkaListenerEndpointRegistry listeners;
+  @Autowired MeterRegistry meters;
+
+  @Autowired
+  @Qualifier("sendLoop")
+  Lifecycle sender;
+
+  @Test
+  void anEmailThatWaitsForItsNextAttemptIsNotStuck() {
+    List<UUID> events = waitingForAnHour(1);
+    jdbc.sql("update inbox set due_at = now() + interval '1 hour'").update();
+    eventually().until(this::isCounted);
+    openGate();
+
+    assertThat(health("readiness")).isEqualTo(200);
+    assertThat(stuck()).isLessThan(3);
+
+    jdbc.sql("update inbox set due_at = now()").update();
+    events.forEach(this::awaitSent);
+  }
+
+  @Test
+  void aBacklogIsNotStuckWhileItsEmailsAreSent() {
+    PROVIDER.acceptsAfter(Duration.ofMillis(500));
+    List<UUID> events = waitingForAnHour(100);
+    eventually().until(this::isCounted);
+    openGate();
+
+    Set<Integer> answers = new HashSet<>();
+    eventually()
+        .until(
+            () -> {
+              answers.add(health("readiness"));
+              return events.stream().allMatch(event -> stateOf(event).equals("SENT"));
+            });
+    assertThat(answers).containsExactly(200);
+  }
+
+  @Test
+  void anEmailThatIsDueAndThatNobodySendsIsStuck() {
+    sender.stop();
+    UUID event = records().paid();
+    try {
+      eventually().until(() -> health("readiness") == 503);
+      assertThat(stuck()).isGreaterThanOrEqualTo(3);
+    } finally {
+      sender.start();
+    }
+    awaitSent(event);
+    eventually().until(() -> health("readiness") == 200);
+  }
+
+  @Test
+  void eventsThatNobodyReadsAreStuck() {
+    awaitSent(records().paid());
+    MessageListenerContainer listener = listeners.getListenerContainer("order-paid");
+    listener.stop();
+    UUID event = records().paid();
+    try {
+      assertThat(health("readiness")).isEqualTo(503);
+      eventually().until(() -> stuck() >= 3);
+    } finally {
+      listener.start();
+    }
+    awaitSent(event);
+    eventually().until(() -> health("readiness") == 200);
+  }
+
+  /** Emails that were held back for an hour, and still are. */
+  private List<UUID> waitingForAnHour(int count) {
+    shutGate();
+    List<UUID> events = pay(count);
+    String hourAgo = "now() - interval '1 hour'";
+    String sql =
+        "update inbox set since = %1$s, due_at = %1$s where event_id = ?".formatted(hourAgo);
+    for (UUID event : events) {
+      eventually().until(() -> jdbc.sql(sql).param(event).update() == 1);
+    }
+    return events;
+  }
+
+  private boolean isCounted() {
+    return meters.get("notification.oldest_waiting").gauge().value() >= 3_600;
+  }
+
+  private double stuck() {
+    return meters.get("notification.stuck").gauge().value();
+  }
+}

@@ -1,0 +1,37 @@
+package id.kabar.notification.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.RunningService;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.HttpHeaders;
+
+/** A support account may search and resend, and nothing else. */
+class SupportRoleIT extends RunningService {
+
+  @ParameterizedTest
+  @CsvSource({
+    "GET, /me, 200",
+    "GET, /orders/ID?full=true, 200",
+    "GET, /orders?orderNumber=INV/ID, 200",
+    "GET, /dead-letters, 403",
+    "GET, /provider, 403",
+    "GET, /actuator/metrics, 403",
+    "POST, /provider/pause, 403",
+    "POST, /dead-letters/replay, 403",
+    "POST, /waiting-emails/ID/discard, 403",
+    "POST, /email/test, 403",
+    "DELETE, /orders/ID, 403"
+  })
+  void reachesOnlyTheSupportRoutes(String method, String path, int status) {
+    var support =
+        anybody()
+            .with(
+                "Authorization", "Basic " + HttpHeaders.encodeBasicAuth("agent", "secret", UTF_8));
+
+    assertThat(support.call(method, path.replace("ID", ORDERS.paid().toString()), null).status())
+        .isEqualTo(status);
+  }
+}

@@ -1,0 +1,91 @@
+package id.kabar.notification.orderservice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.servers.Ports;
+import id.kabar.notification.RunningService;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A corrected address replaces the one that an unsent email's event has. */
+class AddressCorrectionIT extends RunningService {
+
+  private static final String RIGHT = "siti@right.example";
+
+  @Autowired CorrectedOrders corrected;
+
+  private final UUID event = UUID.randomUUID();
+
+  @Test
+  void replayedDeadLetterGoesToTheCorrectedAddress() {
+    PROVIDER.answers(422);
+    UUID order = paidOrder(event);
+    awaitLetter(event, "OPEN REJECTED");
+    PROVIDER.reset();
+    ORDERS.corrected(order, RIGHT);
+    eventually().until(() -> corrected.refreshIfStale() && corrected.isCorrected(order, event));
+
+    post("/dead-letters/" + idOf(event) + "/replay", null).expect(200);
+
+    awaitSent(event);
+    assertThat(recipientOf(event)).isEqualTo(RIGHT);
+  }
+
+  @Test
+  void instanceThatStartsDuringAnOutageOfOrderServiceKnowsTheCorrectedOrders() {
+    UUID order = UUID.randomUUID();
+    corrected.add(List.of(order));
+
+    var started =
+        new CorrectedOrders(
+            GivenClient.with(Map.of("orders.url", "http://127.0.0.1:" + Ports.free())), jdbc);
+    started.requireCurrent();
+
+    assertThat(started.isCorrected(order, event)).isTrue();
+    assertThat(started.isCorrected(UUID.randomUUID(), event)).isFalse();
+  }
+
+  @Test
+  void resendToAnotherRecipientIsNotRedirectedAndCorrectsOnlyOnRequest() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    ORDERS.corrected(order, RIGHT);
+    eventually().until(() -> corrected.refreshIfStale() && corrected.isCorrected(order, event));
+    UUID key = UUID.randomUUID();
+    String resend =
+        "{\"to\":\"books@example.com\",\"reason\":\"requested\",\"key\":\"" + key + "\"}";
+
+    post("/orders/" + order + "/emails", resend).expect(200);
+    awaitSent(key);
+    assertThat(recipientOf(key)).isEqualTo("books@example.com");
+    assertThat(ORDERS.correctionsOf(order)).isEmpty();
+
+    post("/orders/" + order + "/emails", resend.replace("}", ",\"correctAddress\":true}"))
+        .expect(200);
+    assertThat(ORDERS.correctionsOf(order))
+        .singleElement()
+        .asString()
+        .contains("books@example.com", "operator", "requested");
+  }
+
+  @Test
+  void correctionNeedsAnAddressAndAReason() {
+    UUID order = ORDERS.paid();
+
+    assertThat(List.of("{\"reason\":\"typo\"}", "{\"to\":\"a@b.example\"}"))
+        .map(body -> post("/orders/" + order + "/corrections", body).status())
+        .containsOnly(400);
+    assertThat(ORDERS.correctionsOf(order)).isEmpty();
+  }
+
+  private static String recipientOf(UUID email) {
+    return JsonMapper.shared()
+        .readTree(PROVIDER.callsOf(email).getLast().getBodyAsString())
+        .get("to")
+        .asString();
+  }
+}

@@ -1,0 +1,249 @@
+package id.kabar.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.RunningService;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.listener.MessageListenerContainer;
+
+/** What happens to an event between its topic and the provider. */
+@ExtendWith(OutputCaptureExtension.class)
+class DeliveryIT extends RunningService {
+
+  @Autowired MeterRegistry meters;
+  @Autowired KafkaListenerEndpointRegistry listeners;
+
+  @Test
+  void aPaidOrderIsOneEmailHoweverOftenItsEventComes() {
+    double duplicates = meters.counter("notification.duplicates").count();
+    UUID event = UUID.randomUUID();
+    UUID order = UUID.randomUUID();
+    MessageListenerContainer listener = listeners.getListenerContainer("order-paid");
+    listener.stop(); // so that one poll finds all of them
+    for (int i = 0; i < 10; i++) {
+      records().paid(event, order);
+    }
+    listener.start();
+    eventually().until(() -> meters.counter("notification.duplicates").count() >= duplicates + 9);
+    awaitSent(event);
+    assertThat(PROVIDER.callsOf(event))
+        .singleElement()
+        .satisfies(
+            call ->
+                assertThat(call.getBodyAsString())
+                    .contains(OrderPaidRecords.ADDRESS, "Rp 150.000"));
+  }
+
+  @Test
+  void anUnavailableProviderIsCalledFiveTimesThreeTimesThenTheEventIsDeadLettered() {
+    PROVIDER.answers(503);
+    UUID event = records().paid();
+    awaitLetter(event, "OPEN PROVIDER_UNAVAILABLE");
+    assertThat(PROVIDER.callsFor(event)).isEqualTo(15);
+    eventually().until(() -> deadLetters().of(event).size() == 1);
+  }
+
+  @Test
+  void differentFailuresDoNotResetEachOthersCount() {
+    UUID event = UUID.randomUUID();
+    PROVIDER.answersAlternately(500, 409); // unavailable and in flight: two kinds
+    records().paid(event, UUID.randomUUID());
+    awaitLetter(event, "OPEN PROVIDER_UNAVAILABLE");
+    assertThat(attemptsOf(event)).isEqualTo(5);
+    assertThat(PROVIDER.callsFor(event)).isLessThanOrEqualTo(15);
+  }
+
+  @Test
+  void aFailureForGoodEndsTheRedeliveriesAtOnce() {
+    PROVIDER.answers(409);
+    UUID event = records().paid();
+    eventually().until(() -> PROVIDER.callsFor(event) >= 1);
+    PROVIDER.answers(422);
+    awaitLetter(event, "OPEN REJECTED");
+    long rejections = PROVIDER.callsFor(event);
+    assertThat(rejections).isLessThanOrEqualTo(5);
+    assertThat(attemptsOf(event)).isEqualTo((int) rejections);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {429, 500, 503})
+  @Tag("slow")
+  void whatTheProviderPutsOffIsNotTakenAsSentAndLeavesNoLetterIfItRecoversInTime(int status) {
+    PROVIDER.answers(status);
+    UUID event = records().paid();
+    eventually().until(() -> PROVIDER.callsFor(event) >= 4);
+    assertThat(stateOf(event)).isNotEqualTo("SENT");
+    PROVIDER.accepts();
+    awaitSent(event);
+    assertThat(letterOf(event)).isEqualTo("NONE");
+  }
+
+  @Test
+  void aDeadOwnersClaimIsTakenOverWhenItHasExpired() {
+    UUID event = UUID.randomUUID();
+    jdbc.sql(
+            """
+            insert into processed_event
+                (event_id, order_id, state, owner, claim_expires_at, attempts, unknown_since)
+            values (?, gen_random_uuid(), 'SENDING', 'dead-host:1/token', now() + interval '2 s', 1, now())
+            """)
+        .param(event)
+        .update();
+    records().paid(event, UUID.randomUUID());
+
+    assertThat(PROVIDER.callsFor(event)).isZero();
+    awaitSent(event);
+    assertThat(PROVIDER.callsFor(event)).isEqualTo(1);
+    assertThat(letterOf(event)).isEqualTo("NONE");
+  }
+
+  @Test
+  void anAttemptOfUnknownOutcomeIsRepeatedWithinTheKeyWindowAndNeverAfterIt() {
+    UUID within = UUID.randomUUID();
+    UUID after = UUID.randomUUID();
+    givenAnAttemptOfUnknownOutcome(within, "23 h");
+    givenAnAttemptOfUnknownOutcome(after, "24 h");
+    records().paid(within, UUID.randomUUID());
+    records().paid(after, UUID.randomUUID());
+
+    awaitSent(within);
+    awaitLetter(after, "OPEN OUTCOME_UNKNOWN");
+    assertThat(PROVIDER.callsFor(after)).isZero();
+  }
+
+  @Test
+  void aKnownRefusalLeavesNoUnknownOutcomeBehind() {
+    PROVIDER.answers(422);
+    UUID refused = records().paid();
+    awaitLetter(refused, "OPEN REJECTED");
+    PROVIDER.answers(500);
+    UUID unknown = records().paid();
+    awaitLetter(unknown, "OPEN PROVIDER_UNAVAILABLE");
+
+    assertThat(outcomeUnknown(refused)).isFalse();
+    assertThat(outcomeUnknown(unknown)).isTrue();
+  }
+
+  @Test
+  void aSlowProviderTakesNeitherTransactionsNorConnections() {
+    double missed = connectionsMissed(); // by others: this service may have lived through an outage
+    int connections = (int) meters.get("hikaricp.connections.max").gauge().value();
+    PROVIDER.acceptsAfter(Duration.ofSeconds(2));
+    List<UUID> events = pay(3 * connections);
+    eventually().until(() -> underWay(events) > connections);
+    do {
+      assertThat(
+              one(
+                  Integer.class,
+                  """
+                  select count(*) from pg_stat_activity
+                  where datname = current_database() and state like 'idle in transaction%'
+                    and state_change < clock_timestamp() - interval '500 ms'
+                  """))
+          .isZero();
+    } while (underWay(events) > 0);
+    events.forEach(this::awaitSent);
+    assertThat(connectionsMissed()).isEqualTo(missed);
+  }
+
+  @Test
+  void noAddressIsEverInTheOutput(CapturedOutput output) {
+    PROVIDER.answers(422);
+    UUID rejected = records().paid();
+    awaitLetter(rejected, "OPEN REJECTED");
+    PROVIDER.answers(503);
+    UUID unavailable = records().paid();
+    awaitLetter(unavailable, "OPEN PROVIDER_UNAVAILABLE");
+    records().value(0, "key", "not json " + OrderPaidRecords.ADDRESS, "id.kabar.OrderPaid.v1");
+    PROVIDER.accepts();
+    awaitSent(records().paid());
+
+    assertThat(output.getAll()).contains("Dead-lettered").doesNotContain(OrderPaidRecords.ADDRESS);
+  }
+
+  @Test
+  void eventsOfOneOrderAreSentOneAfterTheOther() {
+    PROVIDER.acceptsAfter(Duration.ofMillis(100));
+    UUID order = UUID.randomUUID();
+    List<UUID> events = Stream.generate(UUID::randomUUID).limit(10).toList();
+    List<UUID> others = new ArrayList<>();
+    for (UUID event : events) {
+      records().paid(event, order);
+      others.add(records().paid());
+    }
+    events.forEach(this::awaitSent);
+    others.forEach(this::awaitSent);
+    List<LoggedRequest> calls =
+        events.stream().map(event -> PROVIDER.callsOf(event).getFirst()).toList();
+    for (int i = 1; i < calls.size(); i++) {
+      assertThat(
+              Duration.between(
+                  calls.get(i - 1).getLoggedDate().toInstant(),
+                  calls.get(i).getLoggedDate().toInstant()))
+          .isGreaterThanOrEqualTo(Duration.ofMillis(100));
+    }
+  }
+
+  @Test
+  void aRecordThatFailsHoldsUpNobodyButItsOwnOrder() {
+    UUID bad = UUID.randomUUID();
+    UUID order = UUID.randomUUID();
+    UUID behind = UUID.randomUUID();
+    PROVIDER.answersFor(bad, 409);
+    records().paid(bad, order);
+    records().paid(behind, order);
+    List<UUID> others = pay(200);
+    others.forEach(this::awaitSent);
+    awaitLetter(bad, "OPEN PROVIDER_UNAVAILABLE");
+    awaitSent(behind);
+  }
+
+  private void givenAnAttemptOfUnknownOutcome(UUID event, String ago) {
+    jdbc.sql(
+            """
+            insert into processed_event (event_id, order_id, state, attempts, unknown_since)
+            values (?, gen_random_uuid(), 'UNSENT', 1, now() - cast(? as interval))
+            """)
+        .params(event, ago)
+        .update();
+  }
+
+  private boolean outcomeUnknown(UUID event) {
+    return one(
+        Boolean.class,
+        "select unknown_since is not null from processed_event where event_id = ?",
+        event);
+  }
+
+  private double connectionsMissed() {
+    return meters.get("hikaricp.connections.timeout").counter().count();
+  }
+
+  private int underWay(List<UUID> events) {
+    return jdbc.sql(
+            "select count(*) from processed_event where state = 'SENDING' and event_id in (:events)")
+        .param("events", events)
+        .query(Integer.class)
+        .single();
+  }
+
+  private int attemptsOf(UUID event) {
+    return one(Integer.class, "select attempts from processed_event where event_id = ?", event);
+  }
+}

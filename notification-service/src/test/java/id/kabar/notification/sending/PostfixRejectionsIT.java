@@ -1,0 +1,95 @@
+package id.kabar.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.SeveralInstances;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.Postfix;
+import id.kabar.testservers.TestKafka;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A real Postfix rejects single recipients with replies that could also concern the account. */
+@Tag("slow")
+class PostfixRejectionsIT extends SeveralInstances {
+
+  private static final String CUSTOMER = "budi@example.com";
+
+  @AutoClose private Postfix postfix;
+  private ServiceClient operator;
+
+  /** A scheduled probe comes too late for these tests. */
+  @BeforeAll
+  void startService() throws IOException {
+    postfix =
+        Postfix.start(
+            List.of(CUSTOMER),
+            "smtpd_recipient_restrictions = check_recipient_access regexp:{"
+                + " {/^typo/ 550 5.7.1 Access denied}, {/^full/ 552 Account is over quota} }");
+    TestKafka.shared().createTopic(topic, 1);
+    operator =
+        start(
+            "email.provider=smtp",
+            "email.from=" + Postfix.SENDER,
+            "email.smtp.max-connections=" + Postfix.CONNECTION_LIMIT,
+            "spring.mail.host=localhost",
+            "spring.mail.port=" + postfix.port(),
+            "spring.mail.username=" + Postfix.USERNAME,
+            "spring.mail.password=" + Postfix.PASSWORD,
+            "notification.listener.backoff=200ms",
+            "resilience4j.circuitbreaker.instances.email.wait-duration-in-open-state=5m");
+  }
+
+  @Test
+  void mistypedAddressesDoNotDelayTheNextCustomer() {
+    List<UUID> mistyped = IntStream.range(0, 10).mapToObj(i -> paidBy("typo" + i)).toList();
+    eventually().until(() -> mistyped.stream().allMatch(this::wasTried));
+    assertThat(operator.get("/provider").path("refusal").asString()).contains("Access denied");
+
+    awaitSent(List.of(paidBy("budi")));
+
+    eventually().until(() -> mistyped.stream().allMatch(this::isRejected));
+    assertThat(operator.get("/provider").path("gate").asString()).isEqualTo("OPEN");
+  }
+
+  @Test
+  void oneRecipientOverQuotaIsADeadLetterAndPausesNothing() {
+    awaitSent(List.of(paidBy("budi")));
+
+    UUID full = paidBy("full");
+
+    eventually().until(() -> isRejected(full));
+    assertThat(operator.get("/provider").path("gate").asString()).isEqualTo("OPEN");
+  }
+
+  private boolean wasTried(UUID event) {
+    return jdbc.sql("select exists (select from attempt where event_id = ?)")
+        .param(event)
+        .query(Boolean.class)
+        .single();
+  }
+
+  private boolean isRejected(UUID event) {
+    return jdbc.sql(
+            "select exists (select from dead_letter where event_id = ? and state = 'OPEN' and cause = 'REJECTED')")
+        .param(event)
+        .query(Boolean.class)
+        .single();
+  }
+
+  private UUID paidBy(String name) {
+    UUID event = UUID.randomUUID();
+    String json =
+        OrderPaidRecords.json(event, UUID.randomUUID())
+            .replace(OrderPaidRecords.ADDRESS, name + "@example.com");
+    OrderPaidRecords.to(topic).value(name, json, "id.kabar.OrderPaid.v1");
+    return event;
+  }
+}

@@ -1,0 +1,26 @@
+package id.kabar.notification.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.testservers.KafkaBroker;
+import id.kabar.testservers.NotificationsDatabase;
+import id.kabar.testservers.ReleasedSettings;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
+import org.springframework.test.context.ContextConfiguration;
+
+/** Settings of a released version go on working, or the service names what replaced them. */
+@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
+@Import({NotificationsDatabase.class, KafkaBroker.class})
+@ContextConfiguration(initializers = ReleasedSettings.class)
+@Tag("slow")
+class ReleasedSettingsIT {
+
+  @Test
+  void settingsOfReleasedVersionsAreAccepted(@Autowired ReleasedSettings released) {
+    assertThat(released.unread()).containsExactly(ReleasedSettings.NEVER_READ);
+  }
+}
