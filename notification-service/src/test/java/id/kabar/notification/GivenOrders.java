@@ -161,8 +161,8 @@ public final class GivenOrders {
             .willReturn(okJson("{}").withStatus(400)));
   }
 
-  /** Nobody tells of it any more. */
-  public void forget(UUID order) {
+  /** Responds to requests for this order with HTTP 500. */
+  public void failsFor(UUID order) {
     server.stubFor(get(urlPathEqualTo("/orders/" + order)).willReturn(serverError()));
   }
 

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Writes events as the relay does, and looks into topics. */
+/** Writes events as the relay does, and reads topics. */
 public final class OrderPaidRecords {
 
   public static final String ADDRESS = "siti.rahayu@pelanggan.example";

@@ -12,7 +12,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/** Our own database or the broker goes away: nothing is lost, nothing is blamed on an event. */
+/** The database or the broker is unavailable: nothing is lost, nothing is blamed on an event. */
 @Tag("slow")
 class OutageIT extends ServiceWithShortTimeouts {
 
@@ -20,12 +20,12 @@ class OutageIT extends ServiceWithShortTimeouts {
   @Autowired MeterRegistry meters;
 
   @Test
-  void withoutItsDatabaseTheServiceWaitsAndSaysSo() {
+  void withoutItsDatabaseTheServiceWaitsAndReportsIt() {
     awaitSent(records().paid());
-    UUID refused = UUID.randomUUID();
-    PROVIDER.answersFor(refused, 422);
-    records().paid(refused, UUID.randomUUID());
-    eventually().until(() -> PROVIDER.callsFor(refused) == 1);
+    UUID rejection = UUID.randomUUID();
+    PROVIDER.answersFor(rejection, 422);
+    records().paid(rejection, UUID.randomUUID());
+    eventually().until(() -> PROVIDER.callsFor(rejection) == 1);
     TestPostgres.shared().stop(); // before or after that was written down
     List<UUID> events;
     try {
@@ -41,8 +41,8 @@ class OutageIT extends ServiceWithShortTimeouts {
       eventually().ignoreExceptions().until(() -> "SENT".equals(stateOf(event)));
     }
     assertThat(events).allSatisfy(event -> assertThat(PROVIDER.callsFor(event)).isEqualTo(1));
-    assertThat(events).allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("NONE"));
-    awaitLetter(refused, "OPEN REJECTED");
+    assertThat(events).allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("NONE"));
+    awaitDeadLetter(rejection, "OPEN REJECTED");
     eventually().until(() -> health("readiness") == 200);
   }
 

@@ -36,8 +36,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The service on a real database and a real broker, with its own topics, an operator in front of
- * it, and a provider and an order-service that do as they are told. Pauses are short; a breaker
- * that stays closed lets the tests count calls.
+ * it, and a provider and an order-service whose responses the test sets. Pauses are short; a
+ * breaker that stays closed lets the tests count calls.
  */
 @SpringBootTest(
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
@@ -73,7 +73,7 @@ public abstract class RunningService {
   @LocalServerPort protected int port;
 
   @DynamicPropertySource
-  static void ofItsOwn(DynamicPropertyRegistry properties) {
+  static void ownTopicsAndPorts(DynamicPropertyRegistry properties) {
     int context = CONTEXTS.incrementAndGet();
     int webhooks = Ports.free();
     properties.add("email.webhooks.port", () -> webhooks);
@@ -89,19 +89,19 @@ public abstract class RunningService {
   }
 
   @BeforeEach
-  void everybodyAnswers() {
+  void resetProvider() {
     PROVIDER.reset();
     breakers.circuitBreaker("email").reset();
-    openGate();
+    activateSending();
   }
 
-  protected void openGate() {
+  protected void activateSending() {
     provider(
         "shut_until = null, outage_since = null, refusal = null, throttled_until = null, manual = 'AUTOMATIC'");
   }
 
-  /** As if an instance had found out that the provider is down. */
-  protected void shutGate() {
+  /** As if an instance had detected that the provider is down. */
+  protected void suspendSending() {
     provider("shut_until = now() + interval '5 minutes', outage_since = now()");
   }
 
@@ -138,25 +138,25 @@ public abstract class RunningService {
   protected List<UUID> rejected(int count) {
     PROVIDER.answers(422);
     List<UUID> events = pay(count);
-    events.forEach(event -> awaitLetter(event, "OPEN REJECTED"));
+    events.forEach(event -> awaitDeadLetter(event, "OPEN REJECTED"));
     PROVIDER.reset();
     return events;
   }
 
-  protected ServiceClient anybody() {
+  protected ServiceClient anonymous() {
     return ServiceClient.of(URI.create("http://localhost:" + port));
   }
 
   protected ServiceClient operator() {
-    return ServiceClient.asOperator(anybody().service(), "secret");
+    return ServiceClient.asOperator(anonymous().service(), "secret");
   }
 
-  /** What the operator is shown. */
+  /** A GET request of an operator. */
   protected JsonNode get(String path) {
     return operator().get(path);
   }
 
-  /** What the operator is answered. */
+  /** A POST request of an operator. */
   protected ServiceClient.Response post(String path, String json) {
     return operator().call("POST", path, json);
   }
@@ -172,8 +172,8 @@ public abstract class RunningService {
         event);
   }
 
-  /** The letter of an event, as state and cause: {@code OPEN REJECTED}. */
-  protected String letterOf(UUID event) {
+  /** The dead letter of an event, as state and cause: {@code OPEN REJECTED}. */
+  protected String deadLetterOf(UUID event) {
     return one(
         String.class,
         "select coalesce((select state || ' ' || cause from dead_letter where event_id = ?), 'NONE')",
@@ -188,8 +188,8 @@ public abstract class RunningService {
     eventually().until(() -> "SENT".equals(stateOf(event)));
   }
 
-  protected void awaitLetter(UUID event, String stateAndCause) {
-    eventually().until(() -> letterOf(event), stateAndCause::equals);
+  protected void awaitDeadLetter(UUID event, String stateAndCause) {
+    eventually().until(() -> deadLetterOf(event), stateAndCause::equals);
   }
 
   public static ConditionFactory eventually() {

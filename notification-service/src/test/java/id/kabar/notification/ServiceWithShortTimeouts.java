@@ -21,8 +21,8 @@ import org.springframework.test.context.TestPropertySource;
     })
 public abstract class ServiceWithShortTimeouts extends RunningService {
 
-  /** As if the provider had been away for longer than emails wait. */
-  protected void endTheHold() {
+  /** As if the provider had been unavailable for longer than emails wait. */
+  protected void endHold() {
     eventually().until(() -> sending.status().mode() != SendingMode.ACTIVE);
     jdbc.sql("update provider set outage_since = now() - interval '1 hour'").update();
   }
@@ -35,6 +35,6 @@ public abstract class ServiceWithShortTimeouts extends RunningService {
   }
 
   protected int health(String group) {
-    return anybody().call("GET", "/actuator/health/" + group, null).status();
+    return anonymous().call("GET", "/actuator/health/" + group, null).status();
   }
 }

@@ -27,7 +27,7 @@ public abstract class ServiceWithWebhooks extends RunningService {
         String.class, "select provider_message_id from processed_event where event_id = ?", event);
   }
 
-  /** What Resend says of an email; returns the status of the answer. */
+  /** Posts a report as Resend does; returns the status of the response. */
   protected int report(String id, String type, String message) {
     String body =
         """

@@ -67,7 +67,7 @@ class EmailContentIT extends RunningService {
     UUID order = paidOrder(event);
     String sent = JsonMapper.shared().readTree(sentEmail()).get("html").asString();
     String path = "/orders/" + order + "/emails/" + event + "/preview";
-    ServiceClient reader = anybody().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
+    ServiceClient reader = anonymous().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
 
     assertThat(reader.call("GET", path, null).status()).isEqualTo(403);
     assertThat(get(path).get("html").asString()).isEqualTo(sent);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /**
- * What the dead-letter topic holds of a record that failed for good. A letter that the topic does
- * not take is kept, holds nobody up, and is copied once.
+ * What the dead-letter topic holds of a record that failed permanently. A copy that the topic does
+ * not accept is kept, blocks no others, and is written once.
  */
 @Tag("slow")
 class DeadLetterCopiesIT extends RunningService {
@@ -32,7 +32,7 @@ class DeadLetterCopiesIT extends RunningService {
   @Autowired MeterRegistry meters;
 
   @BeforeEach
-  void theTopicIsThere() {
+  void awaitTheTopic() {
     try (Admin admin = TestKafka.shared().admin()) {
       eventually()
           .until(() -> admin.listTopics().names().get().contains(settings.topics().deadLetters()));
@@ -40,17 +40,17 @@ class DeadLetterCopiesIT extends RunningService {
   }
 
   @AfterEach
-  void theTopicTakesLettersAgain() throws Exception {
+  void restoreTheTopic() throws Exception {
     limitDeadLetters("2097152");
   }
 
   @Test
-  void aLetterThatCannotBeCopiedIsCopiedOnceItCanBe() throws Exception {
+  void failedCopyIsRepeatedUntilItSucceeds() throws Exception {
     limitDeadLetters("100");
     UUID bad = UUID.randomUUID();
     PROVIDER.answersFor(bad, 422);
     records().paid(bad, UUID.randomUUID());
-    awaitLetter(bad, "OPEN REJECTED");
+    awaitDeadLetter(bad, "OPEN REJECTED");
     double before = unpublished();
     eventually().until(() -> unpublished() > before);
     awaitSent(records().paid());
@@ -64,7 +64,7 @@ class DeadLetterCopiesIT extends RunningService {
 
   /** The second is larger than the producer takes, a hundred more than the topic does. */
   @Test
-  void lettersThatAreTooLargeHoldNoOtherUpAndRepeatNone() throws Exception {
+  void oversizedDeadLettersNeitherBlockNorDuplicateOthers() throws Exception {
     limitDeadLetters("4000");
     double before = unpublished();
     jdbc.sql(
@@ -88,13 +88,13 @@ class DeadLetterCopiesIT extends RunningService {
   }
 
   @Test
-  void aDeadLetterTopicThatVanishesIsMadeAgain() throws Exception {
+  void deletedTopicIsRecreated() throws Exception {
     try (Admin admin = TestKafka.shared().admin()) {
       admin.deleteTopics(List.of(settings.topics().deadLetters())).all().get();
     }
     PROVIDER.answers(422);
     UUID event = records().paid();
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     eventually().ignoreExceptions().until(() -> deadLetters().of(event).size() == 1);
   }
 
@@ -125,7 +125,7 @@ class DeadLetterCopiesIT extends RunningService {
 
     awaitSent(next);
     for (String key : keys) {
-      eventually().until(() -> lettersOfOrder(key), List.of("OPEN POISON")::equals);
+      eventually().until(() -> deadLettersOfOrder(key), List.of("OPEN POISON")::equals);
       List<ConsumerRecord<byte[], byte[]>> dead =
           eventually().until(() -> deadLettersWithKey(key), found -> !found.isEmpty());
       assertThat(dead).hasSize(1);
@@ -136,10 +136,10 @@ class DeadLetterCopiesIT extends RunningService {
   }
 
   @Test
-  void aDeadLetterTellsItsCauseAndOriginAndNoStackTrace() {
+  void copyHasItsCauseAndOriginButNoStackTrace() {
     PROVIDER.answers(400);
     UUID event = records().paid();
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     assertThat(PROVIDER.callsFor(event)).isEqualTo(1);
 
     ConsumerRecord<byte[], byte[]> original = records().of(event).getFirst();
@@ -166,7 +166,7 @@ class DeadLetterCopiesIT extends RunningService {
     }
   }
 
-  private List<String> lettersOfOrder(String order) {
+  private List<String> deadLettersOfOrder(String order) {
     return jdbc.sql(
             "select state || ' ' || cause from dead_letter where order_id = cast(? as uuid)")
         .param(order)

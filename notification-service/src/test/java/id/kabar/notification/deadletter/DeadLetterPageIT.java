@@ -22,7 +22,7 @@ class DeadLetterPageIT extends RunningService {
   @RegisterExtension static final Browser browser = new Browser();
 
   @BeforeEach
-  void nothingLeftOfOthers() {
+  void closeEarlierDeadLetters() {
     jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now() where state = 'OPEN'")
         .update();
     jdbc.sql("update replay_job set ended_at = now() - interval '1 h' where ended_at is not null")
@@ -30,12 +30,12 @@ class DeadLetterPageIT extends RunningService {
   }
 
   @AfterEach
-  void nothingWentWrongInThePage() {
+  void consoleShowsNoError() {
     assertThat(browser.errors()).isEmpty();
   }
 
   @Test
-  void lettersAreCountedListedAndTellTheirStory() {
+  void countsAndListsDeadLettersWithTheirHistory() {
     List<UUID> events = rejected(3);
     open();
     assertThat(browser.text("#cause-REJECTED .count")).isEqualTo("3");
@@ -58,23 +58,23 @@ class DeadLetterPageIT extends RunningService {
   }
 
   @Test
-  void aLetterIsReplayedAfterASecondLook() {
+  void replaysAfterConfirmation() {
     UUID event = rejected(1).getFirst();
     open();
     browser.click("#letter-%d button".formatted(idOf(event)));
     browser.click("#letter-replay");
-    assertThat(letterOf(event)).isEqualTo("OPEN REJECTED");
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
     browser.click("#act-do");
     browser.shows("#notice", "is queued for sending");
-    awaitLetter(event, "RESOLVED REJECTED");
+    awaitDeadLetter(event, "RESOLVED REJECTED");
     eventually().until(() -> browser.text("#waiting").equals("No open dead letters"));
   }
 
   @Test
-  void aLetterThatCannotBeReadIsNotSaidToBeOnItsWay() {
+  void unreadableDeadLetterIsNotShownAsQueued() {
     records().value("key", "poison", "id.kabar.OrderPaid.v1");
     String open = "select coalesce(max(id), 0) from dead_letter where state = 'OPEN'";
-    long id = eventually().until(() -> one(Long.class, open), letter -> letter > 0);
+    long id = eventually().until(() -> one(Long.class, open), deadLetter -> deadLetter > 0);
     open();
     browser.click("#letter-%d button".formatted(id));
     browser.click("#letter-replay");
@@ -83,7 +83,7 @@ class DeadLetterPageIT extends RunningService {
   }
 
   @Test
-  void whatMatchesTheFilterIsReplayedAtOnceAndWatched() {
+  void replaysByFilterAndShowsTheProgress() {
     List<UUID> events = rejected(4);
     jdbc.sql("update dead_letter set replays = 5 where event_id = ?").param(events.get(3)).update();
     open();
@@ -97,11 +97,11 @@ class DeadLetterPageIT extends RunningService {
     browser.shows("#act-refusals", "1 skipped: too many replays");
     browser.click("#act-do");
     browser.shows("#jobs", "4 of 4 dead letters, 1 skipped, done");
-    events.subList(0, 3).forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
+    events.subList(0, 3).forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
   }
 
   @Test
-  void theKeyboardAloneIsEnough() {
+  void worksWithTheKeyboardAlone() {
     List<UUID> events = rejected(2);
     open();
     browser.tabTo("#letter-%d button".formatted(idOf(events.getFirst())));
@@ -116,16 +116,16 @@ class DeadLetterPageIT extends RunningService {
     UUID unconfirmed = rejected();
     browser.tabTo("#act-reason");
     browser.press(Keys.ENTER); // without a reason nothing happens
-    assertThat(letterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
+    assertThat(deadLetterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
     browser.press("customers were called", Keys.ENTER);
     browser.shows("#notice", "2 dead letters discarded.");
-    assertThat(letterOf(unconfirmed)).isEqualTo("OPEN REJECTED");
+    assertThat(deadLetterOf(unconfirmed)).isEqualTo("OPEN REJECTED");
     assertThat(events)
-        .allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("DISCARDED REJECTED"));
+        .allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("DISCARDED REJECTED"));
   }
 
   @Test
-  void aPhoneShowsAllOfIt() {
+  void fitsAPhone() {
     List<UUID> events = rejected(3);
     browser.size(360, 740);
     open();
@@ -137,7 +137,7 @@ class DeadLetterPageIT extends RunningService {
   }
 
   @Test
-  void aProblemIsSaidInWords() {
+  void showsAProblemAsText() {
     UUID event = rejected(1).getFirst();
     open();
     browser.click("#letter-%d button".formatted(idOf(event)));
@@ -160,7 +160,7 @@ class DeadLetterPageIT extends RunningService {
             OrderPaidRecords.json(event, order)
                 .replaceFirst("\\{", "{\"orderNumber\":\"INV/" + order + "\","),
             "id.kabar.OrderPaid.v1");
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     open();
 
     browser.find("[name=orderId]").sendKeys("INV/" + order, Keys.TAB);

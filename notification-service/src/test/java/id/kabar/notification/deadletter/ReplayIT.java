@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** One letter is sent again: once, as it was, and not for ever. */
+/** Replay of one dead letter: once, unchanged, and up to a limit. */
 class ReplayIT extends RunningService {
 
   @Test
-  void aLetterIsReplayedAtMostAsOftenAsItMayAndThenOnlyByForce() {
+  void replayBeyondTheLimitRequiresForce() {
     UUID event = rejected();
     PROVIDER.answers(422);
     for (int round = 1; round <= 5; round++) {
@@ -23,39 +23,40 @@ class ReplayIT extends RunningService {
       assertThat(replay(event, null).status()).isEqualTo(200);
       eventually()
           .until(
-              () -> letterOf(event).equals("OPEN REJECTED") && PROVIDER.callsFor(event) == calls);
+              () ->
+                  deadLetterOf(event).equals("OPEN REJECTED") && PROVIDER.callsFor(event) == calls);
     }
-    assertRefused(replay(event, "{}"), "too-many-replays");
+    assertRejected(replay(event, "{}"), "too-many-replays");
     assertThat(replay(event, "{\"force\":true}").status()).isEqualTo(400);
 
     PROVIDER.accepts();
     assertThat(replay(event, "{\"force\":true,\"reason\":\"it works again\"}").status())
         .isEqualTo(200);
-    awaitLetter(event, "RESOLVED REJECTED");
+    awaitDeadLetter(event, "RESOLVED REJECTED");
     assertThat(get("/dead-letters/" + idOf(event)).toString())
         .contains("it works again", "\"operator\":\"operator\"");
   }
 
   @Test
-  void poisonComesBackToTheSameLetter() {
+  void replayedPoisonReopensTheSameDeadLetter() {
     UUID order = UUID.randomUUID();
     records().value(order.toString(), "poison", "id.kabar.OrderPaid.v1");
-    eventually().until(() -> lettersOf(order).size() == 1);
-    long id = lettersOf(order).getFirst();
+    eventually().until(() -> deadLettersOf(order).size() == 1);
+    long id = deadLettersOf(order).getFirst();
 
     assertThat(post("/dead-letters/" + id + "/replay", null).status()).isEqualTo(200);
     eventually()
         .until(
             () -> get("/dead-letters/" + id).get("letter").toString(),
-            letter -> letter.contains("\"OPEN\"") && letter.contains("\"replays\":1"));
-    assertThat(lettersOf(order)).containsExactly(id);
+            deadLetter -> deadLetter.contains("\"OPEN\"") && deadLetter.contains("\"replays\":1"));
+    assertThat(deadLettersOf(order)).containsExactly(id);
   }
 
   @Test
   void anUnknownOutcomePastTheKeyWindowIsReplayedOnlyByForceWithAReason() {
     UUID event = rejected();
     unknownSince("now() - interval '25 h'", event);
-    assertRefused(replay(event, null), "outcome-unknown");
+    assertRejected(replay(event, null), "outcome-unknown");
     assertThat(PROVIDER.callsFor(event)).isZero();
 
     assertThat(replay(event, "{\"force\":true,\"reason\":\"asked the customer\"}").status())
@@ -65,19 +66,19 @@ class ReplayIT extends RunningService {
   }
 
   @Test
-  void forceForAnotherReasonDoesNotForgetAnAttemptOfUnknownOutcome() {
+  void forceForAnotherReasonKeepsAnUnknownOutcome() {
     UUID event = rejected();
     jdbc.sql("update dead_letter set replays = 5 where event_id = ?").param(event).update();
     unknownSince("now() - interval '1 h'", event);
-    assertRefused(replay(event, null), "too-many-replays");
-    shutGate();
+    assertRejected(replay(event, null), "too-many-replays");
+    suspendSending();
     assertThat(replay(event, "{\"force\":true,\"reason\":\"it works again\"}").status())
         .isEqualTo(200);
     unknownSince("unknown_since - interval '1 day'", event); // the outage lasts for so long
-    openGate();
+    activateSending();
 
-    eventually().until(() -> !letterOf(event).startsWith("REPLAYED"));
-    assertThat(letterOf(event)).isEqualTo("OPEN OUTCOME_UNKNOWN");
+    eventually().until(() -> !deadLetterOf(event).startsWith("REPLAYED"));
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN OUTCOME_UNKNOWN");
     assertThat(PROVIDER.callsFor(event)).isZero();
   }
 
@@ -91,46 +92,46 @@ class ReplayIT extends RunningService {
   void bounceIsNotReplayedWithoutForce() {
     UUID event = rejected();
     jdbc.sql("update dead_letter set cause = 'BOUNCED' where event_id = ?").param(event).update();
-    assertRefused(replay(event, "{}"), "address-refused");
-    assertThat(letterOf(event)).startsWith("OPEN");
+    assertRejected(replay(event, "{}"), "address-refused");
+    assertThat(deadLetterOf(event)).startsWith("OPEN");
   }
 
   @Test
-  void aLetterIsReplayedThoughItsTopicHasAnotherNameNow() {
+  void replaysAfterTheTopicWasRenamed() {
     UUID event = rejected();
     jdbc.sql("update dead_letter set origin_topic = 'payments' where event_id = ?")
         .param(event)
         .update();
     assertThat(replay(event, null).status()).isEqualTo(200);
-    awaitLetter(event, "RESOLVED REJECTED");
+    awaitDeadLetter(event, "RESOLVED REJECTED");
   }
 
   @Test
-  void aLetterThatCannotBeReadHurtsNobodyButItself() {
+  void unreadableDeadLetterAffectsNoOthers() {
     UUID other = UUID.randomUUID();
     Map<UUID, String> values = new HashMap<>();
     values.put(UUID.randomUUID(), "{}");
     values.put(UUID.randomUUID(), null);
     values.put(UUID.randomUUID(), OrderPaidRecords.json(other, UUID.randomUUID()));
     values.forEach(deadLetters()::letter);
-    values.keySet().forEach(event -> awaitLetter(event, "OPEN PROVIDER_UNAVAILABLE"));
-    shutGate(); // so that they are claimed together with the others
+    values.keySet().forEach(event -> awaitDeadLetter(event, "OPEN PROVIDER_UNAVAILABLE"));
+    suspendSending(); // so that they are claimed together with the others
     values.keySet().forEach(event -> assertThat(replay(event, null).status()).isEqualTo(200));
     List<UUID> others = pay(5);
     eventually().until(() -> get("/provider").get("waiting").asInt() == 8);
-    openGate();
+    activateSending();
 
     others.forEach(this::awaitSent);
-    values.keySet().forEach(event -> awaitLetter(event, "OPEN POISON"));
+    values.keySet().forEach(event -> awaitDeadLetter(event, "OPEN POISON"));
     assertThat(PROVIDER.callsFor(other)).isZero();
   }
 
   @Test
-  void manyOperatorsReplayOneLetterOnce() throws Exception {
+  void concurrentOperatorsReplayADeadLetterOnce() throws Exception {
     UUID event = rejected();
     List<Integer> statuses = inParallel(10, () -> replay(event, null).status());
     assertThat(statuses).containsOnlyOnce(200).containsOnly(200, 409);
-    awaitLetter(event, "RESOLVED REJECTED");
+    awaitDeadLetter(event, "RESOLVED REJECTED");
     assertThat(PROVIDER.callsFor(event)).isEqualTo(1);
     assertThat(get("/dead-letters/" + idOf(event)).at("/letter/replays").asInt()).isEqualTo(1);
     assertThat(records().of(event)).as("it does not pass Kafka again").hasSize(1);
@@ -148,7 +149,7 @@ class ReplayIT extends RunningService {
         .param(event)
         .update();
     assertThat(replay(event, null).status()).isEqualTo(409);
-    assertThat(letterOf(event)).isEqualTo("RESOLVED REJECTED");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED REJECTED");
     assertThat(PROVIDER.callsFor(event)).isZero();
   }
 
@@ -156,13 +157,13 @@ class ReplayIT extends RunningService {
     return post("/dead-letters/" + idOf(event) + "/replay", body);
   }
 
-  private static void assertRefused(Response answer, String why) {
-    assertThat(answer.status()).isEqualTo(409);
-    assertThat(answer.json().get("type").asString())
+  private static void assertRejected(Response response, String why) {
+    assertThat(response.status()).isEqualTo(409);
+    assertThat(response.json().get("type").asString())
         .isEqualTo("https://kabar.id/problems/replay-" + why);
   }
 
-  private List<Long> lettersOf(UUID order) {
+  private List<Long> deadLettersOf(UUID order) {
     return jdbc.sql("select id from dead_letter where order_id = ?")
         .param(order)
         .query(Long.class)

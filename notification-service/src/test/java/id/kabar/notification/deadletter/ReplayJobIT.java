@@ -20,14 +20,14 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Many letters are sent again, or closed, at once. */
+/** Replay and discard of many dead letters at once. */
 @Tag("slow")
 class ReplayJobIT extends RunningService {
 
   @Autowired PlatformTransactionManager transactions;
 
   @Test
-  void aDryRunTellsWhatWouldHappenAndAReplayByFilterDoesIt() {
+  void dryRunPredictsAReplayByFilter() {
     List<UUID> events = rejected(4);
     UUID tooOften = events.get(3);
     jdbc.sql("update dead_letter set replays = 5 where event_id = ?").param(tooOften).update();
@@ -40,15 +40,15 @@ class ReplayJobIT extends RunningService {
     assertThat(dry.at("/refused/0/reason").asString()).isEqualTo("TOO_MANY_REPLAYS");
     assertThat(PROVIDER.calls()).isZero();
 
-    ServiceClient.Response answer =
+    ServiceClient.Response response =
         post("/dead-letters/replay", "{%s,\"reason\":\"mended\"}".formatted(filter));
-    assertThat(answer.status()).isEqualTo(202);
-    long job = answer.json().at("/job/id").asLong();
+    assertThat(response.status()).isEqualTo(202);
+    long job = response.json().at("/job/id").asLong();
     assertThat(awaitEnd(job).toString())
         .contains("\"state\":\"DONE\"", "\"letters\":4", "\"replayed\":3", "\"refused\":1")
         .contains("\"reason\":\"TOO_MANY_REPLAYS\"");
-    events.subList(0, 3).forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
-    assertThat(letterOf(tooOften)).isEqualTo("OPEN REJECTED");
+    events.subList(0, 3).forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
+    assertThat(deadLetterOf(tooOften)).isEqualTo("OPEN REJECTED");
     assertThat(events.stream().mapToInt(PROVIDER::callsFor).sum()).isEqualTo(3);
     assertThat(job(job).at("/today/RESOLVED").asInt()).isEqualTo(3);
     assertThat(lastAudit())
@@ -79,38 +79,38 @@ class ReplayJobIT extends RunningService {
 
     replay(forced + ",\"reason\":\"moved\"");
 
-    events.forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
     assertThat(events).allMatch(event -> PROVIDER.callsFor(event) == 1);
     assertThat(lastAudit()).startsWith("operator REPLAY_FILTER 4 moved").contains(", forced");
   }
 
   @Test
-  void aLetterTellsEveryAttemptAndEveryReplay() {
+  void deadLetterListsEveryAttemptAndReplay() {
     UUID event = rejected();
     long id = idOf(event);
     PROVIDER.answers(422);
     long job = replay("\"ids\":[%d],\"reason\":\"try once more\"".formatted(id));
     eventually().until(() -> PROVIDER.callsFor(event) == 1);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
 
-    JsonNode letter = get("/dead-letters/" + id);
-    assertThat(letter.get("attempts"))
+    JsonNode deadLetter = get("/dead-letters/" + id);
+    assertThat(deadLetter.get("attempts"))
         .hasSize(2)
         .allSatisfy(
             attempt ->
                 assertThat(attempt.toString())
                     .contains("REJECTED", "\"providerStatus\":422", "\"outcomeUnknown\":false"));
-    assertThat(letter.at("/history/0").toString())
+    assertThat(deadLetter.at("/history/0").toString())
         .contains("REPLAY_FILTER", "try once more", "\"job\":" + job);
-    assertThat(letter.at("/letter/replays").asInt()).isEqualTo(1);
-    assertThat(letter.get("obstacle").isNull()).isTrue();
+    assertThat(deadLetter.at("/letter/replays").asInt()).isEqualTo(1);
+    assertThat(deadLetter.get("obstacle").isNull()).isTrue();
   }
 
   @Test
   void aReplayKeepsItsPace() {
     List<UUID> events = rejected(12);
     replay(since(events) + ",\"perSecond\":4");
-    events.forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
     List<OffsetDateTime> times =
         jdbc.sql("select replayed_at from dead_letter where event_id in (:events) order by 1")
             .param("events", events)
@@ -133,18 +133,18 @@ class ReplayJobIT extends RunningService {
     assertThat(job(job).get("waiting").intValue()).isEqualTo(5 - replayed);
     eventually().until(() -> job(job).get("today").path("RESOLVED").asInt() == replayed);
     assertThat(events)
-        .filteredOn(event -> letterOf(event).equals("OPEN REJECTED"))
+        .filteredOn(event -> deadLetterOf(event).equals("OPEN REJECTED"))
         .hasSize(5 - replayed);
     assertThat(post(cancel, null).status()).isEqualTo(409);
   }
 
   @Test
-  void twoOperatorsWhoReplayTheSameLettersSendEachOnce() throws Exception {
+  void concurrentReplaysSendEachEmailOnce() throws Exception {
     List<UUID> events = rejected(10);
     List<Integer> statuses =
         inParallel(4, () -> post("/dead-letters/replay", "{%s}".formatted(since(events))).status());
     assertThat(statuses).contains(202).containsAnyOf(202, 200);
-    events.forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
     assertThat(events).allSatisfy(event -> assertThat(PROVIDER.callsFor(event)).isEqualTo(1));
     assertThat(
             jdbc.sql("select distinct replays from dead_letter where event_id in (:events)")
@@ -155,25 +155,25 @@ class ReplayJobIT extends RunningService {
   }
 
   @Test
-  void aLetterThatIsBeingWrittenToIsReplayedWithTheOthers() throws Exception {
+  void lockedDeadLetterIsReplayedWithTheOthers() throws Exception {
     List<UUID> events = rejected(2);
     long replay = whileWritingTo(events.getFirst(), () -> replay(since(events)));
-    events.forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
     assertThat(awaitEnd(replay).get("replayed").intValue()).isEqualTo(2);
   }
 
   @Test
-  void aLetterThatIsBeingWrittenToIsDiscardedWithTheOthers() throws Exception {
+  void lockedDeadLetterIsDiscardedWithTheOthers() throws Exception {
     List<UUID> events = rejected(2);
     String order = "{%s,\"reason\":\"shop closed\"}".formatted(since(events));
     assertThat(whileWritingTo(events.getFirst(), () -> post("/dead-letters/discard", order).text()))
         .contains("\"discarded\":2");
   }
 
-  /** Lets an operator act while a copy of the event's letter is being noted. */
+  /** Lets an operator act while a copy of the event's dead letter is being recorded. */
   private <T> T whileWritingTo(UUID event, Callable<T> act) throws Exception {
     try (ExecutorService operators = Executors.newVirtualThreadPerTaskExecutor()) {
-      Future<T> answer =
+      Future<T> response =
           new TransactionTemplate(transactions)
               .execute(
                   _ -> {
@@ -182,14 +182,14 @@ class ReplayJobIT extends RunningService {
                         .query(Long.class)
                         .single();
                     Future<T> begun = operators.submit(act);
-                    eventually().until(() -> begun.isDone() || somebodyWaitsForALetter());
+                    eventually().until(() -> begun.isDone() || deadLetterIsAwaited());
                     return begun;
                   });
-      return requireNonNull(answer).get();
+      return requireNonNull(response).get();
     }
   }
 
-  private boolean somebodyWaitsForALetter() {
+  private boolean deadLetterIsAwaited() {
     return one(
         Boolean.class,
         """
@@ -202,30 +202,30 @@ class ReplayJobIT extends RunningService {
   @Test
   void aReplayWaitsUntilTheProviderIsCalledAgain() {
     List<UUID> events = rejected(2);
-    shutGate();
+    suspendSending();
     long job = replay(since(events));
     assertThat(job(job).get("waitsFor").asString("")).contains("provider");
     assertThat(job(job).get("waiting").intValue()).isEqualTo(2);
-    openGate();
-    events.forEach(event -> awaitLetter(event, "RESOLVED REJECTED"));
+    activateSending();
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
     assertThat(awaitEnd(job).get("replayed").intValue()).isEqualTo(2);
   }
 
   @Test
-  void lettersAreDiscardedByFilterWithAReason() {
+  void discardsByFilterWithAReason() {
     List<UUID> events = rejected(3);
     String filter = since(events);
     assertThat(post("/dead-letters/discard", "{%s}".formatted(filter)).status()).isEqualTo(400);
     assertThat(post("/dead-letters/discard", "{%s,\"dryRun\":true}".formatted(filter)).text())
         .contains("\"discarded\":3");
-    assertThat(letterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
+    assertThat(deadLetterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
 
     assertThat(
             post("/dead-letters/discard", "{%s,\"reason\":\"shop closed\"}".formatted(filter))
                 .text())
         .contains("\"discarded\":3");
     assertThat(events)
-        .allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("DISCARDED REJECTED"));
+        .allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("DISCARDED REJECTED"));
     assertThat(lastAudit()).startsWith("operator DISCARD_FILTER 3 shop closed cause REJECTED");
     assertThat(get("/dead-letters/" + idOf(events.getFirst())).toString()).contains("shop closed");
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A customer who wants to be forgotten. */
+/** Erasure of a customer's data. */
 class ErasureIT extends RunningService {
 
   private static final String RINA = "rina.gone@xn--bcher-kva.example";
@@ -31,31 +31,30 @@ class ErasureIT extends RunningService {
 
   @Test
   void anErasedCustomerIsInNoTableAndTheEmailThatWaitedIsNotSent() {
-    UUID refused = paidBy(RINA, 422);
-    awaitLetter(refused, "OPEN REJECTED");
+    UUID rejection = paidBy(RINA, 422);
+    awaitDeadLetter(rejection, "OPEN REJECTED");
     records().value("rina", "not JSON, but " + RINA, "id.kabar.OrderPaid.v1");
     eventually().until(() -> database.columnsWith("but rina.gone").size() == 1);
-    post("/dead-letters/" + idOf(refused) + "/discard", "{\"reason\":\"" + RINA + " asked\"}");
-    shutGate();
+    post("/dead-letters/" + idOf(rejection) + "/discard", "{\"reason\":\"" + RINA + " asked\"}");
+    suspendSending();
     UUID waiting = paidBy(RINA, 202);
     UUID another = paidBy("ka" + RINA, 202);
     eventually().until(() -> database.columnsWith(waiting.toString()).size() >= 1);
     eventually().until(() -> database.columnsWith(another.toString()).size() >= 1);
 
-    Response forgotten =
+    Response erasure =
         post(
             "/erasures",
             "{\"addresses\":[\"rina.gone@b\u00fccher.example\",\"Rina.Gone@xn--bcher-kva.example\"]}");
 
-    assertThat(forgotten.status()).as(forgotten.text()).isEqualTo(200);
-    assertThat(forgotten.json().get("waiting").asInt()).isEqualTo(1);
-    assertThat(forgotten.json().get("letters").asInt()).isEqualTo(2);
-    assertThat(forgotten.json().get("keptInTopicsUntil").has(settings.topics().orderPaid()))
-        .isTrue();
+    assertThat(erasure.status()).as(erasure.text()).isEqualTo(200);
+    assertThat(erasure.json().get("waiting").asInt()).isEqualTo(1);
+    assertThat(erasure.json().get("letters").asInt()).isEqualTo(2);
+    assertThat(erasure.json().get("keptInTopicsUntil").has(settings.topics().orderPaid())).isTrue();
     assertThat(database.columnsWith("\"rina.gone")).isEmpty();
     assertThat(database.columnsWith(" rina.gone")).isEmpty();
     PROVIDER.reset();
-    openGate();
+    activateSending();
     eventually().until(() -> stateOf(waiting), "ERASED"::equals);
     assertThat(PROVIDER.callsFor(waiting)).isZero();
     awaitSent(another);
@@ -63,8 +62,8 @@ class ErasureIT extends RunningService {
   }
 
   @Test
-  void emailToAnotherAddressOfHisIsErasedWithHisOrder() {
-    shutGate();
+  void emailToAnotherAddressOfTheCustomerIsErasedWithTheOrder() {
+    suspendSending();
     UUID waiting = paidBy("his.other@example.com", 202);
     eventually().until(() -> !database.columnsWith("his.other").isEmpty());
     UUID order = one(UUID.class, "select order_id from inbox where event_id = ?", waiting);
@@ -77,7 +76,7 @@ class ErasureIT extends RunningService {
   @Test
   void eventThatWasUnreadIsStoredWithoutPersonalDataAndOnlyANewOrderIsMailed() {
     erase();
-    shutGate();
+    suspendSending();
     pay(event, order);
     eventually()
         .until(
@@ -86,7 +85,7 @@ class ErasureIT extends RunningService {
 
     UUID next = UUID.randomUUID();
     pay(next, UUID.randomUUID());
-    openGate();
+    activateSending();
 
     awaitSent(next);
     assertNotMailed();
@@ -104,12 +103,12 @@ class ErasureIT extends RunningService {
 
   @Test
   void waitingEmailIsNotSentOnceItsOrderIsListed() {
-    shutGate();
+    suspendSending();
     pay(event, order);
     eventually().until(() -> !database.columnsWith(address).isEmpty());
 
     corrected.addErased(List.of(order));
-    openGate();
+    activateSending();
 
     assertNotMailed();
   }
@@ -136,8 +135,8 @@ class ErasureIT extends RunningService {
   void deadLetterAndWaitingEmailFromBeforeTheErasureAreErasedWithoutARequest() {
     PROVIDER.answers(422);
     pay(event, order);
-    awaitLetter(event, "OPEN REJECTED");
-    shutGate();
+    awaitDeadLetter(event, "OPEN REJECTED");
+    suspendSending();
     UUID waiting = UUID.randomUUID();
     pay(waiting, UUID.randomUUID());
     eventually().until(() -> !database.columnsWith(waiting.toString()).isEmpty());
@@ -146,7 +145,7 @@ class ErasureIT extends RunningService {
     GivenErasures.reapply(service);
 
     assertThat(database.columnsWith(address)).isEmpty();
-    assertThat(letterOf(event)).isEqualTo("RESOLVED REJECTED");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED REJECTED");
     assertThat(stateOf(event)).isEqualTo("ERASED");
   }
 
@@ -172,8 +171,8 @@ class ErasureIT extends RunningService {
     assertThat(PROVIDER.callsFor(event)).isZero();
   }
 
-  private UUID paidBy(String address, int answer) {
-    PROVIDER.answers(answer);
+  private UUID paidBy(String address, int response) {
+    PROVIDER.answers(response);
     UUID event = UUID.randomUUID();
     UUID order = UUID.randomUUID();
     records()
@@ -185,17 +184,17 @@ class ErasureIT extends RunningService {
   }
 
   @Test
-  void whoMayOnlyLookForgetsNobodyAndSeesNoWholeAddress() {
-    ServiceClient tamu = anybody().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
-    String letter = "/dead-letters/" + idOf(rejected());
-    assertThat(tamu.get(letter).toString()).contains("s***@");
-    for (Response refused :
+  void readerCannotEraseOrSeeAFullAddress() {
+    ServiceClient tamu = anonymous().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
+    String deadLetter = "/dead-letters/" + idOf(rejected());
+    assertThat(tamu.get(deadLetter).toString()).contains("s***@");
+    for (Response rejection :
         List.of(
-            tamu.call("GET", letter + "?full=true", null),
+            tamu.call("GET", deadLetter + "?full=true", null),
             tamu.call("POST", "/provider/pause", "{\"reason\":\"x\"}"),
             tamu.call("POST", "/erasures", "{\"addresses\":[\"a@b\"]}"))) {
-      assertThat(refused.status()).isEqualTo(403);
-      assertThat(refused.text()).contains("problems/read-only");
+      assertThat(rejection.status()).isEqualTo(403);
+      assertThat(rejection.text()).contains("problems/read-only");
     }
   }
 }

@@ -20,12 +20,12 @@ class OrderHistoryIT extends RunningService {
   private final UUID event = UUID.randomUUID();
 
   @BeforeEach
-  void nothingSentAgain() {
+  void clearResends() {
     jdbc.sql("delete from resend").update();
   }
 
   @Test
-  void sentEmailHasItsWholeWay() {
+  void sentEmailHasItsFullTimeline() {
     UUID order = paidOrder(event);
     awaitSent(event);
 
@@ -68,10 +68,10 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
-  void deadLetterWaitsForAPerson() {
+  void deadLetterWaitsForAnOperator() {
     PROVIDER.answers(422);
     UUID order = paidOrder(event);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
 
     assertThat(steps(history(order))).contains("PAID", "FAILED", "GIVEN_UP");
     assertThat(waits(order))
@@ -79,10 +79,10 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
-  void whatIsKnownHereIsShownThoughOrderServiceIsAway() {
+  void showsStoredHistoryWhileOrderServiceIsUnavailable() {
     UUID order = paidOrder(event);
     awaitSent(event);
-    ORDERS.forget(order);
+    ORDERS.failsFor(order);
 
     JsonNode history = history(order);
 
@@ -115,7 +115,7 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
-  void addressIsShownToWhoAsksForItAndThatIsNoted() {
+  void addressIsShownOnAnAuditedRequest() {
     UUID order = paidOrder(event);
 
     assertThat(get("/orders/" + order + "?full=true").toString())
@@ -127,7 +127,7 @@ class OrderHistoryIT extends RunningService {
                 "select action from dead_letter_audit where filter = ?",
                 "order " + order))
         .isEqualTo("SHOW");
-    assertThat(anybody().call("GET", "/orders/" + order, null).status()).isEqualTo(401);
+    assertThat(anonymous().call("GET", "/orders/" + order, null).status()).isEqualTo(401);
   }
 
   @Test
@@ -166,7 +166,7 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
-  void sendingAgainHasLimitsThatNameTheirCure() {
+  void resendLimitsNameTheirFix() {
     UUID order = paidOrder(event);
     awaitSent(event);
     String why = "{\"reason\":\"asked for\"}";
@@ -195,7 +195,7 @@ class OrderHistoryIT extends RunningService {
   void rejectedEmailIsDiscardedWhereItIsSentToAnotherAddress() {
     PROVIDER.answers(422);
     UUID order = paidOrder(event);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     PROVIDER.reset();
     UUID key = UUID.randomUUID();
 
@@ -204,7 +204,7 @@ class OrderHistoryIT extends RunningService {
         "{\"to\":\"siti@neu.example\",\"reason\":\"mistyped\",\"key\":\"%s\"}".formatted(key));
 
     awaitSent(key);
-    assertThat(letterOf(event)).isEqualTo("DISCARDED REJECTED");
+    assertThat(deadLetterOf(event)).isEqualTo("DISCARDED REJECTED");
     records().paid(event, order); // the relay repeats it
     UUID behind = UUID.randomUUID();
     records().paid(behind, order);
@@ -216,7 +216,7 @@ class OrderHistoryIT extends RunningService {
   void correctingADottedCapitalIDiscardsTheBounce() {
     PROVIDER.answers(422);
     UUID order = paidOrder(event);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     jdbc.sql("update dead_letter set cause = 'BOUNCED' where event_id = ?").param(event).update();
     ORDERS.hasCustomer(order, "İpek@example.com");
     PROVIDER.reset();
@@ -227,11 +227,11 @@ class OrderHistoryIT extends RunningService {
         "{\"to\":\"ipek@example.com\",\"reason\":\"mistyped\",\"key\":\"%s\"}".formatted(key));
 
     awaitSent(key);
-    assertThat(letterOf(event)).isEqualTo("DISCARDED BOUNCED");
+    assertThat(deadLetterOf(event)).isEqualTo("DISCARDED BOUNCED");
   }
 
   @Test
-  void nothingIsSentAgainWhileTheFirstIsOnItsWay() {
+  void rejectsAResendWhileTheOriginalIsPending() {
     PROVIDER.asksForAPause(429, "60");
     UUID order = paidOrder(event);
     eventually().until(() -> waits(order).equals("the provider's rate limit or quota"));
@@ -240,7 +240,7 @@ class OrderHistoryIT extends RunningService {
     assertThat(post("/orders/" + order + "/emails", why).text()).contains("still pending");
     UUID notArrived = ORDERS.order(Instant.now());
     assertThat(post("/orders/" + notArrived + "/emails", why).status()).isEqualTo(409);
-    openGate();
+    activateSending();
     PROVIDER.reset();
     awaitSent(event);
     String taken = "{\"reason\":\"asked for\",\"key\":\"%s\"}".formatted(event);
@@ -248,18 +248,18 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
-  void emailSentAgainInVainCanBeReplayed() {
+  void failedResendCanBeReplayed() {
     UUID order = paidOrder(event);
     awaitSent(event);
     PROVIDER.answers(422);
     UUID key = UUID.randomUUID();
     post(
         "/orders/" + order + "/emails", "{\"reason\":\"asked for\",\"key\":\"%s\"}".formatted(key));
-    awaitLetter(key, "OPEN REJECTED");
+    awaitDeadLetter(key, "OPEN REJECTED");
     PROVIDER.reset();
 
     assertThat(post("/dead-letters/" + idOf(key) + "/replay", "{}").status()).isEqualTo(200);
-    awaitLetter(key, "RESOLVED REJECTED");
+    awaitDeadLetter(key, "RESOLVED REJECTED");
   }
 
   @Test

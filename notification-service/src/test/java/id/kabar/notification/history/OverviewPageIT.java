@@ -23,7 +23,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
   private final UUID event = UUID.randomUUID();
 
   @BeforeEach
-  void nothingSentAgain() {
+  void clearResends() {
     jdbc.sql("delete from resend").update();
   }
 
@@ -55,7 +55,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.shows(
         "#order-history", "operator resent the receipt email to s***@neu.example: mistyped");
     eventually().until(() -> browser.text("#order-history").split("accepted by", -1).length == 3);
-    assertThat(letterOf(event)).isEqualTo("RESOLVED BOUNCED");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED BOUNCED");
     browser.shows("#emails", "The resent receipt was sent");
     assertThat(ORDERS.correctionsOf(order)).singleElement().asString().contains("siti@neu.example");
   }
@@ -130,12 +130,12 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.click("#emails .discard");
     browser.find("#act-reason").sendKeys("test order", Keys.ENTER);
     browser.shows("#verdict", "was discarded");
-    assertThat(letterOf(event)).startsWith("DISCARDED");
+    assertThat(deadLetterOf(event)).startsWith("DISCARDED");
   }
 
   @Test
   void showsWhenAnEmailIsRetried() {
-    shutGate();
+    suspendSending();
     UUID order = paidOrder(event);
     eventually()
         .until(
@@ -145,7 +145,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
                         .param(event)
                         .update()
                     == 1);
-    openGate();
+    activateSending();
     try {
       browser.open("http://operator:secret@localhost:" + port + "/#" + order);
       browser.shows("#emails", "The receipt will be retried automatically on ");

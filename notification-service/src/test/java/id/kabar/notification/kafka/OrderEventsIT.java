@@ -54,11 +54,11 @@ class OrderEventsIT extends RunningService {
     PROVIDER.answersFor(refund, 422);
     records().paid(receipt, order);
     refund(Instant.now());
-    awaitLetter(refund, "OPEN REJECTED");
+    awaitDeadLetter(refund, "OPEN REJECTED");
     assertThat(get("/dead-letters?orderId=" + order).at("/letters/0").toString())
         .contains("\"kind\":\"refund\"", "INV/7", "s***@")
         .doesNotContain("Kopi", OrderPaidRecords.ADDRESS);
-    shutGate();
+    suspendSending();
     UUID key = UUID.randomUUID();
 
     operator()
@@ -72,9 +72,9 @@ class OrderEventsIT extends RunningService {
                 "select convert_from(payload, 'UTF8') from inbox where event_id = ?",
                 key))
         .contains("Kopi", "RF-1");
-    assertThat(letterOf(refund)).isEqualTo("DISCARDED REJECTED");
-    assertThat(letterOf(receipt)).isEqualTo("OPEN REJECTED");
-    openGate();
+    assertThat(deadLetterOf(refund)).isEqualTo("DISCARDED REJECTED");
+    assertThat(deadLetterOf(receipt)).isEqualTo("OPEN REJECTED");
+    activateSending();
     awaitSent(key);
     assertThat(get("/orders/" + order).get("verdict").asString())
         .startsWith("The receipt email failed");

@@ -36,7 +36,7 @@ class ReadinessIT extends ServiceWithShortTimeouts {
     List<UUID> events = waitingForAnHour(1);
     jdbc.sql("update inbox set due_at = now() + interval '1 hour'").update();
     eventually().until(this::isCounted);
-    openGate();
+    activateSending();
 
     assertThat(health("readiness")).isEqualTo(200);
     assertThat(stuck()).isLessThan(3);
@@ -50,7 +50,7 @@ class ReadinessIT extends ServiceWithShortTimeouts {
     PROVIDER.acceptsAfter(Duration.ofMillis(500));
     List<UUID> events = waitingForAnHour(100);
     eventually().until(this::isCounted);
-    openGate();
+    activateSending();
 
     Set<Integer> answers = new HashSet<>();
     eventually()
@@ -63,7 +63,7 @@ class ReadinessIT extends ServiceWithShortTimeouts {
   }
 
   @Test
-  void anEmailThatIsDueAndThatNobodySendsIsStuck() {
+  void dueEmailThatIsNotSentIsStuck() {
     sender.stop();
     UUID event = records().paid();
     try {
@@ -77,7 +77,7 @@ class ReadinessIT extends ServiceWithShortTimeouts {
   }
 
   @Test
-  void eventsThatNobodyReadsAreStuck() {
+  void unreadEventsAreStuck() {
     awaitSent(records().paid());
     MessageListenerContainer listener = listeners.getListenerContainer("order-paid");
     listener.stop();
@@ -94,7 +94,7 @@ class ReadinessIT extends ServiceWithShortTimeouts {
 
   /** Emails that were held back for an hour, and still are. */
   private List<UUID> waitingForAnHour(int count) {
-    shutGate();
+    suspendSending();
     List<UUID> events = pay(count);
     String hourAgo = "now() - interval '1 hour'";
     String sql =

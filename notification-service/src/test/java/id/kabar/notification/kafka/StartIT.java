@@ -23,7 +23,7 @@ class StartIT extends SeveralInstances {
       instance = start("notification.listener.stall-timeout=1s");
       assertThat(instance.call("GET", "/actuator/health/liveness", null).status()).isEqualTo(200);
       assertReady(instance);
-      eventually().until(() -> stuck(instance), "NaN"::equals); // nobody can tell
+      eventually().until(() -> stuck(instance), "NaN"::equals); // the outcome is unknown
       assertReady(instance);
     } finally {
       TestKafka.shared().start();

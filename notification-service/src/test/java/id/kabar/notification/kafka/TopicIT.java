@@ -16,14 +16,16 @@ import org.junit.jupiter.api.Test;
 class TopicIT extends RunningService {
 
   @Test
-  void ofATopicThatIsMadeAnewEveryEventIsMailed() throws Exception {
+  void sendsEveryEventOfARecreatedTopic() throws Exception {
     pay(30).forEach(this::awaitSent);
     try (Admin admin = TestKafka.shared().admin()) {
       admin.deleteTopics(List.of(settings.topics().orderPaid())).all().get();
     }
     TestKafka.shared().createTopic(settings.topics().orderPaid(), 3);
     List<UUID> events = new ArrayList<>();
-    for (int burst = 0; burst < 3; burst++) { // past the old positions before anybody has noticed
+    for (int burst = 0;
+        burst < 3;
+        burst++) { // past the old positions before the service has detected it
       events.addAll(pay(40));
     }
     events.forEach(this::awaitSent);

@@ -40,7 +40,7 @@ class RetentionIT extends RunningService {
     UUID order = UUID.randomUUID();
     PROVIDER.answersFor(event, 422);
     records().paid(event, order);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     post("/dead-letters/" + idOf(event) + "/discard", "{\"reason\":\"they know\"}");
     for (String age :
         List.of(
@@ -58,14 +58,14 @@ class RetentionIT extends RunningService {
     assertThat(PROVIDER.callsFor(event)).isZero();
 
     keepEventsFor(Duration.ofDays(7));
-    retention.prune(); // forgets the event, and the next time its letter
+    retention.prune(); // prunes the event, and the next time its dead letter
     retention.prune();
-    assertThat(letterOf(event)).isEqualTo("NONE");
+    assertThat(deadLetterOf(event)).isEqualTo("NONE");
   }
 
   @Test
   void noEmailWaitsUntilAClockThatWasSetBackHasCaughtUp() {
-    shutGate();
+    suspendSending();
     UUID event = records().paid();
     String written =
         """
@@ -74,7 +74,7 @@ class RetentionIT extends RunningService {
         where event_id = ?
         """;
     eventually().until(() -> jdbc.sql(written).param(event).update() == 1);
-    openGate();
+    activateSending();
     awaitSent(event);
   }
 

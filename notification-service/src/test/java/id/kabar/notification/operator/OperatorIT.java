@@ -20,33 +20,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** What an operator can do with dead letters, and what nobody else can. */
+/** What an operator can do with dead letters, and what other callers cannot. */
 class OperatorIT extends RunningService {
 
   @Test
-  void aLetterIsDiscardedWithAReason() {
-    String letter = "/dead-letters/" + idOf(rejected());
-    assertThat(post(letter + "/discard", "{}").status()).isEqualTo(400);
-    assertThat(post(letter + "/discard", "{\"reason\":\"customer left\"}").text())
+  void discardsADeadLetterWithAReason() {
+    String deadLetter = "/dead-letters/" + idOf(rejected());
+    assertThat(post(deadLetter + "/discard", "{}").status()).isEqualTo(400);
+    assertThat(post(deadLetter + "/discard", "{\"reason\":\"customer left\"}").text())
         .contains("\"state\":\"DISCARDED\"");
-    assertThat(post(letter + "/replay", null).status()).isEqualTo(409);
-    assertThat(get(letter).at("/history/0").toString())
+    assertThat(post(deadLetter + "/replay", null).status()).isEqualTo(409);
+    assertThat(get(deadLetter).at("/history/0").toString())
         .contains("DISCARD", "\"operator\":\"operator\"", "customer left");
   }
 
   @Test
-  void theAddressIsMaskedUnlessTheWholeIsAskedForWhichIsAudited() {
-    String letter = "/dead-letters/" + idOf(rejected());
-    assertThat(get("/dead-letters?cause=REJECTED") + "" + get(letter))
+  void masksTheAddressExceptOnAnAuditedRequest() {
+    String deadLetter = "/dead-letters/" + idOf(rejected());
+    assertThat(get("/dead-letters?cause=REJECTED") + "" + get(deadLetter))
         .contains("s***@pelanggan.example")
         .doesNotContain(OrderPaidRecords.ADDRESS);
-    assertThat(get(letter + "?full=true").toString())
+    assertThat(get(deadLetter + "?full=true").toString())
         .contains(OrderPaidRecords.ADDRESS, "ce_type", "\"action\":\"SHOW\"");
-    assertThat(get(letter).toString()).contains("\"action\":\"SHOW\"");
+    assertThat(get(deadLetter).toString()).contains("\"action\":\"SHOW\"");
   }
 
   @Test
-  void lettersAreListedFilteredAndCounted() {
+  void listsFiltersAndCountsDeadLetters() {
     UUID event = rejected();
     String ofOrder =
         "/dead-letters?state=OPEN&limit=1&orderId="
@@ -83,14 +83,15 @@ class OperatorIT extends RunningService {
           PUT  | /dead-letters                  | {}               | 405 | method-not-allowed |
           GET  | /nothing-here                  |                  | 404 | not-found          |
           """)
-  void badInputIsAProblemThatSaysWhatToDo(
+  void badInputIsAProblemThatNamesTheFix(
       String method, String path, String body, int status, String type, String detail) {
-    Response answer = operator().call(method, path, body);
-    assertThat(answer.status()).isEqualTo(status);
-    assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
-    assertThat(answer.json().get("type").asString()).isEqualTo("https://kabar.id/problems/" + type);
+    Response response = operator().call(method, path, body);
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.headers().firstValue("Content-Type")).contains("application/problem+json");
+    assertThat(response.json().get("type").asString())
+        .isEqualTo("https://kabar.id/problems/" + type);
     if (detail != null) {
-      assertThat(answer.json().get("detail").asString()).contains(detail);
+      assertThat(response.json().get("detail").asString()).contains(detail);
     }
   }
 
@@ -116,16 +117,17 @@ class OperatorIT extends RunningService {
           GET  | /                       |
           GET  | /nothing-here           |
           """)
-  void nobodyElseIsLetIn(String method, String path, String body) {
-    URI here = anybody().service();
+  void rejectsUnauthorizedCallers(String method, String path, String body) {
+    URI here = anonymous().service();
     for (ServiceClient nobody :
         List.of(
-            anybody(),
+            anonymous(),
             ServiceClient.asOperator(here, "wrong"),
             ServiceClient.asOperator(here, ""))) {
-      Response answer = nobody.call(method, path, body);
-      assertThat(answer.status()).isEqualTo(401);
-      assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
+      Response response = nobody.call(method, path, body);
+      assertThat(response.status()).isEqualTo(401);
+      assertThat(response.headers().firstValue("Content-Type"))
+          .contains("application/problem+json");
     }
   }
 
@@ -138,14 +140,14 @@ class OperatorIT extends RunningService {
         "/actuator/info",
         "/actuator/prometheus"
       })
-  void healthAndMetricsAreOpenAndTellNoDetails(String path) {
-    Response answer = anybody().call("GET", path, null);
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.text()).doesNotContain("lastFinished", "jdbc:");
+  void healthAndMetricsAreOpenAndShowNoDetails(String path) {
+    Response response = anonymous().call("GET", path, null);
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.text()).doesNotContain("lastFinished", "jdbc:");
   }
 
   @Test
-  void theProviderIsTriedAndSaysWhatItThinksOfAnExample() {
+  void testEmailReturnsTheProvidersResponse() {
     PROVIDER.answers(422);
     assertThat(post("/email/test", "{\"to\": \" me@example.com \"}").text())
         .contains("\"accepted\":false", "\"answer\":\"HTTP 422\"");
@@ -171,18 +173,18 @@ class OperatorIT extends RunningService {
           """)
   void aPageOfAnotherSiteDoesNotActForTheOperator(
       String method, String path, String header, String value) {
-    Response answer =
+    Response response =
         operator()
             .with(header, value)
             .call(method, path, method.equals("POST") ? "{\"dryRun\":true}" : null);
-    assertThat(answer.status()).isEqualTo(403);
-    assertThat(answer.json().get("type").asString())
+    assertThat(response.status()).isEqualTo(403);
+    assertThat(response.json().get("type").asString())
         .isEqualTo("https://kabar.id/problems/cross-site");
   }
 
   @Test
   void ourOwnPageAndALinkToItAreServed() {
-    ServiceClient page = operator().with("Origin", anybody().service().toString());
+    ServiceClient page = operator().with("Origin", anonymous().service().toString());
     assertThat(page.post("/dead-letters/discard", "{\"dryRun\":true}")).isNotNull();
     page = operator().with("Sec-Fetch-Site", "same-origin");
     assertThat(page.post("/dead-letters/discard", "{\"dryRun\":true}")).isNotNull();

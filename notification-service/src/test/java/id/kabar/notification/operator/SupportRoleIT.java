@@ -27,7 +27,7 @@ class SupportRoleIT extends RunningService {
   })
   void reachesOnlyTheSupportRoutes(String method, String path, int status) {
     var support =
-        anybody()
+        anonymous()
             .with(
                 "Authorization", "Basic " + HttpHeaders.encodeBasicAuth("agent", "secret", UTF_8));
 

@@ -24,7 +24,7 @@ class AddressCorrectionIT extends RunningService {
   void replayedDeadLetterGoesToTheCorrectedAddress() {
     PROVIDER.answers(422);
     UUID order = paidOrder(event);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     PROVIDER.reset();
     ORDERS.corrected(order, RIGHT);
     eventually().until(() -> corrected.refreshIfStale() && corrected.isCorrected(order, event));

@@ -39,13 +39,13 @@ class LostOrderIT extends RunningService {
   @Test
   void deadLetterIsSentWhenItsPaymentIsReportedAgain() {
     publish(lost, OrderService.WITHHELD);
-    awaitLetter(event, "OPEN UNEXPECTED");
+    awaitDeadLetter(event, "OPEN UNEXPECTED");
     assertThat(get("/dead-letters/" + idOf(event)).toString()).contains("report it again");
 
     storeAgain();
     publish(reportedAgain, OrderService.WITHHELD);
 
-    awaitLetter(event, "RESOLVED UNEXPECTED");
+    awaitDeadLetter(event, "RESOLVED UNEXPECTED");
     assertMailedOnceTo(OrderPaidRecords.ADDRESS);
   }
 

@@ -54,7 +54,7 @@ class DeliveryIT extends RunningService {
   void anUnavailableProviderIsCalledFiveTimesThreeTimesThenTheEventIsDeadLettered() {
     PROVIDER.answers(503);
     UUID event = records().paid();
-    awaitLetter(event, "OPEN PROVIDER_UNAVAILABLE");
+    awaitDeadLetter(event, "OPEN PROVIDER_UNAVAILABLE");
     assertThat(PROVIDER.callsFor(event)).isEqualTo(15);
     eventually().until(() -> deadLetters().of(event).size() == 1);
   }
@@ -64,18 +64,18 @@ class DeliveryIT extends RunningService {
     UUID event = UUID.randomUUID();
     PROVIDER.answersAlternately(500, 409); // unavailable and in flight: two kinds
     records().paid(event, UUID.randomUUID());
-    awaitLetter(event, "OPEN PROVIDER_UNAVAILABLE");
+    awaitDeadLetter(event, "OPEN PROVIDER_UNAVAILABLE");
     assertThat(attemptsOf(event)).isEqualTo(5);
     assertThat(PROVIDER.callsFor(event)).isLessThanOrEqualTo(15);
   }
 
   @Test
-  void aFailureForGoodEndsTheRedeliveriesAtOnce() {
+  void permanentFailureEndsTheRedeliveriesAtOnce() {
     PROVIDER.answers(409);
     UUID event = records().paid();
     eventually().until(() -> PROVIDER.callsFor(event) >= 1);
     PROVIDER.answers(422);
-    awaitLetter(event, "OPEN REJECTED");
+    awaitDeadLetter(event, "OPEN REJECTED");
     long rejections = PROVIDER.callsFor(event);
     assertThat(rejections).isLessThanOrEqualTo(5);
     assertThat(attemptsOf(event)).isEqualTo((int) rejections);
@@ -84,14 +84,14 @@ class DeliveryIT extends RunningService {
   @ParameterizedTest
   @ValueSource(ints = {429, 500, 503})
   @Tag("slow")
-  void whatTheProviderPutsOffIsNotTakenAsSentAndLeavesNoLetterIfItRecoversInTime(int status) {
+  void deferredEmailIsNotMarkedSentAndLeavesNoDeadLetterIfTheProviderRecovers(int status) {
     PROVIDER.answers(status);
     UUID event = records().paid();
     eventually().until(() -> PROVIDER.callsFor(event) >= 4);
     assertThat(stateOf(event)).isNotEqualTo("SENT");
     PROVIDER.accepts();
     awaitSent(event);
-    assertThat(letterOf(event)).isEqualTo("NONE");
+    assertThat(deadLetterOf(event)).isEqualTo("NONE");
   }
 
   @Test
@@ -110,7 +110,7 @@ class DeliveryIT extends RunningService {
     assertThat(PROVIDER.callsFor(event)).isZero();
     awaitSent(event);
     assertThat(PROVIDER.callsFor(event)).isEqualTo(1);
-    assertThat(letterOf(event)).isEqualTo("NONE");
+    assertThat(deadLetterOf(event)).isEqualTo("NONE");
   }
 
   @Test
@@ -123,20 +123,20 @@ class DeliveryIT extends RunningService {
     records().paid(after, UUID.randomUUID());
 
     awaitSent(within);
-    awaitLetter(after, "OPEN OUTCOME_UNKNOWN");
+    awaitDeadLetter(after, "OPEN OUTCOME_UNKNOWN");
     assertThat(PROVIDER.callsFor(after)).isZero();
   }
 
   @Test
-  void aKnownRefusalLeavesNoUnknownOutcomeBehind() {
+  void rejectionLeavesNoUnknownOutcome() {
     PROVIDER.answers(422);
-    UUID refused = records().paid();
-    awaitLetter(refused, "OPEN REJECTED");
+    UUID rejection = records().paid();
+    awaitDeadLetter(rejection, "OPEN REJECTED");
     PROVIDER.answers(500);
     UUID unknown = records().paid();
-    awaitLetter(unknown, "OPEN PROVIDER_UNAVAILABLE");
+    awaitDeadLetter(unknown, "OPEN PROVIDER_UNAVAILABLE");
 
-    assertThat(outcomeUnknown(refused)).isFalse();
+    assertThat(outcomeUnknown(rejection)).isFalse();
     assertThat(outcomeUnknown(unknown)).isTrue();
   }
 
@@ -166,10 +166,10 @@ class DeliveryIT extends RunningService {
   void noAddressIsEverInTheOutput(CapturedOutput output) {
     PROVIDER.answers(422);
     UUID rejected = records().paid();
-    awaitLetter(rejected, "OPEN REJECTED");
+    awaitDeadLetter(rejected, "OPEN REJECTED");
     PROVIDER.answers(503);
     UUID unavailable = records().paid();
-    awaitLetter(unavailable, "OPEN PROVIDER_UNAVAILABLE");
+    awaitDeadLetter(unavailable, "OPEN PROVIDER_UNAVAILABLE");
     records().value(0, "key", "not json " + OrderPaidRecords.ADDRESS, "id.kabar.OrderPaid.v1");
     PROVIDER.accepts();
     awaitSent(records().paid());
@@ -201,7 +201,7 @@ class DeliveryIT extends RunningService {
   }
 
   @Test
-  void aRecordThatFailsHoldsUpNobodyButItsOwnOrder() {
+  void failingRecordDelaysOnlyItsOwnOrder() {
     UUID bad = UUID.randomUUID();
     UUID order = UUID.randomUUID();
     UUID behind = UUID.randomUUID();
@@ -210,7 +210,7 @@ class DeliveryIT extends RunningService {
     records().paid(behind, order);
     List<UUID> others = pay(200);
     others.forEach(this::awaitSent);
-    awaitLetter(bad, "OPEN PROVIDER_UNAVAILABLE");
+    awaitDeadLetter(bad, "OPEN PROVIDER_UNAVAILABLE");
     awaitSent(behind);
   }
 

@@ -33,7 +33,7 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
               jdbc.sql("update dead_letter set redrives = 0 where event_id = ?")
                   .param(bad)
                   .update();
-              return letterOf(bad).equals("OPEN OUTCOME_UNKNOWN");
+              return deadLetterOf(bad).equals("OPEN OUTCOME_UNKNOWN");
             });
 
     assertThat(PROVIDER.callsFor(bad)).isEqualTo(8);
@@ -53,7 +53,7 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
     eventually()
         .until(
             () ->
-                events.stream().map(this::letterOf).filter("REPLAYED REJECTED"::equals).count()
+                events.stream().map(this::deadLetterOf).filter("REPLAYED REJECTED"::equals).count()
                     == 2);
 
     PROVIDER.accepts();
@@ -96,9 +96,10 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
                   .param("events", failing)
                   .update();
               return failing.stream()
-                  .allMatch(event -> redrivesOf(event) == 99 && letterOf(event).startsWith("OPEN"));
+                  .allMatch(
+                      event -> redrivesOf(event) == 99 && deadLetterOf(event).startsWith("OPEN"));
             });
-    assertThat(failing).map(this::letterOf).containsOnly("OPEN " + cause);
+    assertThat(failing).map(this::deadLetterOf).containsOnly("OPEN " + cause);
   }
 
   /** Every suspension lasts for minutes, so that only an email that need not wait can end it. */
@@ -123,7 +124,7 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
   void spentQuotaCostsNoAttemptsAndOutlastsTheHold() {
     PROVIDER.answers(429, "{\"message\":\"You have reached your daily quota\"}");
     UUID event = records().paid();
-    endTheHold();
+    endHold();
     eventually().until(() -> PROVIDER.callsFor(event) >= 3);
 
     JsonNode status = get("/provider");
@@ -131,13 +132,13 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
     assertThat(status.get("lastFailure").asString()).contains("429", "daily quota");
     PROVIDER.accepts();
     awaitSent(event);
-    assertThat(letterOf(event)).isEqualTo("NONE");
+    assertThat(deadLetterOf(event)).isEqualTo("NONE");
   }
 
   @Test
   void forcedSendingBacksOffAfterAFailedLogin() {
     PROVIDER.asksForAPause(401, "300");
-    shutGate();
+    suspendSending();
     List<UUID> events = pay(10);
     eventually().until(() -> get("/provider").get("waiting").asInt() >= 10);
 
@@ -168,39 +169,39 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
     assertThat(PROVIDER.callsFor(bad)).isEqualTo(1);
 
     PROVIDER.accepts();
-    openGate();
+    activateSending();
     List.of(bad, untried).forEach(this::awaitSent);
   }
 
   @Test
   void operatorDiscardsAWaitingEmail() {
-    shutGate();
+    suspendSending();
     UUID event = records().paid();
     UUID other = records().paid();
     eventually().until(() -> get("/waiting-emails").toString().contains(event.toString()));
     String discard = "/waiting-emails/" + event + "/discard";
 
-    assertThat(anybody().call("POST", discard, REASON).status()).isEqualTo(401);
+    assertThat(anonymous().call("POST", discard, REASON).status()).isEqualTo(401);
     assertThat(post(discard, "{}").status()).isEqualTo(400);
     assertThat(post(discard, REASON).status()).isEqualTo(200);
     assertThat(post(discard, REASON).status()).isEqualTo(404);
 
-    openGate();
+    activateSending();
     awaitSent(other);
-    assertThat(letterOf(event)).startsWith("DISCARDED");
+    assertThat(deadLetterOf(event)).startsWith("DISCARDED");
     assertThat(PROVIDER.callsFor(event)).isZero();
   }
 
   @Test
   void claimThatKeepsFailingTurnsHealthDownWithItsSqlState() {
-    shutGate();
+    suspendSending();
     UUID event = records().paid();
     eventually().until(() -> get("/waiting-emails").toString().contains(event.toString()));
     jdbc.sql(
             "alter table processed_event add constraint broken check (state <> 'SENDING') not valid")
         .update();
     try {
-      openGate();
+      activateSending();
       eventually()
           .until(
               () ->
@@ -233,7 +234,7 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
     eventually().until(() -> sending.status().reason() == SuspensionReason.THROTTLED);
     assertThat(sending.status().outage().toHours()).isZero();
     PROVIDER.accepts();
-    openGate();
+    activateSending();
     awaitSent(event);
   }
 

@@ -58,13 +58,13 @@ class InstancesIT extends SeveralInstances {
   }
 
   @Test
-  void aPauseTheProviderAskedForIsKeptByBothAndCostsNoDelivery() {
+  void bothKeepAPauseThatTheProviderRequestedWithoutSpendingAttempts() {
     PROVIDER.asksForAPause(429, "5");
     List<UUID> events = pay(40);
     eventually().until(() -> PROVIDER.calls() > 0);
     Instant told =
         PROVIDER.all().stream().map(InstancesIT::at).min(Comparator.naturalOrder()).get();
-    // both may have been about to call when the first was told
+    // both may have been about to call when the first received the response
     Instant knownToAll = told.plusSeconds(3);
     await().until(() -> Instant.now().isAfter(knownToAll));
     PROVIDER.accepts();
@@ -79,7 +79,7 @@ class InstancesIT extends SeveralInstances {
   void anOperatorsPauseHoldsForBoth() {
     assertThat(one.call("POST", "/provider/pause", "{}").status()).isEqualTo(400);
     one.post("/provider/pause", "{\"reason\":\"they move\"}");
-    await().atMost(Duration.ofSeconds(5)).until(() -> isPaused(other)); // it looks twice a second
+    await().atMost(Duration.ofSeconds(5)).until(() -> isPaused(other)); // it polls twice a second
     List<UUID> events = pay(30);
     await().during(Duration.ofSeconds(1)).until(() -> PROVIDER.calls() == 0);
     assertThat(other.call("GET", "/actuator/health/readiness", null).status()).isEqualTo(200);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** The provider is down: emails wait in the inbox, visibly, and nobody hammers it. */
+/** The provider is down: emails wait in the inbox, visibly, and the provider is only probed. */
 @Tag("slow")
 class ProviderOutageIT extends ServiceWithShortTimeouts {
 
@@ -28,7 +28,7 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
     UUID rejected = UUID.randomUUID();
     PROVIDER.answersFor(rejected, 422);
     records().paid(rejected, UUID.randomUUID());
-    awaitLetter(rejected, "OPEN REJECTED"); // its own fault; the others wait
+    awaitDeadLetter(rejected, "OPEN REJECTED"); // its own fault; the others wait
     List<UUID> events = new ArrayList<>(payAtOnce(12));
     events.addAll(pay(288));
 
@@ -40,15 +40,15 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
     PROVIDER.accepts();
 
     events.forEach(this::awaitSent);
-    // one email more or less: whose call was refused with 503 is called for again
+    // one email more or less: a call that was rejected with 503 is repeated
     assertThat(PROVIDER.calls()).isLessThanOrEqualTo(calls + events.size() + 10);
-    assertThat(events).allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("NONE"));
+    assertThat(events).allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("NONE"));
     eventually().until(() -> paused("outage") == 0);
   }
 
   @Test
-  void oneMessageThatAlwaysFailsIsLeftToPeopleAndTheOthersFlow() {
-    pay(12).forEach(this::awaitSent); // the breaker's window is full of good news
+  void emailThatAlwaysFailsIsLeftToAnOperatorAndOthersAreSent() {
+    pay(12).forEach(this::awaitSent); // the breaker's window is full of successes
     UUID bad = UUID.randomUUID();
     PROVIDER.answersFor(bad, 503);
     records().paid(bad, UUID.randomUUID());
@@ -57,7 +57,7 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
         .until(
             () -> {
               good.addAll(pay(8));
-              return redrivesOf(bad) == 2 && letterOf(bad).equals("OPEN PROVIDER_UNAVAILABLE");
+              return redrivesOf(bad) == 2 && deadLetterOf(bad).equals("OPEN PROVIDER_UNAVAILABLE");
             });
     assertThat(breakers.circuitBreaker("email").getState()).isEqualTo(CircuitBreaker.State.CLOSED);
     int calls = PROVIDER.callsFor(bad);
@@ -68,7 +68,7 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
   }
 
   @Test
-  void refusedCredentialsHoldAllEmailsUntilTheyAreMended() {
+  void rejectedCredentialsHoldAllEmailsUntilTheyAreFixed() {
     PROVIDER.answers(401);
     List<UUID> events = pay(30);
     eventually().until(() -> paused("refused") == 1);
@@ -76,87 +76,87 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
     assertThat(health.status()).isEqualTo(503);
     assertThat(health.text()).contains("HTTP 401", "email.http.credentials");
     assertThat(health("readiness")).isEqualTo(200);
-    // however long it lasts, nobody has to see to each email
-    endTheHold();
+    // however long it lasts, no operator has to handle each email
+    endHold();
     eventually().until(() -> sending.status().outage().toMinutes() > 0);
-    await().during(Duration.ofSeconds(1)).until(() -> PROVIDER.calls() < 60); // it is looked twice
-    assertThat(events).allSatisfy(event -> assertThat(letterOf(event)).isEqualTo("NONE"));
+    await().during(Duration.ofSeconds(1)).until(() -> PROVIDER.calls() < 60); // two polls
+    assertThat(events).allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("NONE"));
     assertThat(PROVIDER.calls()).isLessThan(60);
 
     PROVIDER.accepts();
 
     events.forEach(this::awaitSent);
-    eventually().until(() -> anybody().call("GET", "/actuator/health", null).status() == 200);
+    eventually().until(() -> anonymous().call("GET", "/actuator/health", null).status() == 200);
   }
 
   @Test
-  void theOnlyEmailThatIsRefusedIsLeftToPeopleAndTheOthersFlow() {
-    UUID refused = UUID.randomUUID();
-    PROVIDER.answersFor(refused, 403);
-    records().paid(refused, UUID.randomUUID());
+  void singleRejectedEmailIsLeftToAnOperatorAndOthersAreSent() {
+    UUID rejection = UUID.randomUUID();
+    PROVIDER.answersFor(rejection, 403);
+    records().paid(rejection, UUID.randomUUID());
     List<UUID> others = new ArrayList<>();
     eventually()
         .until(
             () -> {
               others.addAll(pay(1));
-              return letterOf(refused).equals("OPEN CREDENTIALS_REFUSED");
+              return deadLetterOf(rejection).equals("OPEN CREDENTIALS_REFUSED");
             });
     others.forEach(this::awaitSent);
   }
 
   @Test
-  void anOutageCostsNoLetterItsRounds() {
+  void outageSpendsNoAutomaticRetriesOfDeadLetters() {
     PROVIDER.answers(503);
     List<UUID> events = payAtOnce(12);
-    endTheHold();
-    events.forEach(event -> eventually().until(() -> letterOf(event).contains("UNAVAILABLE")));
+    endHold();
+    events.forEach(event -> eventually().until(() -> deadLetterOf(event).contains("UNAVAILABLE")));
     assertThat(meters.get("notification.giving_up").gauge().value()).isEqualTo(1);
     assertThat(paused("outage")).isEqualTo(1);
     int calls = PROVIDER.calls();
-    // the provider is tested again and again, with a letter that comes back each time
+    // the provider is tested again and again, with a dead letter that fails each time
     eventually().until(() -> PROVIDER.calls() > calls + 2);
     assertThat(events).allSatisfy(event -> assertThat(redrivesOf(event)).isZero());
     PROVIDER.reset();
-    events.forEach(event -> awaitLetter(event, "RESOLVED PROVIDER_UNAVAILABLE"));
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED PROVIDER_UNAVAILABLE"));
     assertThat(get("/dead-letters/jobs").toString())
         .contains("\"kind\":\"REDRIVE\"", "automatic retry after a provider outage");
   }
 
   @Test
-  void anEmailThatIsDueLaterDoesNotKeepLettersFromTestingTheProvider() {
-    shutGate();
+  void emailThatIsDueLaterDoesNotPreventAProbeWithADeadLetter() {
+    suspendSending();
     UUID later = records().paid();
     String delay = "update inbox set due_at = now() + interval '1 minute' where event_id = ?";
     eventually().until(() -> jdbc.sql(delay).param(later).update() == 1);
     List<UUID> events = pay(3);
-    endTheHold();
-    events.forEach(event -> awaitLetter(event, "OPEN PROVIDER_UNAVAILABLE"));
+    endHold();
+    events.forEach(event -> awaitDeadLetter(event, "OPEN PROVIDER_UNAVAILABLE"));
 
     jdbc.sql("update provider set shut_until = now() - interval '1 s'").update();
-    events.forEach(event -> awaitLetter(event, "RESOLVED PROVIDER_UNAVAILABLE"));
+    events.forEach(event -> awaitDeadLetter(event, "RESOLVED PROVIDER_UNAVAILABLE"));
     assertThat(PROVIDER.callsFor(later)).isZero();
     jdbc.sql("update inbox set due_at = now() where event_id = ?").param(later).update();
     awaitSent(later);
   }
 
   @Test
-  void anAttemptThatDiedWithItsInstanceIsKnownToTheLetterOfALongOutage() {
-    shutGate();
+  void deadLetterOfALongOutageRecordsAnInterruptedAttempt() {
+    suspendSending();
     UUID order = UUID.randomUUID();
     UUID discarded = attemptedByADeadInstance(order, "1 minute");
     UUID forced =
-        attemptedByADeadInstance(UUID.randomUUID(), "25 h"); // no key is remembered so long
-    endTheHold();
-    awaitLetter(discarded, "OPEN PROVIDER_UNAVAILABLE");
-    awaitLetter(forced, "OPEN OUTCOME_UNKNOWN");
+        attemptedByADeadInstance(UUID.randomUUID(), "25 h"); // no key is valid for so long
+    endHold();
+    awaitDeadLetter(discarded, "OPEN PROVIDER_UNAVAILABLE");
+    awaitDeadLetter(forced, "OPEN OUTCOME_UNKNOWN");
     assertThat(get("/dead-letters/" + idOf(forced)).get("attempts").toString())
         .contains("the claim expired before a result was recorded");
 
     String why = "\"reason\":\"they were asked\"}";
     post("/dead-letters/" + idOf(discarded) + "/discard", "{" + why);
     post("/dead-letters/" + idOf(forced) + "/replay", "{\"force\":true," + why);
-    openGate();
-    awaitLetter(forced, "RESOLVED OUTCOME_UNKNOWN");
+    activateSending();
+    awaitDeadLetter(forced, "RESOLVED OUTCOME_UNKNOWN");
     UUID next = UUID.randomUUID();
     records().paid(discarded, order); // its event comes again
     records().paid(next, order);
@@ -181,7 +181,7 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
   }
 
   @Test
-  void aLetterWhoseEventNobodyKnowsIsLeftToPeople() {
+  void deadLetterOfAnUnknownEventIsLeftToAnOperator() {
     UUID order = UUID.randomUUID();
     records().value(order.toString(), "poison", "id.kabar.OrderPaid.v1");
     String outage = "update dead_letter set cause = 'PROVIDER_UNAVAILABLE' where order_id = ?";
@@ -191,23 +191,23 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
   }
 
   @Test
-  void anOperatorForcesCallsWhateverTheBreakerSays() {
-    shutGate();
+  void operatorForcesCallsDespiteAnOpenBreaker() {
+    suspendSending();
     List<UUID> events = pay(5);
     assertThat(PROVIDER.calls()).isZero();
     post("/provider/force", "{\"reason\":\"I know better\"}");
     events.forEach(this::awaitSent);
     post("/provider/resume", "{\"reason\":\"done\"}");
     assertThat(get("/provider").get("manual").asString()).isEqualTo("AUTOMATIC");
-    assertThat(anybody().call("POST", "/provider/pause", "{}").status()).isEqualTo(401);
+    assertThat(anonymous().call("POST", "/provider/pause", "{}").status()).isEqualTo(401);
   }
 
   @Test
-  void forcedCallsThatTheProviderPutsOffAreCountedAndEndAsADeadLetter() {
+  void deferredForcedCallsAreCountedAndEndAsADeadLetter() {
     PROVIDER.asksForAPause(429, "1");
     post("/provider/force", "{\"reason\":\"they say it works\"}");
     UUID event = records().paid();
-    eventually().until(() -> letterOf(event).endsWith("PROVIDER_UNAVAILABLE"));
+    eventually().until(() -> deadLetterOf(event).endsWith("PROVIDER_UNAVAILABLE"));
     assertThat(PROVIDER.callsFor(event)).isGreaterThanOrEqualTo(2);
     PROVIDER.accepts();
     post("/provider/resume", "{\"reason\":\"it does\"}");
@@ -216,7 +216,7 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
   }
 
   @Test
-  void aPauseTheProviderAsksForIsTold() {
+  void showsAPauseThatTheProviderRequested() {
     PROVIDER.asksForAPause(503, "3");
     UUID event = records().paid();
     eventually().until(() -> paused("throttled") == 1);
@@ -235,10 +235,10 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
 
   /** Queues the emails first, so that enough of them fail to open the breaker before any retry. */
   private List<UUID> payAtOnce(int count) {
-    shutGate();
+    suspendSending();
     List<UUID> events = pay(count);
     eventually().until(() -> get("/provider").get("waiting").asInt() >= count);
-    openGate();
+    activateSending();
     return events;
   }
 

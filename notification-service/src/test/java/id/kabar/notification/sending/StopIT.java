@@ -9,12 +9,12 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An instance that is told to stop ends its calls first, also those of a slow mail server. */
+/** An instance that shuts down completes its calls first, also those of a slow mail server. */
 @Tag("slow")
 class StopIT extends SeveralInstances {
 
   @Test
-  void aSlowCallComesToItsEnd() {
+  void slowCallCompletesBeforeShutdown() {
     TestKafka.shared().createTopic(topic, 1); // as outbox-relay does
     start(
         "email.idempotency-keys=false",

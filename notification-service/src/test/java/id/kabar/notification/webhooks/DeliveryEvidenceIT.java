@@ -35,7 +35,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
     assertThat(stateOf(event)).isEqualTo("SENT");
     assertThat(messageOf(event)).isEqualTo("reported-" + event);
-    assertThat(letterOf(event)).isEqualTo("RESOLVED OUTCOME_UNKNOWN");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED OUTCOME_UNKNOWN");
     assertThat(steps(order)).containsOnlyOnce("ACCEPTED").endsWith("CONFIRMED");
     assertThat(PROVIDER.callsFor(event)).isOne();
   }
@@ -54,7 +54,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
         .as("before the next search is due")
         .doesNotContain(event);
 
-    assertThat(letterOf(event)).isEqualTo("OPEN OUTCOME_UNKNOWN");
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN OUTCOME_UNKNOWN");
     assertThat(PROVIDER.callsFor(event)).isOne();
     reportOn(event, "sent", NOTHING); // leaves no open dead letter for other tests
   }
@@ -91,11 +91,11 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
     inParallel(4, () -> reportOn(event, "bounced", NO_SUCH_USER));
     reportOn(event, "sent", NOTHING);
-    assertThat(letterOf(event)).isEqualTo("OPEN BOUNCED");
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN BOUNCED");
 
     discard(event);
     reportOn(event, "suppressed", NOTHING);
-    assertThat(letterOf(event)).isEqualTo("DISCARDED BOUNCED");
+    assertThat(deadLetterOf(event)).isEqualTo("DISCARDED BOUNCED");
   }
 
   @Test
@@ -103,14 +103,14 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
     UUID order = sent();
     reportOn(event, "failed", QUOTA);
     reportOn(event, "sent", NOTHING);
-    assertThat(letterOf(event)).isEqualTo("OPEN NOT_SENT_BY_PROVIDER");
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN NOT_SENT_BY_PROVIDER");
     assertThat(get("/orders/" + order).toString())
         .contains("reached_daily_quota")
         .doesNotContain("BOUNCED");
 
     assertThat(inParallel(3, () -> replay(event).status())).contains(200).isSubsetOf(200, 409);
 
-    assertThat(letterOf(event)).isEqualTo("RESOLVED NOT_SENT_BY_PROVIDER");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED NOT_SENT_BY_PROVIDER");
     UUID second = awaitResend(order, event);
 
     reportOn(second, "failed", QUOTA);
@@ -150,7 +150,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
     assertThat(bulk.path("refusals")).hasToString("{\"RECIPIENT_UNKNOWN\":1}");
     assertThat(PROVIDER.callsFor(awaitResend(order, event))).isOne();
-    assertThat(letterOf(event)).isEqualTo("RESOLVED NOT_SENT_BY_PROVIDER");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED NOT_SENT_BY_PROVIDER");
     discard(gone);
   }
 
@@ -162,7 +162,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
     force(event).expect(200);
 
-    assertThat(letterOf(event)).isEqualTo("RESOLVED BOUNCED");
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED BOUNCED");
     assertThat(PROVIDER.callsFor(awaitResend(order, event))).isOne();
   }
 
@@ -236,7 +236,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
   private UUID unknownOutcome() {
     PROVIDER.answers(422, "This Idempotency-Key was already used with another body.");
     UUID order = paidOrder(event);
-    awaitLetter(event, "OPEN OUTCOME_UNKNOWN");
+    awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN");
     return order;
   }
 

@@ -26,7 +26,7 @@ class WebhookIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void reportThatIsFasterThanOurOwnNoteIsKeptForIt() {
+  void keepsAReportThatArrivesBeforeTheSendIsRecorded() {
     UUID order = paidOrder(event);
     awaitSent(event);
     String message = messageOf(event);
@@ -44,7 +44,7 @@ class WebhookIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void whatNobodyHasSignedLatelyIsRefused() {
+  void rejectsInvalidAndOldSignatures() {
     String body =
         "{\"type\":\"email.delivered\",\"created_at\":\"%s\",\"data\":{\"email_id\":\"m\"}}"
             .formatted(Instant.now());
