@@ -138,7 +138,8 @@ public record RelaySettings(
   /**
    * Polling while there is no work.
    *
-   * @param minInterval Poll interval after the last event; doubles while the outbox is empty.
+   * @param minInterval Poll interval after the last event; doubles while the outbox is empty. At
+   *     least 400ms applies while writers send wake-up notifications.
    * @param maxInterval Maximum poll interval.
    * @param fallbackInterval Maximum poll interval while wake-up notifications are disabled or do
    *     not arrive.

@@ -33,11 +33,10 @@ final class Worker implements Runnable {
   private final WakeUp wakeUp;
   private final WakeUpListener listener;
   private final RelayMetrics metrics;
-  private final ExponentialBackOff polls;
+  private final PollIntervals polls;
   private final ExponentialBackOff retries = new ReconnectBackOff();
   private final CountDownLatch stop = new CountDownLatch(1);
   private @Nullable Outbox session;
-  private BackOffExecution poll;
   private BackOffExecution retry = retries.start();
   private boolean notified;
 
@@ -57,9 +56,7 @@ final class Worker implements Runnable {
     this.wakeUp = wakeUp;
     this.listener = listener;
     this.metrics = metrics;
-    polls = new ExponentialBackOff(Math.max(1, settings.minInterval().toMillis()), 2);
-    polls.setMaxInterval(Math.max(1, settings.maxInterval().toMillis()));
-    poll = polls.start();
+    this.polls = new PollIntervals(settings, wakeUp::notifications);
   }
 
   @Override
@@ -87,6 +84,7 @@ final class Worker implements Runnable {
         outbox = sessions.open();
         session = outbox;
       }
+      polls.beforeClaim();
       Pace pace = relay.relayOnce(outbox);
       database.succeeded();
       return pace;
@@ -111,18 +109,19 @@ final class Worker implements Runnable {
     retry = retries.start();
     if (pace != Pace.IDLE) {
       metrics.foundWork(notified);
-      poll = polls.start();
+      polls.reset();
     }
     if (pace == Pace.CONTINUE) {
       notified = false;
       wakeUp.moreToDo();
     } else {
-      notified = wakeUp.await(nextPoll());
+      notified = wakeUp.await(nextPoll(pace));
     }
   }
 
-  private Duration nextPoll() {
-    return Duration.ofMillis(Math.min(poll.nextBackOff(), listener.maxPollInterval().toMillis()));
+  private Duration nextPoll(Pace pace) {
+    Duration interval = polls.next(pace != Pace.IDLE);
+    return Duration.ofMillis(Math.min(interval.toMillis(), listener.maxPollInterval().toMillis()));
   }
 
   private static String reason(SQLException e) {

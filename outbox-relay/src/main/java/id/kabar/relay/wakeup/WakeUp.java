@@ -3,6 +3,7 @@ package id.kabar.relay.wakeup;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.stereotype.Component;
 
 /** Each signal wakes one waiting worker; a signal that finds none waiting is kept for the next. */
@@ -10,6 +11,7 @@ import org.springframework.stereotype.Component;
 public final class WakeUp {
 
   private final Semaphore signals = new Semaphore(0);
+  private final AtomicLong notifications = new AtomicLong();
   private volatile boolean notified;
 
   /** A worker found more than one batch can publish. */
@@ -19,8 +21,14 @@ public final class WakeUp {
 
   /** A writer has committed events. */
   void newEvents() {
+    notifications.incrementAndGet();
     notified = true;
     signal();
+  }
+
+  /** How many notifications have arrived from writers. */
+  public long notifications() {
+    return notifications.get();
   }
 
   private void signal() {
