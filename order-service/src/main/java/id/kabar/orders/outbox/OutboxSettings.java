@@ -34,7 +34,7 @@ record OutboxSettings(
    */
   record WakeUpSettings(
       @DefaultValue("true") boolean enabled,
-      @DefaultValue("100ms") Duration maxInterval,
+      @DefaultValue("200ms") Duration maxInterval,
       @DefaultValue("100ms") Duration backoff,
       @DefaultValue("5s") Duration maxBackoff) {
 
