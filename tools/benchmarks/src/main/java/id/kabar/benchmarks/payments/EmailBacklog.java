@@ -121,7 +121,7 @@ public final class EmailBacklog implements Workload {
     shop.cpuSecondsSince(before)
         .forEach((role, seconds) -> sample.put(role + " CPU ms/email", seconds * 1e3 / emails));
     statements.writeProfile(shop.folder().resolve(variant + ".csv"));
-    return sample;
+    return commitMillis < COMMIT_MILLIS ? sample.reject("commits were too fast") : sample;
   }
 
   private Running started(Bench bench) throws Exception {

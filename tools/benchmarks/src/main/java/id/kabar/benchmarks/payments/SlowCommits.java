@@ -13,12 +13,12 @@ final class SlowCommits {
 
   private SlowCommits() {}
 
-  /** Adds as much delay as this machine's disk lacks. */
+  /** Adds the delay that the fastest commit on this machine's disk lacks. */
   static void enable(PostgresServer postgres, double millis) throws SQLException {
     try (Connection connection = postgres.connect("postgres");
         Statement statement = connection.createStatement()) {
       statement.execute("create table commit_probe ()");
-      long micros = Math.max(0, Math.round((millis - medianMillis(postgres)) * 1e3));
+      long micros = Math.max(0, Math.round((millis - times(postgres).at(0)) * 1e3));
       statement.execute("alter system set commit_siblings = 0");
       statement.execute("alter system set commit_delay = " + micros);
       statement.execute("select pg_reload_conf()");
@@ -27,6 +27,10 @@ final class SlowCommits {
 
   /** The time of a commit alone, without its statement. Call {@link #enable} first. */
   static double medianMillis(PostgresServer postgres) throws SQLException {
+    return times(postgres).at(0.5);
+  }
+
+  private static Latencies times(PostgresServer postgres) throws SQLException {
     double[] millis = new double[SAMPLES];
     try (Connection connection = postgres.connect("postgres");
         Statement statement = connection.createStatement()) {
@@ -38,6 +42,6 @@ final class SlowCommits {
         millis[i] = (System.nanoTime() - start) / 1e6;
       }
     }
-    return new Latencies(millis).at(0.5);
+    return new Latencies(millis);
   }
 }
