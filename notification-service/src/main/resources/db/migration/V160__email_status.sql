@@ -22,7 +22,7 @@ create function email_status(email uuid) returns table (status text) language sq
 $$;
 
 -- An expected event has the status of its email, unless it never arrived and a resend has replaced it.
-create or replace function expected_event_status(event uuid) returns table (status text) language sql stable as $$
+create function expected_event_status(event uuid) returns table (status text) language sql stable as $$
     select coalesce(
         (select status from email_status(event)),
         (select 'DISCARDED'
