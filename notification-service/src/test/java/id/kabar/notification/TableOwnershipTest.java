@@ -5,36 +5,52 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Keeps writes to the queue tables in {@code store}. ArchUnit cannot see SQL, so this reads the
- * source.
- */
+/** Lists the packages that write the queue tables. ArchUnit cannot see SQL, so this reads it. */
 class TableOwnershipTest {
 
-  private static final Path SOURCES = Path.of("src/main/java/id/kabar/notification");
+  private static final List<Path> SOURCES =
+      List.of(
+          Path.of("src/main/java/id/kabar/notification"),
+          Path.of("src/main/resources/id/kabar/notification"));
 
-  private static final Pattern WRITE =
-      Pattern.compile(
-          "(?i)\\b(insert\\s+into|merge\\s+into|update|delete\\s+from|truncate(\\s+table)?)\\s+"
-              + "(inbox|processed_event|attempt|dead_letter|dead_letter_audit|replay_job|resend)\\b");
-
-  @Test
-  void onlyTheStoreWritesInboxLedgerAndDeadLetters() throws IOException {
-    List<Path> writers = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(SOURCES)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (WRITE.matcher(Files.readString(file)).find()) {
-          writers.add(file);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          # Only the functions of the migrations insert into the ledger and the dead letters.
+          insert into (processed_event|dead_letter);
+          claim_email;                               inbox
+          insert into inbox;                         deadletter inbox
+          (update|delete from) inbox;                deadletter erasure inbox
+          (insert into|delete from) attempt;         deadletter inbox
+          update processed_event;                    deadletter erasure inbox ledger maintenance
+          update dead_letter;                        deadletter erasure history inbox maintenance webhooks
+          delete from (processed_event|dead_letter); maintenance
+          (update|delete from) dead_letter_audit;    erasure
+          """)
+  void onlyThesePackagesContainTheStatement(String statement, String packages) throws IOException {
+    Pattern pattern = Pattern.compile("(?i)\\b" + statement.replace(" ", "\\s+") + "\\b");
+    Set<String> found = new TreeSet<>();
+    for (Path root : SOURCES) {
+      try (Stream<Path> files = Files.walk(root)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (pattern.matcher(Files.readString(file)).find()) {
+            found.add(root.relativize(file).getName(0).toString());
+          }
         }
       }
     }
 
-    assertThat(writers).isNotEmpty().noneMatch(file -> file.startsWith(SOURCES.resolve("sending")));
+    assertThat(String.join(" ", found)).isEqualTo(Objects.requireNonNullElse(packages, ""));
   }
 }
