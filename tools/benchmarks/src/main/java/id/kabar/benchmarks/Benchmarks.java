@@ -89,7 +89,7 @@ final class Benchmarks implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      description = "Warm-up of each pipeline variant (default: until its rate stops growing).")
+      description = "Warm-up of each variant of pipeline and email-backlog.")
   private @Nullable Integer warmUpSeconds;
 
   @Option(

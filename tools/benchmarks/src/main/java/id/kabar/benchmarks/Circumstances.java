@@ -51,7 +51,7 @@ final class Circumstances {
             .formatted(AppInfoParser.getVersion(), Servers.PARTITIONS));
     all.put("repeats", "%s, steady loads for %s s".formatted(repeats, plan.steady().toSeconds()));
     if (plan.warmUp() != null) {
-      all.put("warm-up", "%s s for each pipeline variant".formatted(plan.warmUp().toSeconds()));
+      all.put("warm-up", "%s s for each variant".formatted(plan.warmUp().toSeconds()));
     }
     return all;
   }

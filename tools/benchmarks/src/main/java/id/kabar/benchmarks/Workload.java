@@ -26,7 +26,7 @@ public interface Workload {
    *
    * @param whole all of the load, not only enough of it to see that it works
    * @param steady how long a steady load is kept up
-   * @param warmUp of each variant of the pipeline; null to continue until its rate stops growing
+   * @param warmUp of each variant that sends emails; null leaves it to the workload
    */
   record Plan(boolean whole, Duration steady, @Nullable Duration warmUp) {}
 

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -87,7 +88,7 @@ public final class EmailBacklog implements Workload {
 
   @Override
   public int seconds(Plan plan) {
-    return (int) plan.steady().toSeconds() + 20;
+    return (int) plan.steady().toSeconds() + (plan.whole() ? 70 : 30);
   }
 
   @Override
@@ -99,8 +100,7 @@ public final class EmailBacklog implements Workload {
     int emails = route.maxPerSecond() * (int) bench.steady().toSeconds();
     if (bench.repeat() == 1) {
       started.launcher().replaceConsumer(route.settings());
-      shop.delayProvider(0);
-      send(started, bench.full(3, 1) * emails);
+      warmUp(started, bench);
     }
     shop.delayProvider(PROVIDER_MILLIS);
     double commitMillis = SlowCommits.medianMillis(shop.postgres());
@@ -122,6 +122,16 @@ public final class EmailBacklog implements Workload {
         .forEach((role, seconds) -> sample.put(role + " CPU ms/email", seconds * 1e3 / emails));
     statements.writeProfile(shop.folder().resolve(variant + ".csv"));
     return commitMillis < COMMIT_MILLIS ? sample.reject("commits were too fast") : sample;
+  }
+
+  private static void warmUp(Running running, Bench bench) {
+    Duration length =
+        Objects.requireNonNullElse(bench.plan().warmUp(), Duration.ofSeconds(bench.full(180, 10)));
+    Instant end = Instant.now().plus(length);
+    running.shop().delayProvider(0);
+    while (Instant.now().isBefore(end)) {
+      send(running, 1_000);
+    }
   }
 
   private Running started(Bench bench) throws Exception {

@@ -57,11 +57,28 @@ public final class Pipeline implements Workload {
 
   @Override
   public Sample run(String variant, Bench bench) throws Exception {
-    Sample sample = new Sample();
     if (!Load.isAvailable()) {
-      return sample.reject(Load.UNAVAILABLE);
+      return new Sample().reject(Load.UNAVAILABLE);
     }
     Shop shop = warm(Variant.named(variant), bench);
+    List<ServerProcess> pollers = busyWhileIdle(shop);
+    pollers.forEach(ServerProcess::thaw);
+    try {
+      return measure(bench, shop);
+    } finally {
+      pollers.forEach(ServerProcess::freeze);
+    }
+  }
+
+  /** An idle Debezium takes a sixth of a core, which would count against the other variants. */
+  private static List<ServerProcess> busyWhileIdle(Shop shop) {
+    return shop.processes().stream()
+        .filter(each -> shop.variant() == Variant.DEBEZIUM && each.name().equals("relay"))
+        .toList();
+  }
+
+  private static Sample measure(Bench bench, Shop shop) throws SQLException, IOException {
+    Sample sample = new Sample();
     shop.delayProvider(0);
     Sample twoCalls = throughput(bench, shop, 2, "two-calls");
     sample.include("two calls", twoCalls);

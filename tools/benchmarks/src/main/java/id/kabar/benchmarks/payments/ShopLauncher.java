@@ -67,6 +67,7 @@ final class ShopLauncher {
     Map<String, String> settings = new HashMap<>(Servers.SETTINGS);
     settings.putAll(StatementCounts.SETTINGS);
     settings.put("wal_level", variant == Variant.DEBEZIUM ? "logical" : "replica");
+    settings.put("wal_sender_timeout", "0"); // Debezium is frozen between its runs
     postgres =
         new PostgresServer(
             folder.resolve("data/postgres"),
