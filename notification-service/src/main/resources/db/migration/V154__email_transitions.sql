@@ -137,16 +137,6 @@ begin
     return next;
 end $$;
 
--- Removes emails that are now sent or erased from the inbox, and resolves their dead letters. Returns their number.
-create function finish_emails(events uuid[]) returns integer language plpgsql as $$
-begin
-    delete from inbox where event_id = any(events);
-    update dead_letter
-    set state = 'RESOLVED', settled_at = now()
-    where event_id = any(events) and state in ('OPEN', 'REPLAYED');
-    return cardinality(events);
-end $$;
-
 -- Moves an email whose claim was released from the inbox to the dead letters. Returns false if it was not in the inbox.
 create function move_to_dead_letters(entry processed_event, cause text, detail text, reopen boolean)
 returns boolean language plpgsql as $$

@@ -64,7 +64,7 @@ public class Results {
                         storableId(each.messageId()),
                         Duration.ofNanos(now - each.at())))
             .toList();
-    finish(MARK_SENT, Map.of("results", Rows.of(rows)));
+    statements.update(MARK_SENT, Map.of("results", Rows.of(rows)));
     metrics.finished();
   }
 
@@ -83,13 +83,15 @@ public class Results {
             storableId(messageId),
             "at",
             acceptedAt.atOffset(ZoneOffset.UTC));
-    return finish(MARK_SENT_BY_EVIDENCE, parameters) > 0;
+    return !statements
+        .query(MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getString(1))
+        .isEmpty();
   }
 
   /** Closes the emails of erased customers without sending them. */
   public void markErased(List<Erased> results) {
     UUID[] events = results.stream().map(each -> each.email().eventId()).toArray(UUID[]::new);
-    finish(MARK_ERASED, Map.of("events", events));
+    statements.update(MARK_ERASED, Map.of("events", events));
     metrics.finished();
   }
 
@@ -104,10 +106,6 @@ public class Results {
   /** Releases the claims, and moves the emails from the inbox to the dead letters. */
   public void deadLetter(List<Failed> results) {
     release(results.stream().map(each -> row(each.email(), 0, null, each.attempt())).toList());
-  }
-
-  private int finish(String sql, Map<String, ?> parameters) {
-    return statements.query(sql, parameters, (row, _) -> row.getInt(1)).getFirst();
   }
 
   private void release(List<ReleaseRow> rows) {

@@ -5,5 +5,11 @@ with erased as (
     where event_id = any(:events)
       and state <> 'SENT'
     returning event_id
+), removed as (
+    delete from inbox
+    where event_id = any(array(select event_id from erased))
 )
-select finish_emails(array(select event_id from erased))
+update dead_letter
+set state = 'RESOLVED', settled_at = now()
+where event_id = any(array(select event_id from erased))
+  and state in ('OPEN', 'REPLAYED')

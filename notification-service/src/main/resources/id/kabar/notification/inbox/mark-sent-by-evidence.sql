@@ -12,5 +12,13 @@ with waiting as materialized (
     where event_id = coalesce((select event_id from waiting), :event)
       and state <> 'SENT'
     returning event_id
+), removed as (
+    delete from inbox
+    where event_id = (select event_id from sent)
+), resolved as (
+    update dead_letter
+    set state = 'RESOLVED', settled_at = now()
+    where event_id = (select event_id from sent)
+      and state in ('OPEN', 'REPLAYED')
 )
-select finish_emails(array(select event_id from sent))
+select event_id from sent

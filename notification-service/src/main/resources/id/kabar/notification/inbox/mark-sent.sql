@@ -11,5 +11,11 @@ with result as materialized (
     where event_id = any(array(select event_id from result))
       and state <> 'SENT'
     returning event_id
+), removed as (
+    delete from inbox
+    where event_id = any(array(select event_id from sent))
 )
-select finish_emails(array(select event_id from sent))
+update dead_letter
+set state = 'RESOLVED', settled_at = now()
+where event_id = any(array(select event_id from sent))
+  and state in ('OPEN', 'REPLAYED')
