@@ -124,6 +124,7 @@ begin
         origin_at = excluded.origin_at
     where earlier.event_id is not null; -- not a row that another transaction has just inserted
     if not found then
+        update inbox set due_at = now() where event_id = event;
         return;
     end if;
 
