@@ -1,6 +1,22 @@
 -- The dead letters of a replay job are its items. Each gets its audit row once the job can no longer be cancelled for
 -- it, so audit rows are neither dated in the future nor deleted.
 
+-- Running instances lock these tables in several orders. Giving up early and starting again avoids a deadlock with them.
+set local lock_timeout = '100ms';
+do $$
+begin
+    loop
+        begin
+            lock table replay_job, dead_letter_audit, dead_letter in share row exclusive mode;
+            lock table replay_item in access exclusive mode;
+            exit;
+        exception when lock_not_available then
+            perform pg_sleep(0.2);
+        end;
+    end loop;
+end $$;
+set local lock_timeout = default;
+
 -- Version 0.2.0 keeps a job's items in the audit table. The two triggers of this file let either version show and cancel
 -- the jobs of the other, and can be dropped when 0.2.0 no longer has to run on this schema.
 create function cancel_job_of_either_version() returns trigger language plpgsql as $$

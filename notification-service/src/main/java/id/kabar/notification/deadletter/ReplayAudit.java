@@ -1,10 +1,11 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -19,16 +20,16 @@ class ReplayAudit {
 
   private static final String AUDIT = SqlFile.read(ReplayAudit.class, "audit-replays.sql");
 
-  private final JdbcClient jdbc;
+  private final QueueStatements statements;
 
-  ReplayAudit(JdbcClient jdbc) {
-    this.jdbc = jdbc;
+  ReplayAudit(QueueStatements statements) {
+    this.statements = statements;
   }
 
   @Scheduled(fixedDelay = 5_000)
   void auditReachedItems() {
     try {
-      jdbc.sql(AUDIT).update();
+      statements.update(AUDIT, Map.of());
     } catch (DataAccessException e) {
       log.warn(
           "Failed to audit the replay jobs; retrying: {}", e.getMostSpecificCause().toString());

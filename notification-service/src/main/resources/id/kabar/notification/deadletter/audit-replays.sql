@@ -2,10 +2,8 @@
 with reached as materialized (
     select *
     from unaudited_replay r
-    where not exists (
-        select from inbox
-        where job_id = r.job_id and event_id = (select event_id from dead_letter where id = r.letter_id)
-        offset 0)
+    where r.job_id is distinct from (
+        select job_id from inbox where event_id = (select event_id from dead_letter where id = r.letter_id))
     for no key update skip locked -- also locks the job, so that an erasure of its reason waits for these rows
 ), audited as (
     insert into dead_letter_audit (at, operator, action, letter_id, filter, count, reason, job_id)
