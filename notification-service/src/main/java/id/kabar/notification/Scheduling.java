@@ -3,6 +3,7 @@ package id.kabar.notification;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.TaskScheduler;
@@ -23,6 +24,7 @@ class Scheduling {
    * fixed-delay tasks on one, so a task that waits for Kafka would delay the others.
    */
   @Bean
+  @Primary // a plugin may declare its own
   TaskScheduler taskScheduler(ThreadPoolTaskSchedulerBuilder builder) {
     return builder
         .poolSize(64) // more than there are tasks, including those of plugins

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 /**
  * Composes and sends one claimed email. It holds no transaction or database connection meanwhile.
  */
-@Component
+@Component("kabarEmailSender") // a plugin may select its provider by the default name
 class EmailSender {
 
   private static final Logger log = LoggerFactory.getLogger(EmailSender.class);

@@ -61,6 +61,7 @@ class PluginRegistrar implements ImportBeanDefinitionRegistrar {
             beans.getBeanClassLoader());
     beans.setBeanClassLoader(loader);
     var definitions = new AnnotatedBeanDefinitionReader(registry, environment);
+    definitions.setBeanNameGenerator(new PluginBeanNames());
     for (Path jar : jars) {
       try {
         List<String> components = components(jar, loader);
