@@ -1,6 +1,6 @@
 /**
- * Sends one email per order event. An event passes through {@code consumer}, {@code store}, {@code
- * delivery}, {@code content} and {@code provider}.
+ * Sends one email per order event. An event passes through {@code kafka}, {@code inbox}, {@code
+ * sending}, {@code content} and {@code provider}.
  */
 @NullMarked
 package id.kabar.notification;

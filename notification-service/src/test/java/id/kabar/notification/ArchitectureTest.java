@@ -26,7 +26,6 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(
               "id.kabar.notification.provider..",
-              "id.kabar.notification.customers",
               "id.kabar.notification.oauth",
               "id.kabar.notification.orderservice")
           .should()

@@ -16,8 +16,8 @@ import org.apache.kafka.common.header.Headers;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives an unknown outcome to emails whose ledger records may have been lost. Delivery then repeats
- * them under a valid idempotency key or dead-letters them.
+ * Gives an unknown outcome to emails whose ledger records may have been lost. {@code RepeatPolicy}
+ * then decides whether they are sent.
  */
 @Component
 public class PossiblySentEmails {

@@ -4,7 +4,8 @@
  *
  * <p>{@code FailureClassifier} reads the provider's report, {@code FailureDetector} compares it
  * with other calls and returns a {@code Failure}, and {@code RetryPolicy} turns that into a result.
- * {@code RepeatPolicy} alone decides when an email that may have been accepted is sent again.
+ * {@code RepeatPolicy} decides before every call whether an email that may have been accepted is
+ * sent again.
  */
 @NullMarked
 package id.kabar.notification.sending.failure;
