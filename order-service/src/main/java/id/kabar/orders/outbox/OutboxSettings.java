@@ -26,9 +26,9 @@ record OutboxSettings(
    * Wake-up notifications for the relays. Without them, the next poll finds the events.
    *
    * @param enabled Whether to notify the relays after a commit.
-   * @param maxInterval Time between notifications while half of the database connections are busy
-   *     on average; at a lower load they are sent at once. Longer intervals make larger batches; 0s
-   *     never waits.
+   * @param maxInterval Maximum time between notifications under load; it is multiplied by the share
+   *     of database connections that are busy. Longer intervals make larger batches; 0s gives no
+   *     wait. A lone payment never waits.
    * @param backoff Initial delay before reconnecting; doubles after each failure.
    * @param maxBackoff Maximum delay before reconnecting.
    */

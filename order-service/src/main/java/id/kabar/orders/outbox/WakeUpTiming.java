@@ -5,19 +5,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * Kabar's batching rule: a commit is notified at once, unless half of the database connections are
- * busy on average; then one notification covers all commits of an interval. No later stage waits
- * for a batch; each takes what has accumulated.
+ * Kabar's batching rule: notifications are at least the maximum interval apart, multiplied by the
+ * share of database connections that are busy on average. A lone commit is notified at once, and
+ * batches grow with the load. No later stage waits for a batch; each takes what has accumulated.
  */
 final class WakeUpTiming {
-
-  /** By Little's law, half of the load that the pool can carry keeps at most this share busy. */
-  private static final double SATURATED = 0.5;
 
   /** The average spans about this many commits, so that a short burst delays nothing. */
   private static final int AVERAGED_COMMITS = 64;
 
-  private final Duration interval;
+  private final Duration maxInterval;
   private final DoubleSupplier poolUsage;
 
   private double averageUsage;
@@ -27,19 +24,19 @@ final class WakeUpTiming {
   /**
    * @param poolUsage the share of the connections that other transactions hold, from 0 to 1
    */
-  WakeUpTiming(Duration interval, DoubleSupplier poolUsage) {
-    this.interval = interval;
+  WakeUpTiming(Duration maxInterval, DoubleSupplier poolUsage) {
+    this.maxInterval = maxInterval;
     this.poolUsage = poolUsage;
-    this.lastNotification = System.nanoTime() - interval.toNanos();
+    this.lastNotification = System.nanoTime() - maxInterval.toNanos();
   }
 
   /** Records that a transaction has committed an event. */
   synchronized void committed() {
     averageUsage += (poolUsage.getAsDouble() - averageUsage) / AVERAGED_COMMITS;
-    if (!pending || averageUsage < SATURATED) {
+    if (!pending) {
+      pending = true;
       notifyAll();
     }
-    pending = true;
   }
 
   /** Returns when a notification is due. It covers all commits so far. */
@@ -54,7 +51,12 @@ final class WakeUpTiming {
     lastNotification = System.nanoTime();
   }
 
+  /** The minimum time between notifications at the current load. */
+  synchronized Duration interval() {
+    return Duration.ofNanos((long) (maxInterval.toNanos() * averageUsage));
+  }
+
   private long nanosLeft() {
-    return averageUsage < SATURATED ? 0 : lastNotification + interval.toNanos() - System.nanoTime();
+    return lastNotification + interval().toNanos() - System.nanoTime();
   }
 }

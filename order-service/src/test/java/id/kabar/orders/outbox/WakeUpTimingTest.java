@@ -30,19 +30,28 @@ class WakeUpTimingTest {
       useHeadersInDisplayName = true,
       textBlock =
           """
-          commits, pool usage, due at once
-          1,       0,          true
-          1000,    0.4,        true
-          20,      0.9,        true
-          100,     0.9,        false
-          1000,    0.6,        false
+          commits, pool usage, interval in ms
+          1000,    0,          0
+          1,       0.9,        3
+          1000,    0.1,        20
+          1000,    0.9,        180
           """)
-  void waitsOnlyWhileHalfOfThePoolIsBusyOnAverage(int commits, double usage, boolean dueAtOnce)
+  void intervalGrowsWithTheAverageUsageOfThePool(int commits, double usage, long millis) {
+    timing = new WakeUpTiming(Duration.ofMillis(200), () -> poolUsage);
+
+    commit(commits, usage);
+
+    assertThat(timing.interval()).isCloseTo(Duration.ofMillis(millis), Duration.ofMillis(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "0.1, false"})
+  void waitsOnlyIfOtherTransactionsAreRunning(double usage, boolean dueAtOnce)
       throws InterruptedException {
     commit(1, 0);
     timing.awaitDue();
 
-    commit(commits, usage);
+    commit(1, usage);
 
     assertThat(nextNotification().isDone()).isEqualTo(dueAtOnce);
   }
@@ -67,16 +76,12 @@ class WakeUpTimingTest {
   }
 
   @Test
-  void stopsWaitingWhenTheLoadFalls() throws Exception {
+  void intervalShrinksWhenTheLoadFalls() {
     commit(1_000, 0.9);
-    timing.awaitDue();
-    commit(1, 0.9);
-    FutureTask<Boolean> next = nextNotification();
-    assertThat(next.isDone()).isFalse();
 
-    commit(100, 0.1);
+    commit(2_000, 0);
 
-    assertThat(next.get()).isTrue();
+    assertThat(timing.interval()).isLessThan(Duration.ofMillis(1));
   }
 
   @Test
