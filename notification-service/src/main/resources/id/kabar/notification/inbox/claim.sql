@@ -15,7 +15,8 @@ with due as materialized (
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
                      and p.unknown_provider is distinct from :fallback then 'BLOCKED'
-                when waits_for_earlier_email(i.event_id, cast(:maxWait as interval), :maxRedrives) then 'BLOCKED'
+                when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
+                                             i.since, cast(:maxWait as interval), :maxRedrives) then 'BLOCKED'
                 else 'READY'
            end as status
     from due i

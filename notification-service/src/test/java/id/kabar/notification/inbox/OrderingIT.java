@@ -85,8 +85,12 @@ class OrderingIT {
   private boolean refundWaits(String maxWait) {
     return store
         .jdbc
-        .sql("select waits_for_earlier_email(?, cast(? as interval), 3)")
-        .params(id(refund), maxWait)
+        .sql(
+            """
+            select waits_for_earlier_email(order_id, sequence, arrived, follows, false, since, cast(? as interval), 3)
+            from inbox where event_id = ?
+            """)
+        .params(maxWait, id(refund))
         .query(Boolean.class)
         .single();
   }
