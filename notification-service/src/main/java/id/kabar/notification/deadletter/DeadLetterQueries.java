@@ -43,7 +43,7 @@ public class DeadLetterQueries {
     this.rules =
         Map.of(
             "maxReplays", settings.deadLetters().maxReplays(),
-            "maxRedrives", redrive.enabled() ? redrive.maxAttempts() : 0,
+            "maxRedrives", redrive.allowedAttempts(),
             "backoff", redrive.backoff().toString(),
             "maxBackoff", redrive.maxBackoff().toString(),
             "keyWindows", KeyWindows.of(providers));

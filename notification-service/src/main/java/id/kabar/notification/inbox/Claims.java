@@ -99,7 +99,7 @@ public class Claims {
             "maxWait",
             ordering.maxWait().toString(),
             "maxRedrives",
-            settings.redrive().enabled() ? settings.redrive().maxAttempts() : 0);
+            settings.redrive().allowedAttempts());
   }
 
   /** Claims the emails that have been due longest; none while sending is suspended. */

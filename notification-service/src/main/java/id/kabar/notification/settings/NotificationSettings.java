@@ -146,7 +146,13 @@ public record NotificationSettings(
       @DefaultValue("30s") Duration backoff,
       @DefaultValue("10m") Duration maxBackoff,
       @DefaultValue("10000") int batch,
-      @DefaultValue("2s") Duration pollInterval) {}
+      @DefaultValue("2s") Duration pollInterval) {
+
+    /** The limit for {@code awaits_redrive}; zero if redrives are disabled. */
+    public int allowedAttempts() {
+      return enabled ? maxAttempts : 0;
+    }
+  }
 
   /**
    * Limits on resending by operators.
