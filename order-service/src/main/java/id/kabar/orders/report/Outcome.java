@@ -1,0 +1,24 @@
+package id.kabar.orders.report;
+
+import java.util.List;
+
+/** The result of applying a report. */
+public sealed interface Outcome {
+
+  /**
+   * The report is committed, by this call or by an earlier one.
+   *
+   * @param warnings the fields that were repaired or dropped, a sentence each
+   */
+  record Accepted(List<String> warnings) implements Outcome {}
+
+  /** The order is unknown or not yet paid. Nothing was recorded. */
+  record Early(String reason) implements Outcome {}
+
+  /**
+   * The report is recorded as a rejected report.
+   *
+   * @param error one line of bounded length, without personal data
+   */
+  record Rejected(String error) implements Outcome {}
+}
