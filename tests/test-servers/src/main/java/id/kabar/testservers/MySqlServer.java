@@ -18,19 +18,23 @@ public final class MySqlServer extends ServerProcess {
 
   /** The product to start. */
   public enum Product {
-    MARIADB("mariadbd", List.of("--innodb-log-file-size=16M")),
+    MARIADB("mariadbd"),
 
     /** .ci/install-tools gives the program this name, because MariaDB also has a mysqld. */
-    MYSQL(
-        "mysqld-8",
-        List.of("--innodb-redo-log-capacity=16M", "--loose-mysqlx=off", "--skip-log-bin"));
+    MYSQL("mysqld-8");
 
     private final String program;
-    private final List<String> options;
 
-    Product(String program, List<String> options) {
+    Product(String program) {
       this.program = program;
-      this.options = options;
+    }
+
+    private List<String> options() {
+      return switch (this) {
+        case MARIADB -> List.of("--innodb-log-file-size=16M");
+        case MYSQL ->
+            List.of("--innodb-redo-log-capacity=16M", "--loose-mysqlx=off", "--skip-log-bin");
+      };
     }
   }
 
@@ -154,7 +158,7 @@ public final class MySqlServer extends ServerProcess {
                 "--innodb-doublewrite=off",
                 "--innodb-flush-method=nosync",
                 "--innodb-use-native-aio=off"));
-    command.addAll(product.options);
+    command.addAll(product.options());
     command.addAll(List.of(options));
     return command;
   }
