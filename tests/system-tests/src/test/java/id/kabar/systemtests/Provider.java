@@ -49,6 +49,11 @@ record Provider(ServiceClient stub) {
         .reversed();
   }
 
+  /** The newest emails to all addresses, as far as the stub still has them. */
+  List<JsonNode> latest(int count) {
+    return inbox("?limit=" + count).required("messages").valueStream().toList();
+  }
+
   int acceptedInAll() {
     return inbox("?countsOnly=true").required("accepted").asInt();
   }
