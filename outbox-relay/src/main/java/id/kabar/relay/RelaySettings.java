@@ -141,8 +141,8 @@ public record RelaySettings(
    * @param minInterval Poll interval after the last event; doubles while the outbox is empty. At
    *     least 400ms applies while writers send wake-up notifications.
    * @param maxInterval Maximum poll interval.
-   * @param fallbackInterval Maximum poll interval while wake-up notifications are disabled or do
-   *     not arrive.
+   * @param fallbackInterval Maximum poll interval while wake-up notifications are disabled, do not
+   *     arrive, or wake another relay.
    */
   public record Poll(
       @DefaultValue("20ms") Duration minInterval,

@@ -13,6 +13,7 @@ public final class WakeUp {
   private final Semaphore signals = new Semaphore(0);
   private final AtomicLong notifications = new AtomicLong();
   private volatile boolean notified;
+  private volatile boolean standby;
 
   /** A worker found more than one batch can publish. */
   public void moreToDo() {
@@ -22,8 +23,19 @@ public final class WakeUp {
   /** A writer has committed events. */
   void newEvents() {
     notifications.incrementAndGet();
-    notified = true;
-    signal();
+    if (!standby) {
+      notified = true;
+      signal();
+    }
+  }
+
+  /** While another relay holds the {@link WakeUpLock}, notifications are only counted. */
+  void setStandby(boolean value) {
+    standby = value;
+  }
+
+  boolean isStandby() {
+    return standby;
   }
 
   /** How many notifications have arrived from writers. */

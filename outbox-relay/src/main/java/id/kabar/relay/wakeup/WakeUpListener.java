@@ -57,7 +57,7 @@ public final class WakeUpListener implements Runnable {
     this.settings = settings;
   }
 
-  /** Wakes a worker of each relay. */
+  /** Wakes a worker of one relay. */
   public static void notifyRelays(JdbcClient jdbc) {
     notify(jdbc, CHANNEL);
   }
@@ -103,6 +103,7 @@ public final class WakeUpListener implements Runnable {
       statement.execute("listen " + CHANNEL + "; listen " + testChannel);
       wakeUp.newEvents(); // what was committed before this session listened
       PGConnection listening = connection.unwrap(PGConnection.class);
+      WakeUpLock lock = new WakeUpLock(statement);
       test();
       while (stop.getCount() > 0) {
         for (PGNotification notification : listening.getNotifications(LISTEN_FOR_MILLIS)) {
@@ -112,6 +113,9 @@ public final class WakeUpListener implements Runnable {
             received = true;
             testArrived();
           }
+        }
+        if (received) { // so the session does not lead through a pooler
+          wakeUp.setStandby(!lock.tryHold());
         }
         Duration sinceTest = Duration.ofNanos(System.nanoTime() - testedAt);
         if (awaitsTest && sinceTest.compareTo(settings.wakeUp().testTimeout()) > 0) {
@@ -126,6 +130,8 @@ public final class WakeUpListener implements Runnable {
       log.debug(
           "Failed to listen for wake-up notifications; falling back to polling: {}",
           e.getMessage());
+    } finally {
+      wakeUp.setStandby(false);
     }
     return received;
   }
@@ -173,6 +179,7 @@ public final class WakeUpListener implements Runnable {
   /** How long a worker may wait for a notification before it polls. */
   public Duration maxPollInterval() {
     RelaySettings.Poll poll = settings.poll();
-    return settings.wakeUp().enabled() && !failing ? poll.maxInterval() : poll.fallbackInterval();
+    boolean woken = settings.wakeUp().enabled() && !failing && !wakeUp.isStandby();
+    return woken ? poll.maxInterval() : poll.fallbackInterval();
   }
 }

@@ -36,6 +36,40 @@ class WakeUpListenerIT {
     }
   }
 
+  @Test
+  void wakesOneRelayAndAnotherWhenThatOneStops() throws InterruptedException {
+    WakeUp first = new WakeUp();
+    WakeUp second = new WakeUp();
+    JdbcClient jdbc = JdbcClient.create(outbox.dataSource());
+    var one = new WakeUpListener(outbox.relay(), jdbc, first, Settings.of());
+    var other = new WakeUpListener(outbox.relay(), jdbc, second, Settings.of());
+    try {
+      one.start();
+      other.start();
+      await().until(() -> first.isStandby() || second.isStandby());
+      WakeUp standby = first.isStandby() ? first : second;
+      WakeUp holder = standby == first ? second : first;
+      assertThat(standby.await(Duration.ZERO)).as("woken once at its start").isTrue();
+      assertThat(holder.await(Duration.ZERO)).isTrue();
+
+      outbox.execute("notify outbox");
+
+      assertThat(holder.await(Duration.ofMinutes(1))).isTrue();
+      await().until(() -> standby.notifications() == 2);
+      assertThat(standby.await(Duration.ZERO)).isFalse();
+      assertThat((standby == first ? one : other).maxPollInterval()).hasMillis(400);
+
+      (holder == first ? one : other).stop();
+      await().until(() -> !standby.isStandby());
+      outbox.execute("notify outbox");
+
+      assertThat(standby.await(Duration.ofMinutes(1))).isTrue();
+    } finally {
+      one.stop();
+      other.stop();
+    }
+  }
+
   /** As behind a transaction pooler: LISTEN is accepted, and nothing is delivered. */
   @Test
   void pollsMoreOftenWhenTheTestNotificationDoesNotArrive() {
