@@ -1,6 +1,6 @@
 -- The transitions of an email that several statements share.
 
--- Adds an unsent email. Only this function and claim_email insert into the ledger. Returns false if the event is there.
+-- Adds an unsent email. Only this function and claim_emails insert into the ledger. Returns false if the event is there.
 create function add_to_ledger(
     event_id uuid, order_id uuid, type text,
     sequence integer default null, follows uuid default null, copy_of uuid default null,
@@ -79,63 +79,58 @@ begin
     return true;
 end $$;
 
--- The only claim. Returns no row if the email cannot be taken over, and otherwise its earlier unknown outcomes.
--- With sending_through, the claim also records that this provider may have the email.
-create function claim_email(event uuid, claim text, lifetime interval, sending_through text)
-returns table (unknown_since timestamptz, unknown_provider text, unknown_attempts bigint) language plpgsql as $$
+-- The only claim, of emails whose inbox rows the caller has locked. Returns those that could be taken over, each with its
+-- earlier unknown outcomes. With sending_through, the claim also records that this provider may have the emails.
+create function claim_emails(events uuid[], claim text, lifetime interval, sending_through text)
+returns table (event uuid, unknown_since timestamptz, unknown_provider text, unknown_attempts bigint)
+language plpgsql as $$
+#variable_conflict use_column
 declare
-    earlier processed_event;
+    earlier processed_event[] := array(select p from processed_event p where event_id = any(events) for update);
+    known uuid[] := array(select event_id from unnest(earlier));
+    taken_over uuid[] := array(select event_id from unnest(earlier) where take_over_email(event_id, lifetime));
 begin
-    select * into earlier from processed_event where event_id = event for update;
-    if found and not take_over_email(event, lifetime) then
-        return;
-    end if;
-
     -- A first claim writes its ledger row once, instead of adding and then updating it.
-    with email as (
+    return query
+    with claimed as (
+        insert into processed_event as e
+            (event_id, order_id, state, owner, claim_expires_at, attempts, unsent_claim, unknown_since, unknown_provider,
+             type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at)
+        select event_id, order_id, 'SENDING', claim, now() + lifetime, 1, case when sending_through is null then claim end,
+               case when sending_through is not null then now() end, sending_through,
+               type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
+        from inbox
+        where event_id = any(events) and (event_id <> all(known) or event_id = any(taken_over))
+        on conflict (event_id) do update
+        set state = 'SENDING',
+            owner = excluded.owner,
+            claim_expires_at = excluded.claim_expires_at,
+            attempts = e.attempts + case when e.unsent_claim = e.owner then 0 else 1 end,
+            unsent_claim = excluded.unsent_claim,
+            unknown_since = coalesce(e.unknown_since, excluded.unknown_since),
+            unknown_provider = case when e.unknown_since is null then excluded.unknown_provider else e.unknown_provider end,
+            order_id = excluded.order_id, -- changes if order-service lost the order and it was reported again
+            type = coalesce(e.type, excluded.type),
+            sequence = coalesce(e.sequence, excluded.sequence),
+            follows = coalesce(e.follows, excluded.follows),
+            copy_of = coalesce(e.copy_of, excluded.copy_of),
+            paid_at = coalesce(e.paid_at, excluded.paid_at),
+            origin_partition = excluded.origin_partition,
+            origin_offset = excluded.origin_offset,
+            origin_at = excluded.origin_at
+        where e.event_id = any(taken_over) -- not a row that another transaction has just inserted
+        returning event_id
+    ), held as (
         update inbox
         set due_at = now() + lifetime, job_id = null
-        where event_id = event
-        returning order_id, type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
+        where event_id = any(array(select event_id from claimed))
     )
-    insert into processed_event as e
-        (event_id, order_id, state, owner, claim_expires_at, attempts, unsent_claim, unknown_since, unknown_provider,
-         type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at)
-    select event, order_id, 'SENDING', claim, now() + lifetime, 1, case when sending_through is null then claim end,
-           case when sending_through is not null then now() end, sending_through,
-           type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
-    from email
-    on conflict (event_id) do update
-    set state = 'SENDING',
-        owner = excluded.owner,
-        claim_expires_at = excluded.claim_expires_at,
-        attempts = e.attempts + case when e.unsent_claim = e.owner then 0 else 1 end,
-        unsent_claim = excluded.unsent_claim,
-        unknown_since = coalesce(e.unknown_since, excluded.unknown_since),
-        unknown_provider = case when e.unknown_since is null then excluded.unknown_provider else e.unknown_provider end,
-        order_id = excluded.order_id, -- changes if order-service lost the order and it was reported again
-        type = coalesce(e.type, excluded.type),
-        sequence = coalesce(e.sequence, excluded.sequence),
-        follows = coalesce(e.follows, excluded.follows),
-        copy_of = coalesce(e.copy_of, excluded.copy_of),
-        paid_at = coalesce(e.paid_at, excluded.paid_at),
-        origin_partition = excluded.origin_partition,
-        origin_offset = excluded.origin_offset,
-        origin_at = excluded.origin_at
-    where earlier.event_id is not null; -- not a row that another transaction has just inserted
-    if not found then
-        update inbox set due_at = now() where event_id = event;
-        return;
-    end if;
-
-    unknown_since := earlier.unknown_since;
-    unknown_provider := earlier.unknown_provider;
-    if earlier.unknown_since is not null then
-        select count(*) into unknown_attempts
-        from attempt
-        where event_id = event and outcome_unknown and at >= earlier.unknown_since;
-    end if;
-    return next;
+    select c.event_id, p.unknown_since, p.unknown_provider,
+           case when p.unknown_since is not null then (
+               select count(*) from attempt where event_id = c.event_id and outcome_unknown and at >= p.unknown_since)
+           end
+    from claimed c
+    left join unnest(earlier) p using (event_id);
 end $$;
 
 -- Moves an email whose claim was released from the inbox to the dead letters. Returns false if it was not in the inbox.

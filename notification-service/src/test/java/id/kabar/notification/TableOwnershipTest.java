@@ -29,7 +29,7 @@ class TableOwnershipTest {
           """
           # Only the functions of the migrations insert into the ledger and the dead letters.
           insert into (processed_event|dead_letter);
-          claim_email;                               inbox
+          claim_emails;                              inbox
           insert into inbox;                         deadletter inbox
           (update|delete from) inbox;                deadletter erasure inbox
           (insert into|delete from) attempt;         deadletter inbox
