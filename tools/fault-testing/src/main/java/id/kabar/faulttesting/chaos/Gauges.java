@@ -53,7 +53,9 @@ record Gauges(LocalStack stack, Map<Figure, NavigableMap<Duration, Double>> read
   /** Rows that stay until their retention ends, so that these tables grow with the orders. */
   static final Pattern KEEPS_ROWS =
       Pattern.compile(
-          "orders\\.(orders|idempotent_answer|outbox_archive.*)|notifications\\.processed_event");
+          "orders\\.(orders|milestone|refund|shipment|tracking_update|address_correction"
+              + "|idempotent_answer|event_feed|outbox_archive.*)"
+              + "|notifications\\.(processed_event|expected_event)");
 
   /**
    * What is read.

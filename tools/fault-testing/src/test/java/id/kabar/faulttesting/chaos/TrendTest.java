@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is called growth, and what is not: 120 readings of half an hour. */
@@ -76,6 +77,19 @@ class TrendTest {
     assertThat(trend("orders.orders", SIZE, READINGS, grows).verdict()).isEqualTo(KEPT);
     assertThat(trend("orders.orders", "bytes per row", READINGS, grows).verdict()).isEqualTo(GROWS);
     assertThat(trend("orders.outbox_event", SIZE, READINGS, grows).verdict()).isEqualTo(GROWS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders.refund, kept",
+    "orders.event_feed, kept",
+    "notifications.expected_event, kept",
+    "orders.event_feed_intake, **grows**",
+    "notifications.expected_event_count, **grows**",
+    "notifications.inbox, **grows**"
+  })
+  void recordsOfAnOrderMayGrowAndQueuesMayNot(String table, String verdict) {
+    assertThat(trend(table, SIZE, READINGS, minute -> 500 * minute).verdict()).isEqualTo(verdict);
   }
 
   @Test
