@@ -62,7 +62,7 @@ public class BodyLimit extends OncePerRequestFilter {
     response.setHeader("X-Frame-Options", "DENY");
     response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
     if (request.getContentLengthLong() > limit) {
-      problems.resolveException(request, response, null, tooLarge());
+      problems.resolveException(request, response, null, tooLarge(limit));
       return;
     }
     byte[] start = request.getInputStream().readNBytes(Math.min(limit, SMALL_BODY) + 1);
@@ -101,7 +101,7 @@ public class BodyLimit extends OncePerRequestFilter {
       throws ServletException, IOException {
     request.setAttribute(BODY, body);
     if (body.length > limit) {
-      problems.resolveException(request, response, null, tooLarge());
+      problems.resolveException(request, response, null, tooLarge(limit));
     } else if (isCompressed(request, body)) {
       response.setHeader(HttpHeaders.ACCEPT_ENCODING, IDENTITY);
       problems.resolveException(request, response, null, compressed());
@@ -118,7 +118,7 @@ public class BodyLimit extends OncePerRequestFilter {
             || (body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b));
   }
 
-  private ErrorResponseException tooLarge() {
+  static ErrorResponseException tooLarge(int limit) {
     return Problem.BODY_TOO_LARGE.exception(
         "The body exceeds the limit of " + limit + " bytes (orders.api.max-body).");
   }

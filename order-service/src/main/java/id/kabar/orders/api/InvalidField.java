@@ -16,4 +16,8 @@ public record InvalidField(String field, String message) {
             .substring(0, Math.min(field.length(), MAX_NAME))
             .replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}]", "?");
   }
+
+  public String sentence() {
+    return field + " " + message;
+  }
 }

@@ -3,6 +3,7 @@ package id.kabar.orders.api;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ProblemDetail;
+import org.springframework.web.ErrorResponseException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.TokenStreamContext;
@@ -23,6 +24,11 @@ final class JsonFault {
           "errors", List.of(new InvalidField(name, "has malformed JSON in or after it")));
     }
     return problem;
+  }
+
+  /** Jackson reports an exponent beyond an int as a plain {@link NumberFormatException}. */
+  static ErrorResponseException numberOutOfRange() {
+    return Problem.MALFORMED_JSON.exception("The JSON has a number whose exponent is too large.");
   }
 
   private static String sentence(JacksonException fault) {

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,6 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * trimmed, and empty text, arrays and objects count as absent. A value type is parsed by its
  * {@code @JsonCreator}, which throws {@link InvalidValue}.
  */
+@Component
 final class RequestReader {
 
   private static final int MAX_UNKNOWN_FIELDS = 20;

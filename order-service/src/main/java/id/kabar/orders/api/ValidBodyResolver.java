@@ -3,9 +3,7 @@ package id.kabar.orders.api;
 import static java.util.Objects.requireNonNull;
 
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.validation.Validator;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -30,11 +28,10 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
   private final JsonMapper json;
   private final RequestReader reader;
 
-  ValidBodyResolver(
-      JsonMapper json, Validator validator, List<FieldDefault> defaults, Clock clock) {
+  ValidBodyResolver(JsonMapper json, RequestReader reader) {
     this.converter = new JacksonJsonHttpMessageConverter(json);
     this.json = json;
-    this.reader = new RequestReader(json, validator, defaults, clock);
+    this.reader = reader;
   }
 
   @Override
@@ -68,15 +65,19 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
   }
 
   private JsonNode wholeBody(HttpServletRequest http) throws IOException {
-    return http.getInputStream().isFinished()
-        ? MissingNode.getInstance()
-        : (JsonNode) converter.read(JsonNode.class, new ServletServerHttpRequest(http));
+    try {
+      return http.getInputStream().isFinished()
+          ? MissingNode.getInstance()
+          : (JsonNode) converter.read(JsonNode.class, new ServletServerHttpRequest(http));
+    } catch (NumberFormatException fault) {
+      throw JsonFault.numberOutOfRange();
+    }
   }
 
   private JsonNode bodyIfJson(HttpServletRequest http) {
     try {
       return json.readTree(BodyLimit.bodyOf(http));
-    } catch (JacksonException notJson) {
+    } catch (JacksonException | NumberFormatException notJson) {
       return MissingNode.getInstance();
     }
   }

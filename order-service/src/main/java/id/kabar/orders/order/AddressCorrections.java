@@ -2,6 +2,8 @@ package id.kabar.orders.order;
 
 import java.util.List;
 import java.util.UUID;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
 
 /** The stored corrections. */
@@ -10,4 +12,11 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   AddressCorrection save(AddressCorrection correction);
 
   List<AddressCorrection> findByOrderIdOrderById(UUID orderId);
+
+  @NativeQuery(OrderSql.CORRECTION_WAS_APPLIED)
+  boolean wasApplied(UUID orderId, String rowKey);
+
+  @Modifying
+  @NativeQuery(OrderSql.MARK_CORRECTION_APPLIED)
+  void markApplied(UUID orderId, String rowKey);
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The right address of an order, and what the order's history records about the change.
  *
- * @param caller the subject of the request's token; null if the API is open
+ * @param caller the subject of the request's token, or shop-outbox; null if the API is open
  */
 public record NewCorrection(
     EmailAddress address,

@@ -199,6 +199,11 @@ public class Order implements Persistable<UUID> {
     return true;
   }
 
+  /** Whether this is or was the order's mailbox. True for every address once it is erased. */
+  boolean hasHad(EmailAddress address) {
+    return recipient.matches(address);
+  }
+
   /** Rejects a request that has this order's number but another customer or amount. */
   void requireSameAs(NewOrder request, Mismatch.Subject subject) {
     List<Difference> differences = new ArrayList<>(compareCustomer(request.customerEmail()));

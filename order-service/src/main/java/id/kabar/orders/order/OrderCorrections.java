@@ -29,7 +29,25 @@ public class OrderCorrections {
   }
 
   public Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
+    return correct(orders.lock(selector), correction);
+  }
+
+  /**
+   * Applies a row of the shop's outbox once, because repeating it could undo a later correction. A
+   * row that was edited to an address that the order never had is a new correction.
+   */
+  public Recorded<Order> correctOnce(
+      OrderSelector selector, NewCorrection correction, String rowKey) {
     Order order = orders.lock(selector);
+    if (corrections.wasApplied(order.id(), rowKey) && order.hasHad(correction.address())) {
+      return new Recorded<>(order, false);
+    }
+    Recorded<Order> result = correct(order, correction);
+    corrections.markApplied(order.id(), rowKey); // even if the order already had the address
+    return result;
+  }
+
+  private Recorded<Order> correct(Order order, NewCorrection correction) {
     boolean changed = order.correctAddress(correction.address());
     if (changed) {
       corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));

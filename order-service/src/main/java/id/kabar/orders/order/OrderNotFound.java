@@ -13,4 +13,9 @@ public final class OrderNotFound extends OrderRejection {
     super(
         "No order has this orderNumber. Report its payment first, with POST /payments; add \"notify\": false if the customer already has a receipt.");
   }
+
+  @Override
+  public boolean isEarly() {
+    return true;
+  }
 }

@@ -50,6 +50,20 @@ public class OrderPayments {
     if (findLocked(request.orderNumber()).isPresent()) {
       throw Mismatch.numberTaken();
     }
+    return create(request);
+  }
+
+  /** Places a pending order. Changes nothing if the same order exists, whatever its status. */
+  public Recorded<Order> placeUnlessPlaced(NewOrder request) {
+    Order order = findLocked(request.orderNumber()).orElse(null);
+    if (order == null) {
+      return new Recorded<>(create(request), true);
+    }
+    order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
+    return new Recorded<>(order, false);
+  }
+
+  private Order create(NewOrder request) {
     Order order = new Order(ids.get(), request, clock);
     events.requirePublishable(order);
     return save(order, Optional.empty());

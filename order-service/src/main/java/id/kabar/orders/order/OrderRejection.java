@@ -16,4 +16,9 @@ public abstract sealed class OrderRejection extends RuntimeException
   OrderRejection(String message) {
     super(message);
   }
+
+  /** Whether the request may succeed once its order or payment has been reported. */
+  public boolean isEarly() {
+    return false;
+  }
 }

@@ -2,7 +2,7 @@ package id.kabar.orders.order;
 
 import id.kabar.orders.customer.CustomerSql;
 
-/** The native queries of {@link Orders} and {@link AddressChanges}. */
+/** The native queries of {@link Orders}, {@link AddressCorrections} and {@link AddressChanges}. */
 final class OrderSql {
 
   // A unique violation would abort the transaction, which may still have to store its response.
@@ -16,6 +16,18 @@ final class OrderSql {
       """
       select id
       from event_id_namespace
+      """;
+
+  static final String CORRECTION_WAS_APPLIED =
+      """
+      select exists (select 1 from applied_correction where order_id = :orderId and row_key = :rowKey)
+      """;
+
+  static final String MARK_CORRECTION_APPLIED =
+      """
+      insert into applied_correction (order_id, row_key)
+      values (:orderId, :rowKey)
+      on conflict do nothing
       """;
 
   // Materialized, so that the planner does not walk the primary key of all orders to avoid a sort.

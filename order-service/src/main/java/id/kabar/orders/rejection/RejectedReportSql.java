@@ -34,6 +34,36 @@ final class RejectedReportSql {
           + NUMBER
           + ", cast(:order as text))";
 
+  static final String RECORD_ROW =
+      "with report as ("
+          + RECORD
+          + """
+        returning id
+      )
+      insert into rejected_row as l (row_key, report_id)
+      select :row, id from report
+      on conflict (row_key, report_id) do update
+      set attempts = l.attempts + 1
+      returning report_id
+      """;
+
+  /** Takes a row's attempts out of its reports, and deletes a report that has no others. */
+  static final String RELEASE_ROW =
+      """
+      with released as (
+        delete from rejected_row
+        where row_key = :row and report_id is distinct from cast(:except as bigint)
+        returning report_id, attempts
+      )
+      merge into rejected_report r
+      using released on r.id = released.report_id
+      when matched and r.attempts <= released.attempts then delete
+      when matched then update set attempts = r.attempts - released.attempts
+      """;
+
+  /** Two statements in one round trip, because every accepted row runs them. */
+  static final String RESOLVE_ROW = RELEASE_ROW + ";" + RESOLVE;
+
   static final String OF_ORDER =
       """
       select *

@@ -1,5 +1,7 @@
 package id.kabar.orders.rejection;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -40,13 +42,49 @@ public class RejectedReports {
   }
 
   void add(Report report, Rejection rejection) {
-    statement(RejectedReportSql.RECORD, report)
-        .param("problem", JsonMapper.shared().writeValueAsString(rejection))
-        .update();
+    recording(RejectedReportSql.RECORD, report, rejection).update();
+  }
+
+  /** The row leaves the report of its previous attempt, if that was another one. */
+  void add(Report report, Rejection rejection, String rowKey) {
+    long id =
+        recording(RejectedReportSql.RECORD_ROW, report, rejection)
+            .param("row", rowKey)
+            .query(Long.class)
+            .single();
+    release(rowKey, id);
+  }
+
+  private JdbcClient.StatementSpec recording(String sql, Report report, Rejection rejection) {
+    log.warn(
+        "Rejected the {} report of order {} with HTTP {}: {}",
+        report.kind(),
+        report.orderId() == null
+            ? requireNonNullElse(report.orderNumber(), "(unknown)")
+            : report.orderId(),
+        rejection.status(),
+        rejection.describe());
+    return statement(sql, report)
+        .param("problem", JsonMapper.shared().writeValueAsString(rejection));
   }
 
   void resolve(Report accepted, boolean created) {
     statement(RejectedReportSql.RESOLVE, accepted).param("created", created).update();
+  }
+
+  void resolve(Report accepted, boolean created, String rowKey) {
+    statement(RejectedReportSql.RESOLVE_ROW, accepted)
+        .param("created", created)
+        .param("row", rowKey)
+        .param("except", null)
+        .update();
+  }
+
+  void release(String rowKey, @Nullable Long exceptReport) {
+    jdbc.sql(RejectedReportSql.RELEASE_ROW)
+        .param("row", rowKey)
+        .param("except", exceptReport)
+        .update();
   }
 
   Optional<RejectedReport> dismiss(long id) {

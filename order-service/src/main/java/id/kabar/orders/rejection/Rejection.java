@@ -29,16 +29,23 @@ record Rejection(int status, String type, String detail, List<InvalidField> erro
       return Optional.empty();
     }
     JsonNode problem = JsonMapper.shared().readTree(response);
-    String type = problem.path("type").asString("");
-    if (problem.has("paidAt") || type.equals(Problem.REQUEST_IN_PROGRESS.type().toString())) {
+    if (problem.has("paidAt")
+        || typeOf(problem).equals(Problem.REQUEST_IN_PROGRESS.type().toString())) {
       return Optional.empty(); // a duplicate of a report that was accepted
     }
+    return Optional.of(of(status, problem));
+  }
+
+  static Rejection of(int status, JsonNode problem) {
     List<InvalidField> errors =
         problem.path("errors").valueStream().limit(MAX_ERRORS).map(Rejection::error).toList();
     String detail =
         problem.path(status == 415 ? "title" : "detail").asString(""); // 415 quotes a header
-    return Optional.of(
-        new Rejection(status, type, StringUtils.truncate(detail, MAX_DETAIL), errors));
+    return new Rejection(status, typeOf(problem), StringUtils.truncate(detail, MAX_DETAIL), errors);
+  }
+
+  private static String typeOf(JsonNode problem) {
+    return problem.path("type").asString("");
   }
 
   private static InvalidField error(JsonNode error) {
@@ -49,8 +56,18 @@ record Rejection(int status, String type, String detail, List<InvalidField> erro
   }
 
   String describe() {
-    return status == 400 && !errors.isEmpty()
-        ? errors.stream().map(error -> error.field() + " " + error.message()).collect(joining("; "))
+    return needsErrors()
+        ? errors.stream().map(InvalidField::sentence).collect(joining("; "))
         : detail;
+  }
+
+  /** Includes the detail, which has the position of a syntax error or the number of errors. */
+  String describeFully() {
+    return needsErrors() ? detail + " " + describe() : detail;
+  }
+
+  /** The detail of any other problem lists its errors itself. */
+  private boolean needsErrors() {
+    return status == 400 && !errors.isEmpty();
   }
 }

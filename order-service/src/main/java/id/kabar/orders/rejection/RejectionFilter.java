@@ -1,7 +1,5 @@
 package id.kabar.orders.rejection;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.orders.api.BodyLimit;
 import id.kabar.orders.security.Caller;
 import jakarta.servlet.FilterChain;
@@ -65,19 +63,7 @@ class RejectionFilter extends OncePerRequestFilter {
     } else if (!response.containsHeader(
         "Idempotency-Replayed")) { // a later report may have succeeded
       Rejection.of(response.getStatus(), response.getContentAsByteArray())
-          .ifPresent(rejection -> keep(report, rejection));
+          .ifPresent(rejection -> reports.add(report, rejection));
     }
-  }
-
-  private void keep(Report report, Rejection rejection) {
-    log.warn(
-        "Rejected the {} report of order {} with HTTP {}: {}",
-        report.kind(),
-        report.orderId() == null
-            ? requireNonNullElse(report.orderNumber(), "(unknown)")
-            : report.orderId(),
-        rejection.status(),
-        rejection.describe());
-    reports.add(report, rejection);
   }
 }

@@ -38,8 +38,7 @@ record Report(
   static Optional<Report> of(String path, byte[] body) {
     Matcher route = PATH.matcher(path);
     Map<String, String> fields = topLevelFields(body);
-    if (!route.matches()
-        || (path.equals("/orders") && "false".equals(fields.getOrDefault("payLater", "false")))) {
+    if (!route.matches() || (path.equals("/orders") && !isPaidLater(fields))) {
       return Optional.empty();
     }
     String id = route.group(2);
@@ -51,6 +50,21 @@ record Report(
         id == null
             ? new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields))
             : new Report(kind, UUID.fromString(id), null, referenceOf(kind, fields)));
+  }
+
+  /** Unlike a request, every row counts, because no caller sees its rejection. */
+  static Report ofRow(String type, byte[] body) {
+    Map<String, String> fields = topLevelFields(body);
+    String kind = type.equals("order") && isPaidLater(fields) ? "confirmation" : type;
+    return new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields));
+  }
+
+  static @Nullable String orderNumberOf(byte[] body) {
+    return topLevelFields(body).get("orderNumber");
+  }
+
+  private static boolean isPaidLater(Map<String, String> fields) {
+    return !"false".equals(fields.getOrDefault("payLater", "false"));
   }
 
   private static @Nullable String referenceOf(String kind, Map<String, String> fields) {

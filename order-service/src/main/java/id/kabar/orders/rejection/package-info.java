@@ -1,6 +1,6 @@
 /**
- * Keeps the payments, refunds and shipments that the API has rejected, because their customers got
- * no email. It observes requests and responses, and takes no part in handling them.
+ * Keeps the requests and the rows of the shop's outbox that were rejected, because their customers
+ * got no email. It observes reports and their outcomes, and takes no part in handling them.
  */
 @NullMarked
 package id.kabar.orders.rejection;

@@ -1,26 +1,109 @@
 package id.kabar.orders.report;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import static java.util.Objects.requireNonNullElse;
 
-/** Applies a row of the shop's outbox as the API would apply the request. */
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.JsonBodies;
+import id.kabar.orders.api.TypedText;
+import id.kabar.orders.order.OrderRejection;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.rejection.RejectedRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ProblemDetail;
+import org.springframework.stereotype.Component;
+import org.springframework.web.ErrorResponse;
+
+/**
+ * Applies a row of the shop's outbox as the API would apply the request. A row may be applied any
+ * number of times. The calling thread has no token, so it acts for the whole shop.
+ */
 @Component
 public class Reports {
 
+  /** The kind of the rejected report, because the row's own text may be anything. */
+  private static final String UNKNOWN_TYPE = "unknown";
+
+  private static final byte[] EMPTY = {};
+
+  private final Map<String, ReportType<?>> types = new TreeMap<>();
+  private final List<ProblemMapper> problems;
+  private final JsonBodies bodies;
+  private final RejectedRows rejected;
+
+  Reports(
+      List<ReportType<?>> types,
+      List<ProblemMapper> problems,
+      JsonBodies bodies,
+      RejectedRows rejected) {
+    types.forEach(type -> this.types.put(type.name(), type));
+    this.problems = problems;
+    this.bodies = bodies;
+    this.rejected = rejected;
+  }
+
+  /**
+   * Commits the report or its rejection. Throws if Kabar's database is unavailable, or on an
+   * unexpected fault.
+   *
+   * @param rowKey identifies the row across restores of the shop's database
+   * @param mayWait whether a report that precedes its order or payment is early, or rejected
+   */
   public Outcome apply(
       @Nullable String type, byte @Nullable [] json, String rowKey, boolean mayWait) {
-    throw new UnsupportedOperationException();
+    String name = TypedText.trimmed(requireNonNullElse(type, "")).toLowerCase(Locale.ROOT);
+    ReportType<?> known = types.get(name);
+    byte[] body = requireNonNullElse(json, EMPTY);
+    if (known == null) {
+      return new Outcome.Rejected(rejected.add(rowKey, UNKNOWN_TYPE, body, unknownType()));
+    }
+    try {
+      return accept(known, body, rowKey);
+    } catch (RuntimeException failure) {
+      ProblemDetail problem = problemOf(failure).orElseThrow(() -> failure);
+      return mayWait && failure instanceof OrderRejection rejection && rejection.isEarly()
+          ? new Outcome.Early(String.valueOf(problem.getDetail()))
+          : new Outcome.Rejected(rejected.add(rowKey, name, body, problem));
+    }
   }
 
+  /** The order number as the API would read it, even from JSON that is malformed after it. */
   public @Nullable String orderNumberOf(byte @Nullable [] json) {
-    throw new UnsupportedOperationException();
+    return RejectedRows.orderNumberOf(requireNonNullElse(json, EMPTY));
   }
 
+  /** A larger payload is rejected, so one more byte of it is enough to read. */
   public int maxPayloadBytes() {
-    throw new UnsupportedOperationException();
+    return bodies.maxBytes();
   }
 
+  /** Closes the rejected report of a row that an operator has dismissed. */
   public void dismiss(String rowKey) {
-    throw new UnsupportedOperationException();
+    rejected.dismiss(rowKey);
+  }
+
+  private <T> Outcome accept(ReportType<T> type, byte[] body, String rowKey) {
+    List<InvalidField> warnings = new ArrayList<>();
+    T request = bodies.read(body, type.body(), warnings::addAll, "orderNumber");
+    Recorded<?> result = type.useCase().apply(request, rowKey);
+    rejected.resolve(rowKey, type.name(), body, result.created());
+    return new Outcome.Accepted(warnings.stream().map(InvalidField::sentence).toList());
+  }
+
+  private Optional<ProblemDetail> problemOf(RuntimeException failure) {
+    return failure instanceof ErrorResponse response
+        ? Optional.of(response.getBody())
+        : problems.stream().flatMap(mapper -> mapper.problemOf(failure).stream()).findFirst();
+  }
+
+  private ProblemDetail unknownType() {
+    String rule = "must be one of " + String.join(", ", types.keySet());
+    return new InvalidRequest(List.of(new InvalidField("type", rule))).getBody();
   }
 }

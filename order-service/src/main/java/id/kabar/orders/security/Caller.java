@@ -51,7 +51,10 @@ public class Caller {
     return caller == null ? null : caller.getName();
   }
 
-  /** Whether the caller acts for the whole shop. Unlike {@link #customer()}, it never throws. */
+  /**
+   * Whether the caller acts for the whole shop, as a thread without a request does. Unlike {@link
+   * #customer()}, it never throws.
+   */
   public boolean isShop() {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();
     return claim == null

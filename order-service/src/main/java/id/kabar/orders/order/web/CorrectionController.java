@@ -3,10 +3,7 @@ package id.kabar.orders.order.web;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.order.Order;
-import id.kabar.orders.order.OrderCorrections;
-import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -42,12 +39,10 @@ class CorrectionController {
   @ApiResponse(responseCode = "409", description = "The customer was erased")
   @interface CorrectionResponses {}
 
-  private final OrderCorrections corrections;
-  private final Caller caller;
+  private final OrderRequests requests;
 
-  CorrectionController(OrderCorrections corrections, Caller caller) {
-    this.corrections = corrections;
-    this.caller = caller;
+  CorrectionController(OrderRequests requests) {
+    this.requests = requests;
   }
 
   @Operation(summary = "Correct an order's address")
@@ -73,9 +68,7 @@ class CorrectionController {
 
   private ResponseEntity<OrderView> recordCorrection(
       @Nullable UUID id, CorrectAddress request, @Nullable List<InvalidField> warnings) {
-    caller.requireWholeShop();
-    var selector = new OrderSelector(id, request.orderNumber(), null);
-    Recorded<Order> order = corrections.correct(selector, request.toNewCorrection(caller.name()));
+    Recorded<Order> order = requests.correct(id, request, null);
     return RecordedResponse.of(order).body(OrderView.of(order.value(), warnings));
   }
 }

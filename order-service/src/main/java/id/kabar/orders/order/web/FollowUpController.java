@@ -4,10 +4,7 @@ import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.ParcelEvent;
-import id.kabar.orders.order.OrderFollowUps;
-import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -46,12 +43,10 @@ class FollowUpController {
           "The order is not paid or has another customer, the reference was used with other values, or refunds would exceed the payment")
   @interface IdempotentResponses {}
 
-  private final OrderFollowUps followUps;
-  private final Caller caller;
+  private final OrderRequests requests;
 
-  FollowUpController(OrderFollowUps followUps, Caller caller) {
-    this.followUps = followUps;
-    this.caller = caller;
+  FollowUpController(OrderRequests requests) {
+    this.requests = requests;
   }
 
   @Operation(summary = "Report a refund")
@@ -98,17 +93,13 @@ class FollowUpController {
 
   private ResponseEntity<RefundView> recordRefund(
       @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
-    caller.requireWholeShop();
-    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
-    Recorded<OrderRefunded> refund = followUps.refund(selector, request.toNewRefund());
+    Recorded<OrderRefunded> refund = requests.refund(id, request);
     return RecordedResponse.of(refund).body(RefundView.of(refund.value(), warnings));
   }
 
   private ResponseEntity<ShipmentView> recordShipment(
       @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
-    caller.requireWholeShop();
-    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
-    Recorded<? extends ParcelEvent> shipment = followUps.ship(selector, request.parcel());
+    Recorded<? extends ParcelEvent> shipment = requests.ship(id, request);
     return RecordedResponse.of(shipment).body(ShipmentView.of(shipment.value(), warnings));
   }
 }

@@ -1,11 +1,7 @@
 package id.kabar.orders.order.web;
 
-import static java.util.Objects.requireNonNull;
-
 import id.kabar.orders.api.InvalidField;
-import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ValidBody;
-import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderPayments;
 import id.kabar.orders.order.OrderStatus;
@@ -20,7 +16,6 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +38,14 @@ class OrderController {
   private final VisibleOrders orders;
   private final OrderPayments payments;
   private final Caller caller;
-  private final DuplicateQueue duplicates = new DuplicateQueue(Duration.ofSeconds(10));
+  private final OrderRequests requests;
 
-  OrderController(VisibleOrders orders, OrderPayments payments, Caller caller) {
+  OrderController(
+      VisibleOrders orders, OrderPayments payments, Caller caller, OrderRequests requests) {
     this.orders = orders;
     this.payments = payments;
     this.caller = caller;
+    this.requests = requests;
   }
 
   @Operation(
@@ -65,13 +62,7 @@ class OrderController {
       @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    caller.requireWholeShop();
-    NewOrder order = request.toNewOrder();
-    Recorded<Order> payment =
-        duplicates.run(
-            requireNonNull(order.orderNumber()),
-            () -> payments.placeAndPay(order, request.payment()));
-    return withLocation(payment, warnings);
+    return withLocation(requests.pay(request), warnings);
   }
 
   @Operation(
@@ -88,19 +79,7 @@ class OrderController {
       @RequestBody(required = true) @ValidBody PlaceOrder request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    request.requireNoPayment();
-    caller.requireOwn(request.customerEmail());
-    if (request.orderNumber() != null && caller.customer() != null) {
-      // A customer who took a future number would block the payment of that order.
-      throw Problem.NOT_ALLOWED.exception(
-          "A customer token cannot set orderNumber. Omit it, or use the shop's token.");
-    }
-    if (request.isPaidLater()) {
-      caller.requireWholeShop(); // the confirmation shows payment instructions from the request
-      return withLocation(
-          payments.placeToPayLater(request.toNewOrder(), request.payment().silent()), warnings);
-    }
-    return withLocation(new Recorded<>(payments.place(request.toNewOrder()), true), warnings);
+    return withLocation(requests.place(request, false), warnings);
   }
 
   @Operation(summary = "Get an order")

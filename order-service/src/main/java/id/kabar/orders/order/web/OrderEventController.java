@@ -73,7 +73,7 @@ class OrderEventController {
   /**
    * A correction in an order's history.
    *
-   * @param caller the subject of the request's token; null if the API is open
+   * @param caller the subject of the request's token, or shop-outbox; null if the API is open
    */
   @Schema(name = "CorrectionView")
   record CorrectionView(

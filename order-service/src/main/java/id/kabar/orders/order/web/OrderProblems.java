@@ -12,7 +12,9 @@ import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.RefundTooLarge;
 import id.kabar.orders.order.WrongOrderNumber;
 import id.kabar.orders.outbox.EventTooLarge;
+import id.kabar.orders.report.ProblemMapper;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.http.MediaType;
@@ -23,7 +25,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** Maps the rejections of orders to problem responses, ahead of the general handler. */
 @RestControllerAdvice
-class OrderProblems implements Ordered {
+class OrderProblems implements ProblemMapper, Ordered {
 
   private final CompatibilitySettings compatibility;
 
@@ -38,6 +40,15 @@ class OrderProblems implements Ordered {
     return ResponseEntity.status(problem.getStatus())
         .contentType(MediaType.APPLICATION_PROBLEM_JSON)
         .body(problem);
+  }
+
+  @Override
+  public Optional<ProblemDetail> problemOf(RuntimeException failure) {
+    return switch (failure) {
+      case OrderRejection it -> Optional.of(problemOf(it, String.valueOf(it.getMessage())));
+      case EventTooLarge it -> Optional.of(eventTooLarge(it));
+      default -> Optional.empty();
+    };
   }
 
   private ProblemDetail problemOf(OrderRejection rejection, String detail) {

@@ -1,0 +1,36 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.report.ReportType;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Makes the routes that take an order number available as rows of the shop's outbox. */
+@Configuration(proxyBeanMethods = false)
+class OrderReportTypes {
+
+  @Bean
+  ReportType<PlaceOrder> orderReport(OrderRequests requests) {
+    return new ReportType<>("order", PlaceOrder.class, (body, _) -> requests.place(body, true));
+  }
+
+  @Bean
+  ReportType<PlaceOrder> paymentReport(OrderRequests requests) {
+    return new ReportType<>("payment", PlaceOrder.class, (body, _) -> requests.pay(body));
+  }
+
+  @Bean
+  ReportType<RefundOrder> refundReport(OrderRequests requests) {
+    return new ReportType<>("refund", RefundOrder.class, (body, _) -> requests.refund(null, body));
+  }
+
+  @Bean
+  ReportType<ShipOrder> shipmentReport(OrderRequests requests) {
+    return new ReportType<>("shipment", ShipOrder.class, (body, _) -> requests.ship(null, body));
+  }
+
+  @Bean
+  ReportType<CorrectAddress> correctionReport(OrderRequests requests) {
+    return new ReportType<>(
+        "correction", CorrectAddress.class, (body, row) -> requests.correct(null, body, row));
+  }
+}

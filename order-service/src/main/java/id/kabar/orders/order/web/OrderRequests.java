@@ -1,0 +1,95 @@
+package id.kabar.orders.order.web;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.event.OrderRefunded;
+import id.kabar.orders.event.ParcelEvent;
+import id.kabar.orders.order.NewOrder;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderCorrections;
+import id.kabar.orders.order.OrderFollowUps;
+import id.kabar.orders.order.OrderPayments;
+import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.security.Caller;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Carries out valid reports, whether they arrive over HTTP or through the shop's outbox. */
+@Component
+class OrderRequests {
+
+  private final OrderPayments payments;
+  private final OrderFollowUps followUps;
+  private final OrderCorrections corrections;
+  private final Caller caller;
+  private final DuplicateQueue duplicates = new DuplicateQueue(Duration.ofSeconds(10));
+
+  OrderRequests(
+      OrderPayments payments,
+      OrderFollowUps followUps,
+      OrderCorrections corrections,
+      Caller caller) {
+    this.payments = payments;
+    this.followUps = followUps;
+    this.corrections = corrections;
+    this.caller = caller;
+  }
+
+  /**
+   * Places an order.
+   *
+   * @param repeatable whether an existing order is accepted even without payLater
+   */
+  Recorded<Order> place(PlaceOrder request, boolean repeatable) {
+    request.requireNoPayment();
+    caller.requireOwn(request.customerEmail());
+    if (request.orderNumber() != null && caller.customer() != null) {
+      // A customer who took a future number would block the payment of that order.
+      throw Problem.NOT_ALLOWED.exception(
+          "A customer token cannot set orderNumber. Omit it, or use the shop's token.");
+    }
+    if (request.isPaidLater()) {
+      caller.requireWholeShop(); // the confirmation shows payment instructions from the request
+      return payments.placeToPayLater(request.toNewOrder(), request.payment().silent());
+    }
+    return repeatable
+        ? payments.placeUnlessPlaced(request.toNewOrder())
+        : new Recorded<>(payments.place(request.toNewOrder()), true);
+  }
+
+  Recorded<Order> pay(PlaceOrder request) {
+    caller.requireWholeShop();
+    NewOrder order = request.toNewOrder();
+    return duplicates.run(
+        requireNonNull(order.orderNumber()), () -> payments.placeAndPay(order, request.payment()));
+  }
+
+  Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
+    caller.requireWholeShop();
+    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    return followUps.refund(selector, request.toNewRefund());
+  }
+
+  Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
+    caller.requireWholeShop();
+    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    return followUps.ship(selector, request.parcel());
+  }
+
+  /**
+   * Corrects an address.
+   *
+   * @param rowKey null unless the request is a row of the shop's outbox
+   */
+  Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, @Nullable String rowKey) {
+    caller.requireWholeShop();
+    var selector = new OrderSelector(id, request.orderNumber(), null);
+    return rowKey == null
+        ? corrections.correct(selector, request.toNewCorrection(caller.name()))
+        : corrections.correctOnce(selector, request.toNewCorrection("shop-outbox"), rowKey);
+  }
+}

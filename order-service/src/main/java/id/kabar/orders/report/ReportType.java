@@ -1,0 +1,19 @@
+package id.kabar.orders.report;
+
+import id.kabar.orders.order.Recorded;
+
+/**
+ * A type of row in the shop's outbox. A bean of this record registers it.
+ *
+ * @param name the value of the column {@code type}, in lower case
+ * @param body the record that the type's route reads; it has an {@code orderNumber}
+ */
+public record ReportType<T>(String name, Class<T> body, UseCase<T> useCase) {
+
+  /** What the type's route does with a valid body. It must be idempotent. */
+  public interface UseCase<T> {
+
+    /** The row's key is for a report whose content cannot reveal that it is repeated. */
+    Recorded<?> apply(T request, String rowKey);
+  }
+}

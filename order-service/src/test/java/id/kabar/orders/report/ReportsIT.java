@@ -1,0 +1,219 @@
+package id.kabar.orders.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import id.kabar.orders.report.Outcome.Accepted;
+import id.kabar.orders.report.Outcome.Early;
+import id.kabar.orders.report.Outcome.Rejected;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+
+@WholeService
+class ReportsIT {
+
+  private static final Outcome ACCEPTED = new Accepted(List.of());
+  private static final String ORDER =
+      "{'orderNumber': '#', 'customerEmail': '#@example.com', 'totalAmount': 100, 'customerName': 'Name #'}";
+  private static final String REFUND =
+      "{'orderNumber': '#', 'reference': 'R', 'amount': 100, 'reason': 'Reason #', 'customerEmail': '#@example.com'}";
+  private static final String SHIPMENT =
+      "{'orderNumber': '#', 'reference': 'S', 'trackingNumber': 'Tracking #'}";
+
+  @Autowired Shop shop;
+  @Autowired Reports reports;
+
+  private final String number = UUID.randomUUID().toString();
+
+  @Test
+  void repeatedRowsChangeNothingAfterACorrectionOrAnErasure() {
+    Runnable rows =
+        () ->
+            assertThat(
+                    List.of(
+                        apply(1, "order", ORDER),
+                        apply(2, " Payment\n", ORDER),
+                        apply(3, "correction", correction("second")),
+                        apply(4, "SHIPMENT", SHIPMENT),
+                        apply(5, "refund", REFUND)))
+                .containsOnly(ACCEPTED);
+    rows.run();
+    shop.post("/corrections", json(correction("support")));
+    rows.run();
+    assertThat(order().get("customerEmail").asString()).startsWith("support");
+
+    String erasure = json("{'address': '#@example.com'}");
+    assertThat(shop.post("/erasures", erasure, Shop.operator()).status()).isEqualTo(200);
+    rows.run();
+
+    assertThat(shop.eventsOf(order().get("id").asString())).isEqualTo(3);
+    for (String personal : List.of("#@", "Name #", "Reason #", "Tracking #")) {
+      assertThat(shop.database().columnsWith(json(personal))).isEmpty();
+    }
+    assertThat(error(apply(6, "correction", correction("new")))).contains("was erased");
+  }
+
+  @Test
+  void correctionIsAppliedOncePerRowAndAddress() {
+    apply(1, "payment", ORDER);
+    apply(2, "correction", correction("")); // the address that the order has
+    apply(3, "correction", correction("b"));
+    apply(2, "correction", correction(""));
+    assertThat(order().get("customerEmail").asString()).isEqualTo(json("b#@example.com"));
+
+    apply(4, "correction", correction(""));
+    assertThat(order().get("customerEmail").asString()).isEqualTo(json("#@example.com"));
+
+    apply(4, "correction", correction("edited"));
+    assertThat(order().get("customerEmail").asString()).startsWith("edited");
+  }
+
+  @Test
+  void orderWithTheNumberOfAnotherIsRejected() {
+    apply(1, "order", ORDER);
+
+    assertThat(error(apply(2, "order", ORDER.replace(": 100", ": 101"))))
+        .containsOnlyOnce("totalAmount is 101, but 100 is recorded");
+    assertThat(kinds()).containsExactly("order");
+  }
+
+  @Test
+  void reportWaitsOnlyForAnOrderThatCanStillBePaid() {
+    assertThat(apply(1, "correction", correction("b"))).isInstanceOf(Early.class);
+    assertThat(apply(2, "shipment", SHIPMENT)).isInstanceOf(Early.class);
+    apply(3, "order", ORDER);
+    assertThat(apply(4, "refund", REFUND)).isInstanceOf(Early.class);
+    assertThat(kinds()).isEmpty();
+
+    assertThat(error(reports.apply("refund", bytes(REFUND), key(4), false))).contains("PENDING");
+    shop.cancel(order().get("id").asString());
+    assertThat(error(apply(2, "shipment", SHIPMENT))).contains("CANCELLED");
+    assertThat(kinds()).containsExactly("shipment", "refund");
+  }
+
+  @Test
+  void errorsAndWarningsAreThoseOfTheApi() {
+    for (String body :
+        List.of(
+            "",
+            " ",
+            "null",
+            "[]",
+            ORDER + "x",
+            "{'orderNumber': '#', 'a': 1,,",
+            "{'orderNumber': '#', 'orderNumber': '#'}",
+            "{'totalAmount': 1e99999999999}",
+            "{'totalAmount': -1, 'order_number': '#'}",
+            ORDER + " ".repeat(reports.maxPayloadBytes()))) {
+      JsonNode problem =
+          shop.post("/payments", json(body), body.isEmpty() ? contentType() : new String[0]).json();
+      String error = error(apply(1, "payment", body));
+
+      assertThat(error).startsWith(problem.get("detail").asString());
+      for (JsonNode field : problem.path("errors")) {
+        assertThat(error)
+            .contains(field.get("field").asString() + " " + field.get("message").asString());
+      }
+    }
+    assertThat(error(reports.apply("order", null, key(1), true))).contains("a JSON object");
+    assertThat(error(apply(1, "order", Shop.ORDER))).endsWith("orderNumber is required");
+    assertThat(((Accepted) apply(1, "payment", ORDER.replace("Name #", "A\\nB"))).warnings())
+        .singleElement()
+        .asString()
+        .startsWith("customerName had line breaks");
+  }
+
+  @Test
+  void rejectedReportFollowsItsRowThroughEveryFix() {
+    assertThat(error(apply(1, "paid", ORDER)))
+        .endsWith("type must be one of correction, order, payment, refund, shipment");
+    assertThat(kinds()).containsExactly("unknown");
+
+    apply(1, "correction", ORDER);
+    apply(1, "correction", ORDER);
+    assertThat(kinds()).containsExactly("correction");
+    assertThat(open().findValuesAsString("attempts")).containsExactly("2");
+
+    assertThat(apply(1, "payment", ORDER.replace("'#'", "'other-#'"))).isEqualTo(ACCEPTED);
+    assertThat(kinds()).isEmpty();
+  }
+
+  @Test
+  void sharedReportStaysOpenUntilItsLastRowIsFixedOrDismissed() {
+    apply(1, "paid", ORDER);
+    apply(2, "paid", ORDER);
+
+    apply(1, "payment", ORDER);
+    assertThat(kinds()).containsExactly("unknown");
+
+    reports.dismiss(key(2));
+    assertThat(kinds()).isEmpty();
+  }
+
+  @Test
+  void rowsAndRequestsResolveEachOther() {
+    String payLater = ORDER.replace("}", ", 'payLater': true}");
+    apply(1, "order", payLater.replace(": 100", ": -1"));
+    shop.post("/payments", json(ORDER.replace(": 100", ": -1")));
+    assertThat(kinds()).containsExactly("payment", "confirmation");
+
+    shop.post("/orders", json(payLater));
+    apply(2, "payment", ORDER);
+    assertThat(kinds()).isEmpty();
+  }
+
+  @Test
+  void readsTheOrderNumberAsTheApiDoes() {
+    assertThat(reports.orderNumberOf(bytes("{'data': {'orderNumber': 1}, 'orderNumber': 42,,")))
+        .isEqualTo("42");
+    assertThat(reports.orderNumberOf(bytes("{'orderNumber': ' A '}"))).isEqualTo("A");
+    assertThat(reports.orderNumberOf(null)).isNull();
+  }
+
+  private Outcome apply(int row, String type, String body) {
+    return reports.apply(type, bytes(body), key(row), true);
+  }
+
+  private String key(int row) {
+    return row + "@" + number;
+  }
+
+  private static String correction(String prefix) {
+    return "{'orderNumber': '#', 'customerEmail': '" + prefix + "#@example.com'}";
+  }
+
+  private static String[] contentType() {
+    return new String[] {"Content-Type", "application/json"};
+  }
+
+  /** Single quotes stand for double quotes, and # for the order number. */
+  private String json(String body) {
+    return body.replace('\'', '"').replace("#", number);
+  }
+
+  private byte[] bytes(String body) {
+    return json(body).getBytes(UTF_8);
+  }
+
+  private static String error(Outcome outcome) {
+    assertThat(outcome).isInstanceOf(Rejected.class);
+    return ((Rejected) outcome).error();
+  }
+
+  private JsonNode order() {
+    return shop.get("/orders?orderNumber=" + number).json().at("/orders/0");
+  }
+
+  private JsonNode open() {
+    return shop.get("/rejected-reports?orderNumber=" + number).json().get("reports");
+  }
+
+  private List<String> kinds() {
+    return open().findValuesAsString("kind");
+  }
+}
