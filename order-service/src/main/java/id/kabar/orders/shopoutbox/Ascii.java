@@ -1,0 +1,32 @@
+package id.kabar.orders.shopoutbox;
+
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Makes text storable in any character set, with the escapes of JSON. */
+final class Ascii {
+
+  private Ascii() {}
+
+  /** Valid JSON keeps its meaning. */
+  static String escape(String text) {
+    StringBuilder ascii = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == 0 || c > '~') {
+        ascii.append("\\u").append(HexFormat.of().toHexDigits(c));
+      } else {
+        ascii.append(c);
+      }
+    }
+    return ascii.toString();
+  }
+
+  static @Nullable String escape(@Nullable String text, int maxLength) {
+    if (text == null) {
+      return null;
+    }
+    String ascii = escape(text);
+    return ascii.substring(0, Math.min(ascii.length(), maxLength));
+  }
+}

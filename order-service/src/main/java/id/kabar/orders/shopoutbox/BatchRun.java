@@ -1,0 +1,154 @@
+package id.kabar.orders.shopoutbox;
+
+import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.Reports;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.transaction.TransactionException;
+
+/** Applies a batch: its orders concurrently, and the rows of each order one after the other. */
+final class BatchRun {
+
+  private static final Logger log = LoggerFactory.getLogger(BatchRun.class);
+
+  /** No row is started after this time, because the shop's schema changes wait for the batch. */
+  private static final Duration BUDGET = Duration.ofSeconds(2);
+
+  /** Then running rows are interrupted, well before the shop's database ends the session. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private enum Result {
+    FINISHED,
+    EARLY,
+    FAULTY
+  }
+
+  private final Reports reports;
+  private final WaitClock clock;
+  private final long deadline = System.nanoTime() + BUDGET.toNanos();
+  private final Map<Long, Mark> marks = new ConcurrentHashMap<>();
+  private volatile @Nullable String outage;
+
+  BatchRun(Reports reports, WaitClock clock) {
+    this.reports = reports;
+    this.clock = clock;
+  }
+
+  /** A row without a mark stays as it is, for the next batch. */
+  List<Mark> apply(List<Claim.Sequence> sequences, int workers) {
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(workers, Thread.ofVirtual().factory())) {
+      threads.invokeAll(
+          sequences.stream().map(sequence -> Executors.callable(() -> apply(sequence))).toList(),
+          TIMEOUT.toMillis(),
+          TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return List.copyOf(marks.values());
+  }
+
+  /** The message of a database that failed during this batch. */
+  Optional<String> outage() {
+    return Optional.ofNullable(outage);
+  }
+
+  private void apply(Claim.Sequence sequence) {
+    List<Row> pending = new ArrayList<>(sequence.rows());
+    while (!pending.isEmpty() && System.nanoTime() - deadline < 0) {
+      Row row = pending.getFirst();
+      Optional<Row> awaited = pending.stream().skip(1).filter(Row::isOrderOrPayment).findFirst();
+      Result result = attempt(row, awaited.isPresent() || !sequence.complete());
+      if (result == Result.EARLY && awaited.isPresent()) {
+        row = awaited.get(); // the only case in which a row overtakes another
+        result = attempt(row, false);
+      }
+      pending.remove(row);
+      if (result != Result.FINISHED) {
+        holdBehind(row, pending);
+        return;
+      }
+    }
+  }
+
+  private void holdBehind(Row blocker, List<Row> rows) {
+    for (Row row : rows) {
+      if (row.dueAt() <= clock.now()) {
+        mark(clock.postpone(row, "Waits for row " + blocker.id() + " of the same order."));
+      }
+    }
+  }
+
+  private Result attempt(Row row, boolean mustWait) {
+    if (row.payload() == null) {
+      mark(
+          Mark.failed(
+              row, "The type or payload has bytes that the database cannot convert to UTF-8."));
+      return Result.FINISHED;
+    }
+    try {
+      Outcome outcome =
+          reports.apply(
+              row.type(), row.payload().get(), row.key(), mustWait || !clock.isExpired(row));
+      mark(
+          switch (outcome) {
+            case Outcome.Accepted(List<String> warnings) -> Mark.done(row, warnings, clock.now());
+            case Outcome.Rejected(String error) -> Mark.failed(row, error);
+            case Outcome.Early(String reason) -> clock.postpone(row, reason);
+          });
+      return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
+    } catch (RuntimeException | Error failure) {
+      return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
+    }
+  }
+
+  /** Any failure of a database that the row's values do not explain. It never fails a row. */
+  private static boolean isOutage(Throwable failure) {
+    List<SQLException> causes = Fault.sqlCauses(failure);
+    return causes.isEmpty()
+        ? failure instanceof TransactionException
+        : causes.stream().noneMatch(Fault::isCausedByData);
+  }
+
+  private Result postponeForOutage(Row row, Throwable failure) {
+    outage = Fault.of(failure).detail();
+    clock.fellBehind();
+    mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
+    return Result.FAULTY;
+  }
+
+  private Result retryOrFail(Row row, Throwable failure) {
+    boolean expired = clock.isExpired(row);
+    if (expired || row.postponedAt() == 0) {
+      log.error(
+          "Row {} of the shop's outbox failed unexpectedly", row.id(), withoutMessage(failure));
+    }
+    String error = "Kabar failed unexpectedly on this row. See order-service's log for the cause.";
+    mark(expired ? Mark.failed(row, error) : clock.postpone(row, error));
+    return expired ? Result.FINISHED : Result.FAULTY;
+  }
+
+  /** A message may quote the payload. */
+  private static Throwable withoutMessage(Throwable failure) {
+    Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+    Throwable copy = new Throwable(cause.getClass().getName());
+    copy.setStackTrace(cause.getStackTrace());
+    return copy;
+  }
+
+  private void mark(Mark mark) {
+    marks.put(mark.row().id(), mark);
+  }
+}

@@ -1,0 +1,48 @@
+package id.kabar.orders.shopoutbox;
+
+import java.sql.Types;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+
+/** What is written to a row after an attempt. */
+record Mark(
+    Row row,
+    String status,
+    @Nullable String error,
+    @Nullable String warnings,
+    long dueAt,
+    long waited) {
+
+  private static final int TEXT_LENGTH = 4000;
+
+  static Mark done(Row row, List<String> warnings, long now) {
+    return new Mark(
+        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, 0);
+  }
+
+  /** Resets the schedule, so that setting the status is all that a retry needs. */
+  static Mark failed(Row row, String error) {
+    return new Mark(row, "failed", error, null, 0, 0);
+  }
+
+  static Mark postponed(Row row, String reason, long dueAt, long waited) {
+    return new Mark(row, "waiting", reason, null, dueAt, waited);
+  }
+
+  boolean isFinal() {
+    return !status.equals("waiting");
+  }
+
+  SqlParameterSource parameters() {
+    return new MapSqlParameterSource()
+        .addValue("id", row.id())
+        .addValue("status", status)
+        .addValue("error", Ascii.escape(error, TEXT_LENGTH), Types.VARCHAR)
+        .addValue("warnings", Ascii.escape(warnings, TEXT_LENGTH), Types.VARCHAR)
+        .addValue("orderNumber", row.orderNumber(), Types.VARCHAR)
+        .addValue("due", dueAt)
+        .addValue("waited", waited);
+  }
+}

@@ -1,0 +1,50 @@
+package id.kabar.orders.shopoutbox;
+
+import java.time.Duration;
+import java.util.List;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/** Deletes old done rows and erases the payloads of old failed rows, a small batch at a time. */
+final class Pruner {
+
+  /** Time enough to correct a row, and a limit for its personal data. */
+  private static final Duration FAILED_PAYLOAD_RETENTION = Duration.ofDays(30);
+
+  private static final int BATCH_SIZE = 500;
+
+  private Pruner() {}
+
+  /** Returns whether more rows may have expired. */
+  static boolean prune(ShopConnection shop, Duration retention) {
+    boolean moreFailed =
+        prune(
+            shop,
+            "failed",
+            ShopOutboxSql.EXPIRED_FAILED,
+            FAILED_PAYLOAD_RETENTION,
+            ShopOutboxSql.ERASE_PAYLOAD);
+    return prune(shop, "done", ShopOutboxSql.EXPIRED_DONE, retention, ShopOutboxSql.DELETE)
+        || moreFailed;
+  }
+
+  private static boolean prune(
+      ShopConnection shop, String status, String query, Duration age, String action) {
+    return shop.inTransaction(
+        now -> {
+          List<Long> ids =
+              shop.lock(
+                  ShopConnection.ids(
+                      shop.sql(query)
+                          .param("before", now - age.toMillis())
+                          .param("limit", BATCH_SIZE)));
+          // Without rows, the action still reveals a missing privilege or a read-only database.
+          List<Long> targets = ids.isEmpty() ? List.of(-1L) : ids;
+          shop.batch(
+              action,
+              targets.stream()
+                  .map(id -> new MapSqlParameterSource("id", id).addValue("status", status))
+                  .toList());
+          return ids.size() == BATCH_SIZE;
+        });
+  }
+}

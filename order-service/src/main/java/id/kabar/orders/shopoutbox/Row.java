@@ -1,0 +1,56 @@
+package id.kabar.orders.shopoutbox;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A waiting row. Times are epoch milliseconds of the shop's database.
+ *
+ * @param orderNumber as it is stored in the column {@code order_number}
+ * @param postponedAt when Kabar last postponed it; 0 for a new or retried row
+ * @param waited how much of the maximum wait was used by then
+ * @param payload loads a large payload only when it is needed; null if the row cannot be read
+ */
+record Row(
+    long id,
+    long createdAt,
+    @Nullable String type,
+    @Nullable String orderNumber,
+    long dueAt,
+    long postponedAt,
+    long waited,
+    @Nullable Supplier<byte @Nullable []> payload) {
+
+  private static final int ORDER_NUMBER_LENGTH = 255;
+
+  /** Identifies the row even if a restored database assigns its id again. */
+  static String key(long id, long createdAt) {
+    return id + "@" + createdAt;
+  }
+
+  String key() {
+    return key(id, createdAt);
+  }
+
+  Row withOrderNumber(@Nullable String number) {
+    return new Row(
+        id,
+        createdAt,
+        type,
+        Ascii.escape(number, ORDER_NUMBER_LENGTH),
+        dueAt,
+        postponedAt,
+        waited,
+        payload);
+  }
+
+  /** Rows with equal values are applied in order. A row without an order number stands alone. */
+  Object sequence() {
+    return orderNumber == null ? id : orderNumber;
+  }
+
+  /** Whether other rows may be waiting for this one. */
+  boolean isOrderOrPayment() {
+    return "order".equals(type) || "payment".equals(type);
+  }
+}

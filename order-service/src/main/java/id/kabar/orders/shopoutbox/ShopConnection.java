@@ -1,0 +1,125 @@
+package id.kabar.orders.shopoutbox;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/**
+ * One connection to the shop's database. It is no {@code DataSource} bean, so JPA, Flyway and the
+ * health component {@code db} never see it. Failures are {@link DataAccessException}s.
+ */
+final class ShopConnection implements AutoCloseable {
+
+  private static final int IDS_PER_STATEMENT = 1000;
+
+  private final Dialect dialect;
+  private final Connection connection;
+  private final SingleConnectionDataSource source;
+  private final NamedParameterJdbcTemplate jdbc;
+
+  ShopConnection(ShopOutboxSettings settings) {
+    dialect = Dialect.of(settings.url());
+    connection = unchecked(() -> dialect.connect(settings));
+    source = new SingleConnectionDataSource(connection, true);
+    jdbc = new NamedParameterJdbcTemplate(source);
+  }
+
+  /** Runs the work, which receives the database's time in epoch milliseconds. */
+  <T> T inTransaction(Function<Long, T> work) {
+    run(() -> connection.setAutoCommit(false));
+    try {
+      dialect.begin().forEach(jdbc.getJdbcOperations()::execute);
+      T result = work.apply(sql(ShopOutboxSql.TIME).query(Long.class).single());
+      run(connection::commit);
+      return result;
+    } catch (RuntimeException failure) {
+      try {
+        connection.rollback();
+      } catch (SQLException alsoFailed) {
+        failure.addSuppressed(alsoFailed);
+      }
+      throw failure;
+    }
+  }
+
+  /** Runs a step whose failure leaves the transaction usable. */
+  <T> T inSavepoint(Supplier<T> step) {
+    Savepoint savepoint = unchecked(connection::setSavepoint);
+    try {
+      T result = step.get();
+      run(() -> connection.releaseSavepoint(savepoint));
+      return result;
+    } catch (DataAccessException failure) {
+      if (Fault.of(failure).kind() == Fault.Kind.FAILING) {
+        run(() -> connection.rollback(savepoint));
+      }
+      throw failure;
+    }
+  }
+
+  JdbcClient.StatementSpec sql(String statement) {
+    return JdbcClient.create(jdbc).sql(dialect.expand(statement));
+  }
+
+  /** Runs a statement for each set of parameters, in one JDBC batch. */
+  int[] batch(String statement, List<? extends SqlParameterSource> parameters) {
+    return jdbc.batchUpdate(
+        dialect.expand(statement), parameters.toArray(SqlParameterSource[]::new));
+  }
+
+  /** Locks the rows that no other transaction holds, and returns their ids. */
+  List<Long> lock(List<Long> ids) {
+    return inSlices(ids, slice -> ids(sql(ShopOutboxSql.LOCK).param("ids", slice)));
+  }
+
+  static List<Long> ids(JdbcClient.StatementSpec query) {
+    return query.query((row, _) -> row.getLong("id")).list();
+  }
+
+  /** Keeps a query below the drivers' limit of parameters. */
+  static <T> List<T> inSlices(List<Long> ids, Function<List<Long>, List<T>> query) {
+    return ids.stream()
+        .gather(Gatherers.windowFixed(IDS_PER_STATEMENT))
+        .flatMap(slice -> query.apply(slice).stream())
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    source.destroy();
+  }
+
+  private interface JdbcCall<T> {
+    T call() throws SQLException;
+  }
+
+  private interface JdbcAction {
+    void run() throws SQLException;
+  }
+
+  private static void run(JdbcAction action) {
+    unchecked(
+        () -> {
+          action.run();
+          return true;
+        });
+  }
+
+  private static <T> T unchecked(JdbcCall<T> call) {
+    try {
+      return call.call();
+    } catch (SQLException e) {
+      throw new UncategorizedSQLException("Shop's database", null, e);
+    }
+  }
+}

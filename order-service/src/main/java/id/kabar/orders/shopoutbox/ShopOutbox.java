@@ -1,0 +1,213 @@
+package id.kabar.orders.shopoutbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.orders.report.Reports;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.stereotype.Component;
+
+/**
+ * The shop's outbox as operators see it. Each call opens a connection, so it does not wait for the
+ * reader. All but {@link #backlog} throw {@link Unavailable} if the table cannot be used.
+ */
+@Component
+public class ShopOutbox {
+
+  /**
+   * The rows that are not done. An age is null if there is no such row.
+   *
+   * @param problem why the table cannot be read, and the fix; the counts are then 0
+   */
+  public record Backlog(
+      long waiting,
+      @Nullable Duration oldestWaiting,
+      long failed,
+      @Nullable Duration oldestFailed,
+      @Nullable String problem) {}
+
+  /**
+   * A row without its payload.
+   *
+   * @param error why it failed, or what it waits for
+   */
+  public record Entry(
+      long id,
+      @Nullable String type,
+      @Nullable String orderNumber,
+      String status,
+      Instant createdAt,
+      @Nullable String error) {}
+
+  /** The message names the cause and the fix. */
+  public static final class Unavailable extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private Unavailable(String message) {
+      super(message);
+    }
+  }
+
+  private record Total(long rows, @Nullable Duration oldest) {}
+
+  private static final Pattern ROW_KEY = Pattern.compile("\\d{1,18}@-?\\d+");
+
+  private final ShopOutboxSettings settings;
+  private final Reports reports;
+
+  ShopOutbox(ShopOutboxSettings settings, Reports reports) {
+    this.settings = settings;
+    this.reports = reports;
+  }
+
+  public boolean isEnabled() {
+    return settings.isEnabled();
+  }
+
+  /** How long a row may wait for its order or payment. */
+  public Duration maxWait() {
+    return settings.maxWait();
+  }
+
+  /** Empty if no shop's outbox is configured. */
+  public Backlog backlog() {
+    if (!isEnabled()) {
+      return new Backlog(0, null, 0, null, null);
+    }
+    try {
+      return inTransaction(
+          (shop, now) -> {
+            Total waiting = total(shop, "waiting", now);
+            Total failed = total(shop, "failed", now);
+            return new Backlog(
+                waiting.rows(), waiting.oldest(), failed.rows(), failed.oldest(), null);
+          });
+    } catch (Unavailable e) {
+      return new Backlog(0, null, 0, null, e.getMessage());
+    }
+  }
+
+  private static Total total(ShopConnection shop, String status, long now) {
+    return shop.sql(ShopOutboxSql.TOTAL)
+        .param("status", status)
+        .query(
+            (row, _) -> {
+              long rows = row.getLong("total");
+              return new Total(
+                  rows,
+                  rows == 0
+                      ? null
+                      : Duration.ofMillis(Math.max(0, now - row.getLong("oldest_ms"))));
+            })
+        .single();
+  }
+
+  /** The oldest failed rows, then the oldest waiting rows, up to the limit of each. */
+  public List<Entry> oldest(int limit) {
+    return inTransaction(
+        (shop, _) ->
+            Stream.of("failed", "waiting")
+                .flatMap(
+                    status ->
+                        shop
+                            .sql(ShopOutboxSql.OLDEST)
+                            .param("status", status)
+                            .param("limit", limit)
+                            .query((row, _) -> entry(row))
+                            .list()
+                            .stream())
+                .toList());
+  }
+
+  private static Entry entry(ResultSet row) throws SQLException {
+    byte[] type = row.getBytes("type");
+    return new Entry(
+        row.getLong("id"),
+        type == null ? null : new String(type, UTF_8),
+        row.getString("order_number"),
+        row.getString("status"),
+        Instant.ofEpochMilli(row.getLong("created_ms")),
+        row.getString("error"));
+  }
+
+  /**
+   * Lets a failed row wait again, and returns whether there was one.
+   *
+   * @param payload replaces the row's payload, unless it is null
+   */
+  public boolean retry(long id, @Nullable String payload) {
+    return inTransaction(
+        (shop, _) -> shop.sql(ShopOutboxSql.RETRY).paramSource(retryOf(id, payload)).update() > 0);
+  }
+
+  /** Retries the failed rows that still have a payload, and returns their number. */
+  public int retryAll() {
+    return inTransaction(
+        (shop, _) -> {
+          List<Long> ids = shop.lock(ShopConnection.ids(shop.sql(ShopOutboxSql.RETRIABLE)));
+          shop.batch(ShopOutboxSql.RETRY, ids.stream().map(id -> retryOf(id, null)).toList());
+          return ids.size();
+        });
+  }
+
+  private static SqlParameterSource retryOf(long id, @Nullable String payload) {
+    return new MapSqlParameterSource("id", id)
+        .addValue("payload", payload == null ? null : Ascii.escape(payload), Types.VARCHAR);
+  }
+
+  /** Deletes a failed row and dismisses its rejected report. Returns whether there was one. */
+  public boolean dismiss(long id) {
+    Optional<String> key = keyOfFailedRow(id);
+    key.ifPresent(reports::dismiss); // first: if this fails, the row remains for another attempt
+    return key.isPresent() && deleteFailedRow(id);
+  }
+
+  /** Deletes the row of a dismissed rejected report, if that very row is still failed. */
+  public void dismissByKey(String rowKey) {
+    if (isEnabled() && ROW_KEY.matcher(rowKey).matches()) {
+      long id = Long.parseLong(rowKey.substring(0, rowKey.indexOf('@')));
+      if (keyOfFailedRow(id).filter(rowKey::equals).isPresent()) {
+        deleteFailedRow(id);
+      }
+    }
+  }
+
+  private Optional<String> keyOfFailedRow(long id) {
+    return inTransaction(
+        (shop, _) ->
+            shop.sql(ShopOutboxSql.FAILED_ROW)
+                .param("id", id)
+                .query((row, _) -> Row.key(id, row.getLong("created_ms")))
+                .optional());
+  }
+
+  private boolean deleteFailedRow(long id) {
+    return inTransaction(
+        (shop, _) ->
+            shop.sql(ShopOutboxSql.DELETE).param("id", id).param("status", "failed").update() > 0);
+  }
+
+  private <T> T inTransaction(BiFunction<ShopConnection, Long, T> work) {
+    if (!isEnabled()) {
+      throw new Unavailable("No shop's outbox is configured. Set orders.shop-outbox.url.");
+    }
+    try (ShopConnection shop = new ShopConnection(settings)) {
+      return shop.inTransaction(now -> work.apply(shop, now));
+    } catch (DataAccessException failure) {
+      throw new Unavailable(Fault.of(failure).toString());
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package id.kabar.orders.shopoutbox;
+
+import id.kabar.orders.report.Reports;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+
+/**
+ * Polls the shop's outbox on one connection. A batch stays locked while it is applied, and is
+ * marked afterwards: a crash in between repeats its rows, which is harmless, and never loses one.
+ */
+@Component
+class ShopOutboxReader implements SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(ShopOutboxReader.class);
+
+  private static final Duration IDLE_POLL = Duration.ofMillis(200);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration HOUSEKEEPING = Duration.ofMinutes(1);
+  private static final Duration SHUTDOWN = Duration.ofSeconds(8);
+
+  private final ShopOutboxSettings settings;
+  private final Reports reports;
+  private final int workers;
+  private final WaitClock clock;
+  private final Incident reading = new Incident("Reading");
+  private final Incident pruning = new Incident("Pruning");
+
+  /** Rows that the shop's database refused to update. Housekeeping gives them another attempt. */
+  private final Set<Long> unmarkable = new HashSet<>();
+
+  private long nextHousekeeping = System.nanoTime();
+  private boolean kabarUnavailable;
+  private volatile CountDownLatch stopped = new CountDownLatch(0);
+  private volatile @Nullable Thread thread;
+
+  ShopOutboxReader(
+      ShopOutboxSettings settings,
+      Reports reports,
+      @Value("${spring.datasource.hikari.maximum-pool-size:10}") int poolSize) {
+    this.settings = settings;
+    this.reports = reports;
+    this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
+    this.clock = new WaitClock(settings.maxWait());
+  }
+
+  Optional<Fault> fault() {
+    return reading.fault().or(pruning::fault);
+  }
+
+  private void run() {
+    while (isRunning()) {
+      try (ShopConnection shop = new ShopConnection(settings)) {
+        shop.inTransaction(_ -> shop.sql(ShopOutboxSql.PROBE).update());
+        while (isRunning()) {
+          Duration pause = poll(shop);
+          reading.end();
+          pause(keepHouse(shop) ? Duration.ZERO : pause);
+        }
+      } catch (RuntimeException | Error failure) {
+        reading.record(Fault.of(failure));
+        clock.fellBehind();
+        pause(AFTER_FAILURE);
+      }
+    }
+  }
+
+  /** Returns how long to pause before the next poll. */
+  Duration poll(ShopConnection shop) {
+    try {
+      return poll(shop, new WaitingRows(shop, reports, false));
+    } catch (DataAccessException failure) {
+      if (Fault.of(failure).kind() != Fault.Kind.FAILING) {
+        throw failure;
+      }
+      return poll(shop, new WaitingRows(shop, reports, true)); // a single row may be the cause
+    }
+  }
+
+  private Duration poll(ShopConnection shop, WaitingRows rows) {
+    return shop.inTransaction(
+        now -> {
+          clock.polled(now);
+          Claim.Batch batch = new Claim(shop, rows, unmarkable).next(now);
+          if (batch.backlog()) {
+            clock.fellBehind();
+          }
+          if (batch.sequences().isEmpty()) {
+            return IDLE_POLL;
+          }
+          BatchRun run = new BatchRun(reports, clock);
+          List<Mark> marks = run.apply(batch.sequences(), workers);
+          unmarkable.addAll(rows.mark(marks));
+          logOutage(run.outage());
+          return kabarUnavailable && marks.stream().noneMatch(Mark::isFinal)
+              ? AFTER_FAILURE
+              : Duration.ZERO;
+        });
+  }
+
+  private void logOutage(Optional<String> outage) {
+    if (outage.isPresent() && !kabarUnavailable) {
+      log.warn("Rows of the shop's outbox wait for Kabar's database: {}", outage.get());
+    }
+    kabarUnavailable = outage.isPresent();
+  }
+
+  /** Returns whether to continue at once. A failure to prune does not stop the reading. */
+  private boolean keepHouse(ShopConnection shop) {
+    if (System.nanoTime() - nextHousekeeping < 0) {
+      return false;
+    }
+    try {
+      boolean more = Pruner.prune(shop, settings.retention());
+      pruning.end();
+      if (more) {
+        return true;
+      }
+    } catch (DataAccessException failure) {
+      Fault fault = Fault.of(failure);
+      if (fault.kind() != Fault.Kind.ACCESS_DENIED && fault.kind() != Fault.Kind.FAILING) {
+        throw failure;
+      }
+      pruning.record(fault);
+    }
+    unmarkable.clear();
+    nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
+    return false;
+  }
+
+  private void pause(Duration pause) {
+    try {
+      var _ = stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      stopped.countDown();
+    }
+  }
+
+  @Override
+  public void start() {
+    if (settings.isEnabled()) {
+      stopped = new CountDownLatch(1);
+      thread = Thread.ofVirtual().name("shop-outbox-reader").start(this::run);
+    }
+  }
+
+  /** Lets the batch in flight finish and be marked. */
+  @Override
+  public void stop() {
+    stopped.countDown();
+    Thread reader = thread;
+    try {
+      if (reader != null && !reader.join(SHUTDOWN)) {
+        reader.interrupt();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return stopped.getCount() > 0;
+  }
+}

@@ -1,0 +1,120 @@
+package id.kabar.orders.shopoutbox;
+
+/**
+ * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code EPOCH_MS[time]} and
+ * {@code UTF8[text]}.
+ *
+ * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
+ * of the secondary index whose rows it skipped, and replicas would deadlock.
+ *
+ * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
+ * is the time of the next attempt, and for a done row the time of completion.
+ */
+final class ShopOutboxSql {
+
+  static final String TIME = "select EPOCH_MS[NOW]";
+
+  /** Matches no row, but needs every column, the privileges and a writable database. */
+  static final String PROBE =
+      """
+      update kabar_outbox
+      set status = status, payload = payload, error = error, warnings = warnings, order_number = order_number,
+          processed_at = processed_at, due_ms = due_ms, waited_ms = waited_ms
+      where id = -1 and type is null and created_at is null
+      """;
+
+  /** There is no cursor, so a row that commits late is found by the next poll. */
+  static final String DUE =
+      """
+      select id, due_ms = 0 as is_new
+      from kabar_outbox
+      where status = 'waiting' and due_ms <= :now
+      order by due_ms, id
+      limit :limit
+      """;
+
+  static final String POSTPONED =
+      """
+      select id
+      from kabar_outbox
+      where status = 'waiting' and order_number in (:orderNumbers) and due_ms > 0
+      """;
+
+  static final String LOCK =
+      "select id from kabar_outbox where id in (:ids) for update skip locked";
+
+  static final String READ =
+      """
+      select id, status, due_ms, waited_ms, order_number,
+             EPOCH_MS[created_at] as created_ms,
+             case when due_ms > 0 and error is not null then EPOCH_MS[processed_at] end as postponed_ms,
+             UTF8[left(type, :typeLength)] as type,
+             substring(UTF8[left(payload, :bytes)] from 1 for :bytes) as payload
+      from kabar_outbox
+      where id in (:ids)
+      """;
+
+  static final String MARK =
+      """
+      update kabar_outbox
+      set status = :status, error = :error, warnings = :warnings, order_number = :orderNumber,
+          processed_at = NOW, due_ms = :due, waited_ms = :waited,
+          payload = case when :status <> 'done' then payload end
+      where id = :id
+      """;
+
+  static final String EXPIRED_DONE =
+      """
+      select id
+      from kabar_outbox
+      where status = 'done' and due_ms <= :before
+      order by due_ms, id
+      limit :limit
+      """;
+
+  static final String EXPIRED_FAILED =
+      """
+      select id
+      from kabar_outbox
+      where status = 'failed' and payload is not null and EPOCH_MS[coalesce(processed_at, created_at)] <= :before
+      limit :limit
+      """;
+
+  /** Here and below, lower() keeps the planner on the primary key. */
+  static final String DELETE =
+      "delete from kabar_outbox where id = :id and lower(status) = :status";
+
+  static final String ERASE_PAYLOAD =
+      "update kabar_outbox set payload = null where id = :id and lower(status) = :status";
+
+  static final String TOTAL =
+      """
+      select count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms
+      from kabar_outbox
+      where status = :status
+      """;
+
+  static final String OLDEST =
+      """
+      select id, UTF8[left(type, 40)] as type, order_number, status, EPOCH_MS[created_at] as created_ms, error
+      from kabar_outbox
+      where status = :status
+      order by created_at, id
+      limit :limit
+      """;
+
+  static final String FAILED_ROW =
+      "select EPOCH_MS[created_at] as created_ms from kabar_outbox where id = :id and status = 'failed'";
+
+  static final String RETRIABLE =
+      "select id from kabar_outbox where status = 'failed' and payload is not null";
+
+  static final String RETRY =
+      """
+      update kabar_outbox
+      set status = 'waiting', payload = coalesce(:payload, payload)
+      where id = :id and lower(status) = 'failed'
+      """;
+
+  private ShopOutboxSql() {}
+}

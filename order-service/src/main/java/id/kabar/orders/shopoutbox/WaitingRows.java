@@ -1,0 +1,159 @@
+package id.kabar.orders.shopoutbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.orders.report.Reports;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Reads and marks the rows of one transaction. */
+final class WaitingRows {
+
+  private static final Logger log = LoggerFactory.getLogger(WaitingRows.class);
+
+  /** Larger payloads are loaded one at a time, which bounds the memory of a batch. */
+  private static final int SMALL_PAYLOAD = 16 * 1024;
+
+  private static final int TYPE_LENGTH = 40;
+
+  private final ShopConnection shop;
+  private final Reports reports;
+  private final boolean oneByOne;
+
+  /**
+   * @param oneByOne whether each row gets its own statements, so that a failure affects no other
+   */
+  WaitingRows(ShopConnection shop, Reports reports, boolean oneByOne) {
+    this.shop = shop;
+    this.reports = reports;
+    this.oneByOne = oneByOne;
+  }
+
+  /** Those of the rows that still wait, with the order numbers that their payloads name. */
+  List<Row> read(List<Long> ids) {
+    return read(ids, SMALL_PAYLOAD).stream()
+        .map(row -> row.withOrderNumber(orderNumberOf(row)))
+        .toList();
+  }
+
+  /** The same for postponed rows, whose order numbers are stored. An order may have any number. */
+  List<Row> readPostponed(List<Long> ids) {
+    return read(ids, 0);
+  }
+
+  private List<Row> read(List<Long> ids, int bytes) {
+    return oneByOne
+        ? ids.stream().flatMap(id -> readAlone(id, bytes).stream()).toList()
+        : ShopConnection.inSlices(ids, slice -> query(slice, TYPE_LENGTH, bytes));
+  }
+
+  private List<Row> readAlone(long id, int bytes) {
+    try {
+      return shop.inSavepoint(
+          () -> {
+            payload(id);
+            return query(List.of(id), TYPE_LENGTH, bytes);
+          });
+    } catch (DataAccessException failure) {
+      if (Fault.sqlCauses(failure).stream().noneMatch(Fault::isCausedByData)) {
+        throw failure;
+      }
+      return query(List.of(id), 0, 0).stream()
+          .map(row -> new Row(id, row.createdAt(), null, null, 0, 0, 0, null))
+          .toList();
+    }
+  }
+
+  private List<Row> query(List<Long> ids, int typeLength, int bytes) {
+    List<Row> rows = new ArrayList<>();
+    statement(ids, typeLength, bytes)
+        .query(
+            result -> {
+              if ("waiting".equalsIgnoreCase(result.getString("status"))) {
+                rows.add(row(result, bytes));
+              }
+            });
+    return rows;
+  }
+
+  private Row row(ResultSet result, int bytes) throws SQLException {
+    long id = result.getLong("id");
+    byte[] type = result.getBytes("type");
+    byte[] start = result.getBytes("payload");
+    return new Row(
+        id,
+        result.getLong("created_ms"),
+        type == null ? null : new String(type, UTF_8),
+        result.getString("order_number"),
+        result.getLong("due_ms"),
+        result.getLong("postponed_ms"),
+        result.getLong("waited_ms"),
+        () -> start == null || start.length < bytes ? start : payload(id));
+  }
+
+  /** One byte more than the limit is enough to reject it. The workers share the connection. */
+  private synchronized byte @Nullable [] payload(long id) {
+    return statement(List.of(id), 0, reports.maxPayloadBytes() + 1)
+        .query((result, _) -> Optional.ofNullable(result.getBytes("payload")))
+        .optional()
+        .flatMap(payload -> payload)
+        .orElse(null);
+  }
+
+  private JdbcClient.StatementSpec statement(List<Long> ids, int typeLength, int bytes) {
+    return shop.sql(ShopOutboxSql.READ)
+        .param("ids", ids)
+        .param("typeLength", typeLength)
+        .param("bytes", bytes);
+  }
+
+  private @Nullable String orderNumberOf(Row row) {
+    byte[] json = row.payload() == null ? null : row.payload().get();
+    try {
+      return reports.orderNumberOf(json);
+    } catch (RuntimeException | StackOverflowError failure) {
+      log.warn(
+          "Row {} of the shop's outbox names no readable order: {}",
+          row.id(),
+          failure.getClass().getName());
+      return null;
+    }
+  }
+
+  /** Returns the ids of the rows that the shop's database refused to update. */
+  List<Long> mark(List<Mark> marks) {
+    if (!oneByOne) {
+      write(marks);
+      return List.of();
+    }
+    List<Long> unmarked = new ArrayList<>();
+    for (Mark mark : marks) {
+      try {
+        shop.inSavepoint(() -> write(List.of(mark)));
+      } catch (DataAccessException failure) {
+        Fault fault = Fault.of(failure);
+        if (fault.kind() != Fault.Kind.FAILING) {
+          throw failure;
+        }
+        log.warn(
+            "Row {} of the shop's outbox cannot be marked; retrying later. {}",
+            mark.row().id(),
+            fault);
+        unmarked.add(mark.row().id());
+      }
+    }
+    return unmarked;
+  }
+
+  private int[] write(List<Mark> marks) {
+    return shop.batch(ShopOutboxSql.MARK, marks.stream().map(Mark::parameters).toList());
+  }
+}
