@@ -86,7 +86,7 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
   private static byte[] meaning(byte[] document) {
     try {
       return canonical(JSON.readTree(document)).toString().getBytes(UTF_8);
-    } catch (JacksonException | ArithmeticException unreadable) {
+    } catch (JacksonException | ArithmeticException | NumberFormatException unreadable) {
       return document;
     }
   }
