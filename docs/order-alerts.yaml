@@ -1,5 +1,5 @@
 # Prometheus alert rules for order-service; the runbooks are in docs/operations/alerts.md.
-# Every instance counts the same table, so the rule takes the maximum.
+# Every instance measures the same tables, so the rules aggregate them.
 groups:
   - name: orders
     rules:
@@ -8,3 +8,18 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The shop's reports were rejected, so their customers got no email"}
+      - alert: ShopOutboxUnreadable
+        expr: min(orders_shop_outbox_unreadable) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "No order-service can read the shop's outbox"}
+      - alert: ShopOutboxLate
+        expr: max(orders_shop_outbox_late) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Rows of the shop's outbox are not applied in time"}
+      - alert: ShopOutboxFailed
+        expr: max(orders_shop_outbox_rows{status="failed"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Rows of the shop's outbox have failed, so their customers got no email"}

@@ -14,3 +14,36 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "The shop's reports were rejected, so their customers got no email"}
+  - name: The shop's database restarts, then one instance loses it, then both do
+    interval: 1m
+    input_series:
+      - {series: 'orders_shop_outbox_unreadable{instance="a"}', values: 0 1 0 1x12}
+      - {series: 'orders_shop_outbox_unreadable{instance="b"}', values: 0 1 0x6 1x6}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: ShopOutboxUnreadable, exp_alerts: []}
+      - {eval_time: 8m, alertname: ShopOutboxUnreadable, exp_alerts: []}
+      - eval_time: 12m
+        alertname: ShopOutboxUnreadable
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "No order-service can read the shop's outbox"}
+  - name: A retried row is late for a moment, then a backlog stays late and a row stays failed
+    interval: 1m
+    input_series:
+      - {series: 'orders_shop_outbox_late{instance="a"}', values: 0 1 0 0 1x9}
+      - {series: 'orders_shop_outbox_rows{instance="a", status="waiting"}', values: 5x13}
+      - {series: 'orders_shop_outbox_rows{instance="a", status="failed"}', values: 1 0 0 0 1x9}
+      - {series: 'orders_shop_outbox_rows{instance="b", status="failed"}', values: 1 0 0 0 NaN NaN NaN NaN NaN NaN NaN}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: ShopOutboxLate, exp_alerts: []}
+      - {eval_time: 7m, alertname: ShopOutboxFailed, exp_alerts: []}
+      - eval_time: 7m
+        alertname: ShopOutboxLate
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "Rows of the shop's outbox are not applied in time"}
+      - eval_time: 10m
+        alertname: ShopOutboxFailed
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Rows of the shop's outbox have failed, so their customers got no email"}

@@ -84,10 +84,12 @@ class ArchitectureTest {
                       "be used by another package", ArchitectureTest::isUsedByAnotherPackage)));
 
   /**
-   * ArchUnit does not see the patterns of a switch, so the cases of a sealed class count as used.
+   * ArchUnit does not see the patterns of a switch, so a sealed interface and the cases of a sealed
+   * class count as used.
    */
   private static boolean isUsedByAnotherPackage(JavaClass type) {
-    return type.getRawSuperclass().filter(parent -> parent.reflect().isSealed()).isPresent()
+    return (type.isInterface() && type.reflect().isSealed())
+        || type.getRawSuperclass().filter(parent -> parent.reflect().isSealed()).isPresent()
         || type.getDirectDependenciesToSelf().stream()
             .anyMatch(use -> !use.getOriginClass().getPackageName().equals(type.getPackageName()));
   }

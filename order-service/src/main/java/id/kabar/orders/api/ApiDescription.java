@@ -36,7 +36,7 @@ class ApiDescription {
           .forEach(
               (path, item) -> {
                 if (OrderPaths.include(path)
-                    || path.matches("/(events.*|corrected-orders|rejected-reports)")) {
+                    || path.matches("/(events.*|corrected-orders|rejected-reports|shop-outbox)")) {
                   item.readOperations()
                       .forEach(
                           operation ->

@@ -34,9 +34,11 @@ class RejectedReportController {
       @Schema(description = "The newest 100") List<RejectedReport> reports) {}
 
   private final RejectedReports reports;
+  private final FailedRows rows;
 
-  RejectedReportController(RejectedReports reports) {
+  RejectedReportController(RejectedReports reports, FailedRows rows) {
     this.reports = reports;
+    this.rows = rows;
   }
 
   @Tag(name = "orders")
@@ -54,11 +56,15 @@ class RejectedReportController {
   }
 
   @Tag(name = "operators")
-  @Operation(summary = "Dismiss a rejected report", description = "Requires operator credentials.")
+  @Operation(
+      summary = "Dismiss a rejected report",
+      description =
+          "Also deletes its failed rows in the shop's outbox. Requires operator credentials.")
   @ApiResponse(responseCode = "200", description = "The dismissed report")
   @ApiResponse(responseCode = "404", description = "No open report has this id")
   @PostMapping("/{id}/dismiss")
   RejectedReport dismissRejectedReport(@PathVariable long id, Principal operator) {
+    reports.rowsOf(id).forEach(rows::dismissByKey); // first: if this fails, the report stays open
     RejectedReport report =
         reports
             .dismiss(id)

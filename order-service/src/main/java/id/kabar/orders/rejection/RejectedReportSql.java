@@ -81,6 +81,8 @@ final class RejectedReportSql {
       limit :limit
       """;
 
+  static final String ROWS_OF = "select row_key from rejected_row where report_id = :id";
+
   static final String COUNT = "select count(*) from rejected_report";
 
   static final String DISMISS = "delete from rejected_report where id = :id returning *";

@@ -87,6 +87,13 @@ public class RejectedReports {
         .update();
   }
 
+  List<String> rowsOf(long id) {
+    return jdbc.sql(RejectedReportSql.ROWS_OF)
+        .param("id", id)
+        .query((row, _) -> row.getString(1))
+        .list();
+  }
+
   Optional<RejectedReport> dismiss(long id) {
     return jdbc.sql(RejectedReportSql.DISMISS)
         .param("id", id)

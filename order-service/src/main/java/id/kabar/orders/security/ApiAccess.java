@@ -72,7 +72,13 @@ class ApiAccess {
   @Order(1)
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {
     return authentication.protect(
-        http.securityMatcher("/erasures", "/diagnostics", "/rejected-reports/*/dismiss"),
+        http.securityMatcher(
+            "/erasures",
+            "/diagnostics",
+            "/rejected-reports/*/dismiss",
+            "/shop-outbox/retry",
+            "/shop-outbox/*/retry",
+            "/shop-outbox/*/dismiss"),
         "operator-credentials");
   }
 

@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.orders.rejection.FailedRows;
 import id.kabar.orders.report.Reports;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,16 +25,18 @@ import org.springframework.stereotype.Component;
  * reader. All but {@link #backlog} throw {@link Unavailable} if the table cannot be used.
  */
 @Component
-public class ShopOutbox {
+public class ShopOutbox implements FailedRows {
 
   /**
    * The rows that are not done. An age is null if there is no such row.
    *
+   * @param late whether a row is overdue, or has outlasted the maximum wait
    * @param problem why the table cannot be read, and the fix; the counts are then 0
    */
   public record Backlog(
       long waiting,
       @Nullable Duration oldestWaiting,
+      boolean late,
       long failed,
       @Nullable Duration oldestFailed,
       @Nullable String problem) {}
@@ -61,7 +64,10 @@ public class ShopOutbox {
     }
   }
 
-  private record Total(long rows, @Nullable Duration oldest) {}
+  private record Total(long rows, @Nullable Duration oldest, Duration overdue) {}
+
+  /** Covers a burst of rows, and the delay of a row's last attempt. */
+  private static final Duration GRACE = Duration.ofMinutes(1);
 
   private static final Pattern ROW_KEY = Pattern.compile("\\d{1,18}@-?\\d+");
 
@@ -77,15 +83,10 @@ public class ShopOutbox {
     return settings.isEnabled();
   }
 
-  /** How long a row may wait for its order or payment. */
-  public Duration maxWait() {
-    return settings.maxWait();
-  }
-
   /** Empty if no shop's outbox is configured. */
   public Backlog backlog() {
     if (!isEnabled()) {
-      return new Backlog(0, null, 0, null, null);
+      return new Backlog(0, null, false, 0, null, null);
     }
     try {
       return inTransaction(
@@ -93,11 +94,23 @@ public class ShopOutbox {
             Total waiting = total(shop, "waiting", now);
             Total failed = total(shop, "failed", now);
             return new Backlog(
-                waiting.rows(), waiting.oldest(), failed.rows(), failed.oldest(), null);
+                waiting.rows(),
+                waiting.oldest(),
+                isLate(waiting),
+                failed.rows(),
+                failed.oldest(),
+                null);
           });
     } catch (Unavailable e) {
-      return new Backlog(0, null, 0, null, e.getMessage());
+      return new Backlog(0, null, false, 0, null, e.getMessage());
     }
+  }
+
+  private boolean isLate(Total waiting) {
+    Duration oldest = waiting.oldest();
+    return oldest != null
+        && (waiting.overdue().compareTo(GRACE) > 0
+            || oldest.compareTo(settings.maxWait().plus(GRACE)) > 0);
   }
 
   private static Total total(ShopConnection shop, String status, long now) {
@@ -108,9 +121,8 @@ public class ShopOutbox {
               long rows = row.getLong("total");
               return new Total(
                   rows,
-                  rows == 0
-                      ? null
-                      : Duration.ofMillis(Math.max(0, now - row.getLong("oldest_ms"))));
+                  rows == 0 ? null : Duration.ofMillis(Math.max(0, now - row.getLong("oldest_ms"))),
+                  Duration.ofMillis(now - row.getLong("first_due_ms")));
             })
         .single();
   }
@@ -176,6 +188,7 @@ public class ShopOutbox {
   }
 
   /** Deletes the row of a dismissed rejected report, if that very row is still failed. */
+  @Override
   public void dismissByKey(String rowKey) {
     if (isEnabled() && ROW_KEY.matcher(rowKey).matches()) {
       long id = Long.parseLong(rowKey.substring(0, rowKey.indexOf('@')));

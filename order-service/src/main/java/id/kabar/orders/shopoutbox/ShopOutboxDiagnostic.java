@@ -14,9 +14,6 @@ import org.springframework.stereotype.Component;
 record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, ShopOutboxReader reader)
     implements Diagnostic {
 
-  /** Covers the delay of a row's last attempt. */
-  private static final Duration GRACE = Duration.ofMinutes(1);
-
   @Override
   public String name() {
     return "shop's outbox";
@@ -42,14 +39,14 @@ record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, Shop
               "Read their column error, then correct and retry them, or dismiss them."));
     }
     Duration oldest = backlog.oldestWaiting();
-    if (oldest != null && oldest.compareTo(settings.maxWait().plus(GRACE)) > 0) {
+    if (oldest != null && backlog.late()) {
       findings.add(
           Finding.warning(
               "Waiting rows in kabar_outbox: "
                   + backlog.waiting()
                   + ". The oldest is "
                   + oldest.toMinutes()
-                  + " min old, which exceeds orders.shop-outbox.max-wait.",
+                  + " min old. A row is overdue, or exceeds orders.shop-outbox.max-wait.",
               "Read its column error and order-service's log, and end any transaction of the shop that has locked it."));
     }
     return findings.isEmpty()

@@ -89,7 +89,8 @@ final class ShopOutboxSql {
 
   static final String TOTAL =
       """
-      select count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms
+      select count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms,
+             min(case when due_ms = 0 then EPOCH_MS[created_at] else due_ms end) as first_due_ms
       from kabar_outbox
       where status = :status
       """;

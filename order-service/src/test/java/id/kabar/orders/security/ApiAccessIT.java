@@ -1,9 +1,12 @@
 package id.kabar.orders.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +121,23 @@ class ApiAccessIT {
   }
 
   @Test
+  void rowOfTheShopsOutboxNeedsNoTokenAndOnlyOperatorsChangeIt(@Autowired Reports reports) {
+    String payment =
+        Shop.ORDER.replace("ani@", "row@").replace("}", ", \"orderNumber\": \"ROW-1\"}");
+    String[] server = token("orders:read orders:write orders:all", Map.of());
+
+    assertThat(reports.apply("payment", payment.getBytes(UTF_8), "1@0", true))
+        .isInstanceOf(Outcome.Accepted.class);
+    assertThat(shop.get("/shop-outbox").status()).isEqualTo(401);
+    assertThat(shop.get("/shop-outbox", server).text("enabled")).isEqualTo("false");
+    for (String action : List.of("/retry", "/1/retry", "/1/dismiss")) {
+      assertThat(shop.post("/shop-outbox" + action, "", server).status()).isEqualTo(401);
+      assertThat(shop.post("/shop-outbox" + action, "", Shop.operator()).text("detail"))
+          .contains("orders.shop-outbox.url");
+    }
+  }
+
+  @Test
   void customerCannotUseTheShopsOptionsOrFillTheRejectedReports() {
     String[] ani = of("ani@example.com");
     String[] reader = token("orders:read orders:all", Map.of());
@@ -138,6 +158,7 @@ class ApiAccessIT {
                 shop.post(order + "/corrections", correction, ani),
                 shop.post(order + "/corrections", correction, reader),
                 shop.get("/corrected-orders", ani),
+                shop.get("/shop-outbox", ani),
                 shop.get("/rejected-reports", ani)))
         .extracting(Shop.Response::status)
         .containsOnly(403);

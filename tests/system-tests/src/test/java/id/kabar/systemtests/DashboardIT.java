@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 class DashboardIT {
 
   private static final Pattern METRIC =
-      Pattern.compile("\\b(outbox|notification|http_server)_\\w+");
+      Pattern.compile("\\b(orders|outbox|notification|http_server)_\\w+");
 
   @Test
   void everyMetricOfTheDashboardExists(Kabar kabar) throws IOException {

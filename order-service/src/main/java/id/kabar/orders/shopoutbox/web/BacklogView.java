@@ -1,0 +1,66 @@
+package id.kabar.orders.shopoutbox.web;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.shopoutbox.ShopOutbox;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of the shop's outbox that are not done. */
+@Schema(name = "ShopOutbox")
+record BacklogView(
+    @Schema(description = "False if orders.shop-outbox.url is not set") boolean enabled,
+    @Schema(description = "Why the table cannot be read; the counts are then 0")
+        @Nullable String problem,
+    long waiting,
+    @Nullable Long oldestWaitingSeconds,
+    @Schema(description = "Whether a row has waited too long") boolean late,
+    long failed,
+    @Nullable Long oldestFailedSeconds,
+    @Schema(description = "The oldest 100 failed rows, then the oldest 100 waiting rows")
+        List<Row> rows) {
+
+  @Schema(name = "ShopOutboxRow")
+  record Row(
+      long id,
+      String type,
+      @Nullable String orderNumber,
+      @Schema(allowableValues = {"waiting", "failed"}) String status,
+      Instant createdAt,
+      @Schema(description = "Why it failed, or what it waits for") @Nullable String error) {
+
+    /** Any other text may be personal, as when the shop has swapped type and payload. */
+    private static final Pattern TYPE = Pattern.compile("[A-Za-z_. -]{1,30}");
+
+    static Row of(ShopOutbox.Entry row) {
+      String type = requireNonNullElse(row.type(), "").strip();
+      return new Row(
+          row.id(),
+          TYPE.matcher(type).matches() ? type : "(invalid)",
+          row.orderNumber(),
+          row.status(),
+          row.createdAt(),
+          row.error());
+    }
+  }
+
+  static BacklogView of(boolean enabled, ShopOutbox.Backlog backlog, List<ShopOutbox.Entry> rows) {
+    return new BacklogView(
+        enabled,
+        backlog.problem(),
+        backlog.waiting(),
+        seconds(backlog.oldestWaiting()),
+        backlog.late(),
+        backlog.failed(),
+        seconds(backlog.oldestFailed()),
+        rows.stream().map(Row::of).toList());
+  }
+
+  private static @Nullable Long seconds(@Nullable Duration age) {
+    return age == null ? null : age.toSeconds();
+  }
+}

@@ -1,0 +1,110 @@
+package id.kabar.orders.shopoutbox.web;
+
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.shopoutbox.ShopOutbox;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.security.Principal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lists the waiting and failed rows, and lets an operator retry or dismiss failed ones. */
+@RestController
+@RequestMapping(path = "/shop-outbox", produces = MediaType.APPLICATION_JSON_VALUE)
+class ShopOutboxController {
+
+  private static final Logger log = LoggerFactory.getLogger(ShopOutboxController.class);
+
+  private static final int MAX_LISTED = 100;
+
+  @Schema(name = "ChangedRows")
+  record Changed(@Schema(description = "The number of rows") int rows) {}
+
+  private final ShopOutbox outbox;
+
+  ShopOutboxController(ShopOutbox outbox) {
+    this.outbox = outbox;
+  }
+
+  @Tag(name = "orders")
+  @Operation(summary = "Get the waiting and failed rows of the shop's outbox")
+  @ApiResponse(responseCode = "200", description = "The backlog, or why it cannot be read")
+  @GetMapping
+  BacklogView getShopOutbox() {
+    ShopOutbox.Backlog backlog = outbox.backlog();
+    boolean empty = backlog.waiting() + backlog.failed() == 0;
+    return BacklogView.of(
+        outbox.isEnabled(), backlog, empty ? List.of() : outbox.oldest(MAX_LISTED));
+  }
+
+  @Tag(name = "operators")
+  @Operation(
+      summary = "Retry a failed row",
+      description = "A body replaces the row's payload. Requires operator credentials.")
+  @ApiResponse(responseCode = "200", description = "The row is waiting again")
+  @ApiResponse(responseCode = "404", description = "No failed row has this id")
+  @PostMapping("/{id}/retry")
+  Changed retryRow(
+      @PathVariable long id,
+      @RequestBody(required = false) @Nullable ObjectNode payload,
+      Principal operator) {
+    requireEnabled();
+    requireFound(outbox.retry(id, payload == null ? null : payload.toString()), id);
+    log.info(
+        "Operator {} retried row {} of the shop's outbox with {} payload",
+        operator.getName(),
+        id,
+        payload == null ? "its own" : "a corrected");
+    return new Changed(1);
+  }
+
+  @Tag(name = "operators")
+  @Operation(summary = "Retry all failed rows", description = "Requires operator credentials.")
+  @ApiResponse(responseCode = "200", description = "The rows are waiting again")
+  @PostMapping("/retry")
+  Changed retryAllRows(Principal operator) {
+    requireEnabled();
+    int rows = outbox.retryAll();
+    log.info("Operator {} retried {} rows of the shop's outbox", operator.getName(), rows);
+    return new Changed(rows);
+  }
+
+  @Tag(name = "operators")
+  @Operation(
+      summary = "Dismiss a failed row",
+      description = "Deletes it and its rejected report. Requires operator credentials.")
+  @ApiResponse(responseCode = "200", description = "The row is deleted")
+  @ApiResponse(responseCode = "404", description = "No failed row has this id")
+  @PostMapping("/{id}/dismiss")
+  Changed dismissRow(@PathVariable long id, Principal operator) {
+    requireEnabled();
+    requireFound(outbox.dismiss(id), id);
+    log.info("Operator {} dismissed row {} of the shop's outbox", operator.getName(), id);
+    return new Changed(1);
+  }
+
+  private void requireEnabled() {
+    if (!outbox.isEnabled()) {
+      throw Problem.NOT_FOUND.exception(
+          "No shop's outbox is configured. Set orders.shop-outbox.url.");
+    }
+  }
+
+  private static void requireFound(boolean found, long id) {
+    if (!found) {
+      throw Problem.NOT_FOUND.exception("No failed row has the id " + id + ".");
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package id.kabar.orders.shopoutbox.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.Shop.Response;
+import id.kabar.orders.WholeService;
+import id.kabar.testservers.Database;
+import id.kabar.testservers.TestPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import tools.jackson.databind.JsonNode;
+
+@WholeService
+@DirtiesContext // stops the reader
+@Tag("slow")
+class ShopOutboxOperatorsIT {
+
+  private static final Database TABLE =
+      TestPostgres.shared().freshDatabase("operated", "order_service");
+
+  @Autowired Shop shop;
+  @Autowired ShopOutboxMetrics metrics;
+
+  private final String number = UUID.randomUUID().toString();
+
+  @DynamicPropertySource
+  static void shopOutbox(DynamicPropertyRegistry properties) throws IOException {
+    TABLE.execute(Files.readString(Path.of("../examples/sql/postgresql.sql")));
+    properties.add("orders.shop-outbox.url", TABLE::jdbcUrl);
+    properties.add("orders.shop-outbox.username", TABLE::user);
+    properties.add("orders.shop-outbox.password", TABLE::password);
+  }
+
+  @AfterEach
+  void emptyTheTable() {
+    TABLE.execute("delete from kabar_outbox");
+  }
+
+  @Test
+  void failedRowIsListedAndRetriedWithACorrectedPayload() {
+    String row = failedRow("payment", payment(-1));
+    assertThat(backlog().toString())
+        .contains("\"failed\":1", number, "totalAmount must be at least 0")
+        .doesNotContain("hidden");
+    awaitMetrics("orders_shop_outbox_rows{status=\"failed\"} 1.0", "orders_shop_outbox_late 0.0");
+
+    assertThat(shop.post("/shop-outbox/" + row + "/retry", "").status()).isEqualTo(401);
+    assertThat(act(row + "/retry", "{,").type()).isEqualTo("malformed-json");
+    assertThat(act(row + "/retry", "[]").status()).isEqualTo(400);
+    assertThat(act(row + "/retry", payment(1)).status()).isEqualTo(200);
+
+    awaitStatus(row, "done");
+    assertThat(shop.get("/orders?orderNumber=" + number).text("orders/0/customerName"))
+        .isEqualTo("Zoë 陈");
+    assertThat(rejected()).isEmpty();
+    assertThat(act(row + "/retry", "").status()).isEqualTo(404);
+  }
+
+  @Test
+  void failedRowsAreRetriedAsTheyAre() {
+    String first = failedRow("paid", payment(1));
+    String second = failedRow("hidden@example.com", payment(1));
+    assertThat(backlog().findValuesAsString("type")).containsExactly("paid", "(invalid)");
+    TABLE.execute("update kabar_outbox set type = 'payment'");
+
+    assertThat(act(first + "/retry", "").status()).isEqualTo(200);
+    awaitStatus(first, "done");
+    assertThat(act("retry", "").text("rows")).isEqualTo("1");
+    awaitStatus(second, "done");
+    assertThat(rejected()).isEmpty();
+  }
+
+  @Test
+  void dismissingARowOrItsRejectedReportDismissesBoth() {
+    String row = failedRow("payment", payment(-1));
+    assertThat(act(row + "/dismiss", "").status()).isEqualTo(200);
+    assertThat(rejected()).isEmpty();
+    assertThat(act(row + "/dismiss", "").status()).isEqualTo(404);
+
+    failedRow("payment", payment(-1));
+    assertThat(dismissRejectedReport().status()).isEqualTo(200);
+    assertThat(backlog().get("rows")).isEmpty();
+  }
+
+  @Test
+  void rowIsLateIfItIsOverdueButNotWhileItWaitsForItsPayment() throws SQLException {
+    String refund = "{\"orderNumber\": \"" + number + "\", \"reference\": \"R\", \"amount\": 1}";
+    TABLE.execute(
+        "insert into kabar_outbox (type, payload, created_at) values ('refund', '%s', now() - interval '10 minutes')"
+            .formatted(refund));
+    await().until(() -> backlog().at("/rows/0/error").isString());
+    assertThat(backlog().get("late").asBoolean()).isFalse();
+    assertThat(backlog().get("oldestWaitingSeconds").asLong()).isGreaterThanOrEqualTo(600);
+
+    String row = failedRow("paid", "{}");
+    try (Connection holder = TABLE.connect();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("select from kabar_outbox where id = " + row + " for key share");
+      TABLE.execute(
+          "update kabar_outbox set status = 'waiting', created_at = now() - interval '2 minutes' where id = "
+              + row);
+
+      assertThat(backlog().get("late").asBoolean()).isTrue();
+      awaitMetrics("orders_shop_outbox_late 1.0");
+    }
+  }
+
+  @Test
+  void unreadableTableIsReportedAndLeavesTheRejectedReportOpen() {
+    String row = failedRow("payment", payment(-1));
+    TABLE.execute("alter table kabar_outbox rename to elsewhere");
+    try {
+      assertThat(backlog().get("problem").asString()).contains("kabar_outbox");
+      assertThat(List.of(act(row + "/retry", ""), dismissRejectedReport()))
+          .allSatisfy(
+              response -> {
+                assertThat(response.status()).isEqualTo(503);
+                assertThat(response.text("detail")).contains("kabar_outbox");
+              });
+      assertThat(rejected()).hasSize(1);
+      awaitMetrics(
+          "orders_shop_outbox_unreadable 1.0",
+          "orders_shop_outbox_oldest_seconds{status=\"failed\"} NaN");
+    } finally {
+      TABLE.execute("alter table elsewhere rename to kabar_outbox");
+    }
+    assertThat(dismissRejectedReport().status()).isEqualTo(200);
+  }
+
+  private String payment(int amount) {
+    return "{\"orderNumber\": \"%s\", \"customerEmail\": \"hidden@example.com\", \"customerName\": \"Zoë 陈\", \"totalAmount\": %s}"
+        .formatted(number, amount);
+  }
+
+  private static String failedRow(String type, String payload) {
+    String id =
+        TABLE
+            .texts(
+                "insert into kabar_outbox (type, payload) values ('%s', '%s') returning id"
+                    .formatted(type, payload))
+            .getFirst();
+    awaitStatus(id, "failed");
+    return id;
+  }
+
+  private static void awaitStatus(String id, String status) {
+    await()
+        .until(
+            () -> TABLE.texts("select status from kabar_outbox where id = " + id),
+            List.of(status)::equals);
+  }
+
+  private void awaitMetrics(String... lines) {
+    await()
+        .untilAsserted(
+            () -> {
+              metrics.sample();
+              assertThat(shop.manage("/actuator/prometheus").body()).contains(lines);
+            });
+  }
+
+  private Response act(String path, String body) {
+    return shop.post("/shop-outbox/" + path, body, Shop.operator());
+  }
+
+  private Response dismissRejectedReport() {
+    return shop.post(
+        "/rejected-reports/" + rejected().at("/0/id") + "/dismiss", "", Shop.operator());
+  }
+
+  private JsonNode backlog() {
+    return shop.get("/shop-outbox").json();
+  }
+
+  private JsonNode rejected() {
+    return shop.get("/rejected-reports?orderNumber=" + number).json().get("reports");
+  }
+}
