@@ -75,12 +75,15 @@ function showDeadLetterCounts(causes) {
   if (open.length === 0) byId('causes').append(element('li', 'soft', 'None.'));
 }
 
-function reconciliationState({ state, problem, balance, coveredFrom, gap, rejectedReports }) {
+function reconciliationState({ state, problem, balance, coveredFrom, gap, rejectedReports, shopOutbox }) {
   if (state === 'DISABLED') return ['wait', problem];
   if (state === 'FAILING') return ['bad', `Reconciliation cannot run: ${problem}`];
   if (state === 'STARTING') return ['wait', 'Reconciliation is starting.'];
   if (balance.missing > 0) return ['bad', `${plural(balance.missing, 'event')} missing.`];
   if (gap) return ['bad', `Events from ${formatTime(gap.from)} to ${formatTime(gap.to)} expired before they were reconciled, so emails of that period may be missing.`];
+  if (shopOutbox?.problem) return ['bad', `The shop’s outbox cannot be checked: ${shopOutbox.problem}`];
+  if (shopOutbox?.late) return ['bad', `The shop’s outbox is late: ${plural(shopOutbox.waiting, 'row')} waiting, the oldest for ${duration(shopOutbox.oldestWaitingSeconds * 1000)}.`];
+  if (shopOutbox?.failed > 0) return ['bad', `No event is missing, but ${plural(shopOutbox.failed, 'row')} of the shop’s outbox failed, which caused no email.`];
   if (rejectedReports?.open > 0) return ['bad', `No event is missing, but Kabar rejected ${plural(rejectedReports.open, 'report')} from the shop, which caused no email.`];
   const recovered = balance.recovered ? `; ${plural(balance.recovered, 'lost event')} recovered automatically` : '';
   return ['good', `Every event is accounted for${recovered}. Coverage starts ${formatTime(coveredFrom)}.`];

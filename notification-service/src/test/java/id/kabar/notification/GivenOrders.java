@@ -71,6 +71,10 @@ public final class GivenOrders {
     }
   }
 
+  public void shopOutbox(int status, String backlog) {
+    server.stubFor(get("/shop-outbox").willReturn(okJson(backlog).withStatus(status)));
+  }
+
   /** The bodies of the requests to correct this order. */
   public List<String> correctionsOf(UUID order) {
     return server

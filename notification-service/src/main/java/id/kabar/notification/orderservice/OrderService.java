@@ -104,6 +104,18 @@ public class OrderService {
     }
   }
 
+  /** Returns the waiting and failed rows of the shop's outbox. */
+  public ShopOutbox shopOutbox() {
+    try {
+      return client.get(ShopOutbox.class, TIMEOUT, "/shop-outbox");
+    } catch (OrderServiceException e) {
+      if (e.status() == 404) { // version 0.2.0 reads none
+        return ShopOutbox.NONE;
+      }
+      throw lookupFailed(e);
+    }
+  }
+
   /** Changes the order's address on behalf of an operator. Repeating the call changes nothing. */
   public void correctAddress(UUID order, String address, String operator, String reason) {
     var correction = Map.of("customerEmail", address, "requestedBy", operator, "reason", reason);

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A payment, refund or shipment that order-service has rejected.
  *
- * @param kind payment, refund, shipment, or confirmation for an order that is paid later
+ * @param kind payment, refund, shipment, or confirmation for an order that is paid later; from the
+ *     shop's outbox also order, correction or unknown
  * @param detail why its latest attempt was rejected
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

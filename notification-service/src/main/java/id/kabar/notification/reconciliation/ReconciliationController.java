@@ -3,6 +3,8 @@ package id.kabar.notification.reconciliation;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RejectedReports;
+import id.kabar.notification.orderservice.ShopOutbox;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -36,10 +38,12 @@ class ReconciliationController {
       throw Problems.badRequest("to: must not be earlier than from");
     }
     ReconciliationReport report = reports.of(start, end);
+    RejectedReports rejected = null;
     try {
-      return report.with(orders.rejectedReports(null));
-    } catch (OrderLookupFailed unavailable) {
-      return report; // the balance does not depend on order-service, and null means unknown
+      rejected = orders.rejectedReports(null);
+      return report.with(rejected, orders.shopOutbox());
+    } catch (OrderLookupFailed unavailable) { // the balance does not depend on order-service
+      return report.with(rejected, ShopOutbox.unreadable(String.valueOf(unavailable.getMessage())));
     }
   }
 

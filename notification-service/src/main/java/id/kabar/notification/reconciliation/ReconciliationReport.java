@@ -1,6 +1,7 @@
 package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.orderservice.RejectedReports;
+import id.kabar.notification.orderservice.ShopOutbox;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingEvents the oldest 100 events that await recovery, of any period
  * @param rejectedReports what never became an event, of any period; null if order-service is
  *     unavailable
+ * @param shopOutbox what the shop has committed, but order-service has not accepted
  */
 record ReconciliationReport(
     State state,
@@ -26,9 +28,10 @@ record ReconciliationReport(
     Ledger ledger,
     Balance balance,
     List<ExpectedEvent> missingEvents,
-    @Nullable RejectedReports rejectedReports) {
+    @Nullable RejectedReports rejectedReports,
+    @Nullable ShopOutbox shopOutbox) {
 
-  ReconciliationReport with(RejectedReports rejected) {
+  ReconciliationReport with(@Nullable RejectedReports rejected, ShopOutbox backlog) {
     return new ReconciliationReport(
         state,
         problem,
@@ -39,7 +42,8 @@ record ReconciliationReport(
         ledger,
         balance,
         missingEvents,
-        rejected);
+        rejected,
+        backlog);
   }
 
   enum State {

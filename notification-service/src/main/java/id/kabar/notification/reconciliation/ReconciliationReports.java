@@ -63,6 +63,7 @@ class ReconciliationReports {
         new Ledger(ledger.state() != LedgerState.UNVERIFIED, status.rewoundAt()),
         expected.balance(from, to),
         expected.withStatus(EventStatus.MISSING, null, MAX_LISTED),
+        null,
         null);
   }
 

@@ -12,6 +12,7 @@ import id.kabar.operatorcli.orders.Erase;
 import id.kabar.operatorcli.orders.Order;
 import id.kabar.operatorcli.orders.Reconcile;
 import id.kabar.operatorcli.orders.RejectedReports;
+import id.kabar.operatorcli.orders.ShopOutbox;
 import id.kabar.operatorcli.outbox.Outbox;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.PointInTime;
@@ -55,6 +56,7 @@ import picocli.CommandLine.TypeConversionException;
       Order.class,
       Reconcile.class,
       RejectedReports.class,
+      ShopOutbox.class,
       Erase.class,
       Outbox.class
     },

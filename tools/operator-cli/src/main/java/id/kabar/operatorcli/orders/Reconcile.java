@@ -6,6 +6,7 @@ import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -17,7 +18,7 @@ import tools.jackson.databind.JsonNode;
     name = "reconcile",
     description = {
       "Show whether every event that should cause an email is accounted for.",
-      "Exits with 1 if an event is or may be missing, or reconciliation is not running."
+      "Exits with 1 if an event is or may be missing, reconciliation is not running, or the shop's outbox has failed or late rows or cannot be read."
     })
 public final class Reconcile implements Callable<Integer> {
 
@@ -31,6 +32,7 @@ public final class Reconcile implements Callable<Integer> {
   private int waitSeconds;
 
   private boolean balanced;
+  private List<String> shopFaults = List.of();
 
   /** The events to count, by the time at which they occurred. */
   static final class Period extends OperatorCall.Request {
@@ -54,7 +56,7 @@ public final class Reconcile implements Callable<Integer> {
       throw new IllegalArgumentException("--wait must not be negative.");
     }
     call.execute("/reconciliation", this::fetch, this::print);
-    return balanced ? 0 : 1;
+    return balanced && shopFaults.isEmpty() ? 0 : 1;
   }
 
   private JsonNode fetch(ServiceClient service) {
@@ -62,6 +64,7 @@ public final class Reconcile implements Callable<Integer> {
     boolean caughtUp = waitSeconds == 0 || watch.awaitCaughtUp(Duration.ofSeconds(waitSeconds));
     JsonNode report = watch.report();
     balanced = caughtUp && ReconciliationWatch.isBalanced(report) && !report.hasNonNull("gap");
+    shopFaults = new ShopBacklog(report.path("shopOutbox")).faults();
     return report;
   }
 
@@ -86,6 +89,7 @@ public final class Reconcile implements Callable<Integer> {
     Terminal.info(
         "%9s  missing (%s were missing and have been recovered)",
         balance.path("missing"), balance.path("recovered"));
+    new ShopBacklog(report.path("shopOutbox")).printCounts();
     JsonNode rejected = report.path("rejectedReports");
     Terminal.info(
         "%9s  rejected reports, which never became events (`kabar rejected`)",
@@ -117,6 +121,10 @@ public final class Reconcile implements Callable<Integer> {
       Terminal.error(
           "Events from %s to %s expired before they were reconciled, so emails of that period may be missing. Compare its orders with the provider's log, and check later events with --from.",
           report.at("/gap/from").asString(), report.at("/gap/to").asString());
+    }
+    shopFaults.forEach(fault -> Terminal.error("%s", fault));
+    if (!shopFaults.isEmpty() && ReconciliationWatch.isBalanced(report)) {
+      return;
     }
     if (balanced && rejected.path("open").asInt(0) > 0) {
       Terminal.caution(

@@ -32,7 +32,8 @@ public final class ReconciliationWatch {
   }
 
   /**
-   * Waits for a run that started after this call and left no event unread or missing.
+   * Waits for a run that started after this call and left no event unread or missing, and until the
+   * shop's outbox is readable and not late.
    *
    * @return false on timeout, or if reconciliation is off
    * @throws ServerFailed if the service is still unavailable at the timeout
@@ -46,7 +47,10 @@ public final class ReconciliationWatch {
         JsonNode report = report();
         runs.add(report.path("lastRunAt"));
         // The first run had ended before this call, and the second may have started before it.
-        if (runs.size() > 2 && isBalanced(report) && report.at("/balance/unread").asLong() == 0) {
+        if (runs.size() > 2
+            && isBalanced(report)
+            && report.at("/balance/unread").asLong() == 0
+            && !new ShopBacklog(report.path("shopOutbox")).isStalled()) {
           return true;
         }
         if (expired || report.path("state").asString().equals("DISABLED")) {

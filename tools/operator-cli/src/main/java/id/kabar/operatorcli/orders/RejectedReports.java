@@ -27,7 +27,8 @@ public final class RejectedReports implements Runnable {
       names = "--dismiss",
       paramLabel = "ID",
       arity = "1..*",
-      description = "Remove these reports from the list; no email is sent.")
+      description =
+          "Remove these reports from the list, and dismiss their failed rows in the shop's outbox. No email is sent.")
   private List<Long> dismissed = List.of();
 
   @Override

@@ -39,6 +39,29 @@ class ReconcileTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          null                                                      | 0 | No event is missing
+          {"enabled":false}                                         | 0 | No event is missing
+          {"enabled":true,"waiting":3,"oldestWaitingSeconds":180}   | 0 | (oldest: 3 min)
+          {"enabled":true,"waiting":3,"late":true}                  | 1 | are late
+          {"enabled":true,"failed":1,"oldestFailedSeconds":5}       | 1 | have failed
+          {"enabled":true,"problem":"Connection refused","failed":0}| 1 | Connection refused
+          """)
+  void includesTheShopsOutbox(String backlog, int exitCode, String text) throws IOException {
+    String rest = REPORT.formatted("OK", Instant.EPOCH, true, 0).substring(1);
+    try (var deployment = new FakeDeployment("{\"shopOutbox\":" + backlog + "," + rest)) {
+      var result = deployment.kabar("reconcile");
+
+      assertThat(result.code()).isEqualTo(exitCode);
+      assertThat(result.toString()).contains(text);
+      assertThat(result.output().contains("No event is missing")).isEqualTo(exitCode == 0);
+    }
+  }
+
   @Test
   void namesThePeriodThatWasNotReconciled() throws IOException {
     String gap = "{\"gap\":{\"from\":\"2026-12-03T00:00:00Z\",\"to\":\"2026-12-05T00:00:00Z\"},";

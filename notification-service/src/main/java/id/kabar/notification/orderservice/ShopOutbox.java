@@ -1,0 +1,44 @@
+package id.kabar.notification.orderservice;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of the shop's outbox that have not become events.
+ *
+ * @param enabled false if order-service reads no such table
+ * @param problem why the table cannot be read; the counts are then unknown
+ * @param late whether a row has waited too long
+ * @param rows the oldest 100 failed and the oldest 100 waiting rows
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record ShopOutbox(
+    boolean enabled,
+    @Nullable String problem,
+    long waiting,
+    @Nullable Long oldestWaitingSeconds,
+    boolean late,
+    long failed,
+    @Nullable Long oldestFailedSeconds,
+    List<Row> rows) {
+
+  static final ShopOutbox NONE = new ShopOutbox(false, null, 0, null, false, 0, null, List.of());
+
+  /** A waiting or failed row, without its payload. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @Schema(name = "ShopOutboxRow")
+  public record Row(
+      long id,
+      String type,
+      @Nullable String orderNumber,
+      String status,
+      Instant createdAt,
+      @Nullable String error) {}
+
+  public static ShopOutbox unreadable(String problem) {
+    return new ShopOutbox(true, problem, 0, null, false, 0, null, List.of());
+  }
+}

@@ -1,0 +1,46 @@
+package id.kabar.notification.reconciliation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.RunningService;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class ShopOutboxReportIT extends RunningService {
+
+  @AfterEach
+  void removeTheRoute() {
+    ORDERS.shopOutbox(404, "{}");
+  }
+
+  @Test
+  void passesTheBacklogOn() {
+    String backlog =
+        """
+        {"enabled":true,"problem":null,"waiting":2,"oldestWaitingSeconds":70,"late":true,"failed":1,"oldestFailedSeconds":5,
+         "rows":[{"id":7,"type":"payment","orderNumber":"A","status":"failed","createdAt":"2026-11-30T10:15:00Z","error":"E"}]}
+        """;
+    ORDERS.shopOutbox(200, backlog);
+
+    assertThat(shopOutbox()).isEqualTo(JsonMapper.shared().readTree(backlog));
+  }
+
+  @Test
+  void orderServiceWithoutTheRouteHasNoShopOutbox() {
+    assertThat(shopOutbox().get("enabled").asBoolean()).isFalse();
+    assertThat(shopOutbox().hasNonNull("problem")).isFalse();
+  }
+
+  @Test
+  void failedRequestIsAProblem() {
+    ORDERS.shopOutbox(400, "{}");
+
+    assertThat(shopOutbox().get("problem").asString()).contains("HTTP 400");
+  }
+
+  private JsonNode shopOutbox() {
+    return get("/reconciliation").get("shopOutbox");
+  }
+}

@@ -1,0 +1,82 @@
+package id.kabar.operatorcli.orders;
+
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** The field {@code shopOutbox} of the reconciliation report; version 0.2.0 has none. */
+record ShopBacklog(JsonNode json) {
+
+  boolean isEnabled() {
+    return json.path("enabled").asBoolean(false);
+  }
+
+  /** Whether rows are not being applied. Unlike a failed row, this can end without an operator. */
+  boolean isStalled() {
+    return json.hasNonNull("problem") || json.path("late").asBoolean(false);
+  }
+
+  /** A sentence for each reason why a committed report has caused no email. */
+  List<String> faults() {
+    if (json.hasNonNull("problem")) {
+      return List.of("The shop's outbox cannot be checked: " + json.get("problem").asString());
+    }
+    List<String> faults = new ArrayList<>();
+    if (isStalled()) {
+      faults.add("Rows of the shop's outbox are late; run `kabar doctor`.");
+    }
+    if (json.path("failed").asLong(0) > 0) {
+      faults.add(
+          "Rows of the shop's outbox have failed, so their customers got no email; retry or dismiss them with `kabar shop-outbox`.");
+    }
+    return faults;
+  }
+
+  void printCounts() {
+    if (isEnabled()) {
+      printCount("waiting", "oldestWaitingSeconds");
+      printCount("failed", "oldestFailedSeconds");
+    }
+  }
+
+  private void printCount(String status, String oldest) {
+    Terminal.info(
+        "%9s  %s in the shop's outbox%s",
+        json.hasNonNull("problem") ? "unknown" : json.path(status),
+        status,
+        json.hasNonNull(oldest) ? " (oldest: " + age(json.get(oldest).asLong()) + ")" : "");
+  }
+
+  void printRows() {
+    JsonNode rows = json.path("rows");
+    if (rows.isEmpty()) {
+      return;
+    }
+    Table table = new Table("ID", "STATUS", "TYPE", "ORDER", "CREATED", "ERROR");
+    for (JsonNode row : rows) {
+      table.row(
+          row.path("id"),
+          Table.text(row, "status"),
+          Table.text(row, "type"),
+          Table.text(row, "orderNumber"),
+          Order.time(row, "createdAt"),
+          Table.text(row, "error"));
+    }
+    table.print();
+    long others = json.path("waiting").asLong() + json.path("failed").asLong() - rows.size();
+    if (others > 0) {
+      Terminal.info("%s newer rows are not shown.", others);
+    }
+  }
+
+  private static String age(long seconds) {
+    Duration age = Duration.ofSeconds(seconds);
+    if (age.toMinutes() < 2) {
+      return seconds + " s";
+    }
+    return age.toHours() < 2 ? age.toMinutes() + " min" : age.toHours() + " h";
+  }
+}
