@@ -56,6 +56,20 @@ services:
     ports: ["127.0.0.1:${NOTIFICATIONS_DB_PORT:-25433}:5432"]
     mem_limit: 384m
 
+  shop-db: # a sample shop's database with the table kabar_outbox
+    <<: *database
+    environment:
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-postgres}
+      POSTGRES_DB: shop
+      SHOP_OUTBOX_PASSWORD: &shop-outbox-password ${ORDERS_SHOP_OUTBOX_PASSWORD:-kabar}
+    volumes:
+      - shop-db:/var/lib/postgresql
+      - ./examples/sql/postgresql.sql:/docker-entrypoint-initdb.d/1-table.sql:ro
+      - ./databases/shop.sql:/docker-entrypoint-initdb.d/2-role.sql:ro
+    networks: [shop]
+    ports: ["127.0.0.1:${SHOP_DB_PORT:-25434}:5432"]
+    mem_limit: 256m
+
   kafka: # the image writes its configuration at startup and needs a writable root file system
     image: apache/kafka:4.2.1
     restart: unless-stopped
@@ -115,11 +129,17 @@ services:
       SPRING_DATASOURCE_USERNAME: order_service
       SPRING_DATASOURCE_PASSWORD: *order-service-password
       OPERATOR_PASSWORD: &operator-password ${OPERATOR_PASSWORD:-operator}
+      ORDERS_SHOP_OUTBOX_URL: ${ORDERS_SHOP_OUTBOX_URL:-jdbc:postgresql://shop-db:5432/shop}
+      ORDERS_SHOP_OUTBOX_USERNAME: ${ORDERS_SHOP_OUTBOX_USERNAME:-kabar}
+      ORDERS_SHOP_OUTBOX_PASSWORD: *shop-outbox-password
       ORDERS_EVENTS_CANCELLATIONS: # passed through from .env or the shell if set
       ORDERS_DEFAULT_CURRENCY:
+      ORDERS_SHOP_OUTBOX_MAX_WAIT:
+      ORDERS_SHOP_OUTBOX_RETENTION:
     depends_on:
       orders-db: {condition: service_healthy}
-    networks: [orders, questions, metrics]
+      shop-db: {condition: service_healthy}
+    networks: [orders, shop, questions, metrics]
     ports:
       - "127.0.0.1:${ORDER_SERVICE_PORT:-8080}:8080"
       - "127.0.0.1:${ORDER_SERVICE_MANAGEMENT_PORT:-9080}:9080"
@@ -249,6 +269,7 @@ x-network: &network
 
 networks:
   orders: *network
+  shop: *network
   events: *network
   notifications: *network
   provider: *network
@@ -260,5 +281,6 @@ volumes:
   grafana:
   orders-db:
   notifications-db:
+  shop-db:
   kafka:
   email-stub:

@@ -3,4 +3,4 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:
   - name: databases
-    files: [orders.sql, notifications.sql]
+    files: [orders.sql, notifications.sql, shop.sql]

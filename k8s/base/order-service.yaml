@@ -50,6 +50,9 @@ spec:
             - name: SPRING_DATASOURCE_PASSWORD
               valueFrom:
                 secretKeyRef: {name: order-service, key: password}
+            - name: ORDERS_SHOP_OUTBOX_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: shop-outbox, key: password, optional: true}
             - name: OPERATOR_PASSWORD
               valueFrom:
                 secretKeyRef: {name: operator, key: password}

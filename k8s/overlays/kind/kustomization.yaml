@@ -5,8 +5,10 @@ namespace: kabar
 resources:
   - ../../base
   - ../../../databases
+  - ../../../examples/sql
   - orders-db.yaml
   - notifications-db.yaml
+  - shop-db.yaml
   - kafka.yaml
   - email-stub.yaml
   - network-policies.yaml
@@ -23,6 +25,8 @@ configMapGenerator:
     literals:
       - SPRING_DATASOURCE_URL=jdbc:postgresql://orders-db:5432/orders
       - SPRING_DATASOURCE_USERNAME=order_service
+      - ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://shop-db:5432/shop
+      - ORDERS_SHOP_OUTBOX_USERNAME=kabar
   - name: outbox-relay
     behavior: merge
     literals:
@@ -45,6 +49,8 @@ secretGenerator: # for local use only
     literals: [password=outbox_relay]
   - name: notification-service
     literals: [password=notification_service]
+  - name: shop-outbox
+    literals: [password=kabar]
   - name: operator
     literals: [password=operator]
 patches:

@@ -15,6 +15,12 @@ spec:
               app.kubernetes.io/name: orders-db
       ports:
         - {port: 5432}
+    - to: # for your own shop's database, use its ipBlock and port
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: shop-db
+      ports:
+        - {port: 5432}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -105,6 +111,23 @@ spec:
         - podSelector:
             matchExpressions:
               - {key: app.kubernetes.io/name, operator: In, values: [notification-service]}
+      ports:
+        - {port: 5432}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-db
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: shop-db
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [order-service]}
       ports:
         - {port: 5432}
 ---

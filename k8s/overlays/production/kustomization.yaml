@@ -2,7 +2,7 @@
 #
 # Before the first `kubectl apply -k k8s/overlays/production` (details: docs/guides/deploy-to-kubernetes.md):
 #   - set the addresses, the issuer and the audience in *.env, and the address ranges in network-policies.yaml;
-#   - run databases/*.sql on the databases;
+#   - run databases/orders.sql and databases/notifications.sql on the databases;
 #   - set min.insync.replicas=2 on the brokers or the topics;
 #   - create the namespace kabar and the Secrets that secrets.example.yaml lists;
 #   - set your registry for each image with `kustomize edit set image`.

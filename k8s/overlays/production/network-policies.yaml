@@ -14,6 +14,11 @@ spec:
             cidr: 10.0.0.0/8
       ports:
         - {port: 5432}
+    # - to: # the shop's database, if order-service reads its outbox; 5432 for PostgreSQL
+    #     - ipBlock:
+    #         cidr: 10.0.0.0/8
+    #   ports:
+    #     - {port: 3306}
     - to: # the token issuer
         - ipBlock:
             cidr: 0.0.0.0/0

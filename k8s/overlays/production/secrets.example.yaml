@@ -7,6 +7,11 @@ stringData: {password: "the password of the database role order_service"}
 ---
 apiVersion: v1
 kind: Secret
+metadata: {name: shop-outbox} # only if order-service reads the shop's outbox
+stringData: {password: "the password of Kabar's role in the shop's database"}
+---
+apiVersion: v1
+kind: Secret
 metadata: {name: outbox-relay}
 stringData: {password: "the password of the database role outbox_relay"}
 ---

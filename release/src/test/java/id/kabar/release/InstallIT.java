@@ -134,11 +134,12 @@ class InstallIT {
             if grep -n 'build:' compose.yaml; then exit 9; fi
             export COMPOSE_PROJECT_NAME=kabar-install-test
             export ORDER_SERVICE_PORT=11180 ORDER_SERVICE_MANAGEMENT_PORT=12180 NOTIFICATION_SERVICE_PORT=12182
-            export EMAIL_STUB_PORT=11189 ORDERS_DB_PORT=25532 NOTIFICATIONS_DB_PORT=25533 KAFKA_PORT=29192
+            export EMAIL_STUB_PORT=11189 ORDERS_DB_PORT=25532 NOTIFICATIONS_DB_PORT=25533 SHOP_DB_PORT=25534 KAFKA_PORT=29192
             trap 'docker compose down --volumes --timeout 5' EXIT
             docker compose up --detach --wait --quiet-pull
             bin/kabar pay --on compose --orders 1
-            bin/kabar check --on compose --payments 1
+            bin/kabar pay --on compose --orders 1 --shop-outbox
+            bin/kabar check --on compose --payments 2
             """);
 
     assertThat(installed.code()).as(installed.output()).isZero();

@@ -43,6 +43,8 @@ final class Compose implements AutoCloseable {
   Compose() {
     settings.putAll(ComposeFile.variables());
     settings.remove("EMAIL_URL"); // the default selects email-stub
+    settings.remove("ORDERS_SHOP_OUTBOX_URL"); // and these the sample database
+    settings.remove("ORDERS_SHOP_OUTBOX_USERNAME");
     settings.replaceAll(
         (name, value) -> name.endsWith("_PORT") ? "" + Ports.free() : name + PECULIAR);
     settingsFile = written(settings);

@@ -230,7 +230,7 @@ class ComposeIT {
 
   @ParameterizedTest
   @CsvSource({
-    "order-service, orders-db",
+    "order-service, orders-db shop-db",
     "outbox-relay, orders-db kafka",
     "notification-service, notifications-db kafka email-stub",
     "email-stub, ''",
@@ -238,7 +238,16 @@ class ComposeIT {
   void whoNeedsAnotherReachesItAndNobodyElse(String from, String needed) {
     Map<String, String> ports =
         Map.of(
-            "orders-db", "5432", "notifications-db", "5432", "kafka", "9092", "email-stub", "8089");
+            "orders-db",
+            "5432",
+            "notifications-db",
+            "5432",
+            "shop-db",
+            "5432",
+            "kafka",
+            "9092",
+            "email-stub",
+            "8089");
     List<String> asked = new ArrayList<>();
     List<String> expected = new ArrayList<>();
     ports.forEach(
@@ -286,6 +295,8 @@ class ComposeIT {
     "orders-db, outbox_relay, postgres, create table mine (id int)",
     "orders-db, order_service, orders, create role another",
     "notifications-db, notification_service, notifications, create database another",
+    "shop-db, kabar, shop, create table mine (id int)",
+    "shop-db, kabar, shop, insert into kabar_outbox default values",
   })
   void databaseRolesMayDoNoMoreThanTheyNeed(
       String server, String role, String database, String sql) {

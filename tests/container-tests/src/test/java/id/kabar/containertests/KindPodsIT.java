@@ -3,9 +3,12 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.localstack.ShopDatabase;
+import id.kabar.localstack.ShopDatabase.Row;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -27,6 +30,7 @@ class KindPodsIT {
       List.of(
           "orders-db",
           "notifications-db",
+          "shop-db",
           "kafka",
           "email-stub",
           "order-service",
@@ -66,6 +70,36 @@ class KindPodsIT {
     await("the email about order " + id)
         .atMost(Duration.ofMinutes(3))
         .until(() -> pods.client("email-stub", 8089).get("/__admin/inbox").toString().contains(id));
+  }
+
+  @Test
+  void paymentInTheSampleShopsOutboxIsMailed() {
+    IN_ORDER.forEach(pods::awaitHealthy);
+    String url =
+        "jdbc:postgresql://localhost:%s/shop"
+            .formatted(Docker.publishedPort(pods.pod("shop-db").name(), 5432));
+
+    new ShopDatabase(url, "postgres")
+        .commit(
+            Row.of(
+                "payment",
+                Map.of(
+                    "orderNumber",
+                    "ROW-1",
+                    "customerEmail",
+                    "row@example.com",
+                    "totalAmount",
+                    150_000)));
+
+    await("the receipt")
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                pods.client("email-stub", 8089)
+                        .get("/__admin/inbox?address=row@example.com")
+                        .required("accepted")
+                        .asInt()
+                    == 1);
   }
 
   @Test

@@ -42,7 +42,7 @@ final class Blueprint {
   /** Of the services' JVMs. */
   volatile Locale language = Locale.US;
 
-  /** Where the user may have selected a provider; null for a stack that always uses the stub. */
+  /** May select a provider or a shop's database; null for a stack that always uses its own. */
   volatile @Nullable Map<String, String> userEnvironment;
 
   Blueprint(LocalStack stack) {
@@ -120,6 +120,7 @@ final class Blueprint {
         serve(environment, name, ports, "orders");
         environment.put("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
         environment.put("MANAGEMENT_SERVER_PORT", ports.getLast().toString());
+        environment.putAll(shopOutbox());
         TestIssuer issuer = stack.folder().issuer();
         if (issuer != null) {
           environment.putAll(issuer.settings());
@@ -151,6 +152,24 @@ final class Blueprint {
       }
     }
     return environment;
+  }
+
+  /** Connects order-service to the sample database, unless the user has set another URL. */
+  private Map<String, String> shopOutbox() {
+    Map<String, String> user = userEnvironment;
+    if (user != null && UserSettings.maySetShopOutboxUrl(user, Path.of(""))) {
+      return Map.of();
+    }
+    Map<String, String> sample = new HashMap<>();
+    sample.put("ORDERS_SHOP_OUTBOX_URL", stack.jdbcUrl(ShopDatabase.NAME));
+    sample.put("ORDERS_SHOP_OUTBOX_USERNAME", ShopDatabase.ROLE);
+    sample.put("ORDERS_SHOP_OUTBOX_PASSWORD", ShopDatabase.ROLE);
+    // This inherited spelling would take precedence, and a test stack would read a real shop's
+    // rows.
+    System.getenv().keySet().stream()
+        .filter(name -> name.matches("ORDERS_SHOPOUTBOX_(URL|USERNAME|PASSWORD)"))
+        .forEach(name -> sample.put(name, sample.get(name.replace("SHOPOUTBOX", "SHOP_OUTBOX"))));
+    return sample;
   }
 
   /** Connects notification-service to the stub, unless the user has selected a provider. */

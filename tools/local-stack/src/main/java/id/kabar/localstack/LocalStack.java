@@ -52,7 +52,7 @@ public final class LocalStack implements AutoCloseable {
     return stack;
   }
 
-  /** Lets the user's environment, which the services inherit, select the email provider. */
+  /** Lets the user's environment, which the services inherit, select the provider and the shop. */
   public LocalStack withProviderFrom(Map<String, String> environment) {
     blueprint.userEnvironment = Map.copyOf(environment);
     return this;

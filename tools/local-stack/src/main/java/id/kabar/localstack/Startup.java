@@ -31,6 +31,7 @@ record Startup(LocalStack stack, Consumer<ServerProcess> ready) {
       launch(POSTGRES, KAFKA, EMAIL_STUB);
       await(POSTGRES, EMAIL_STUB);
       launch(ORDER_SERVICE);
+      ShopDatabase.create(stack.postgres()); // while the JVMs start, so that it adds no time
       await(KAFKA);
       launch(NOTIFICATION_SERVICE);
       // The outbox is a part of order-service's database, so its migration comes first.

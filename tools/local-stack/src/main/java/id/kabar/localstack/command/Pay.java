@@ -1,10 +1,13 @@
 package id.kabar.localstack.command;
 
+import id.kabar.localstack.ShopDatabase;
+import id.kabar.localstack.ShopDatabase.Row;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Polling;
 import id.kabar.serviceclient.ServerFailed;
 import java.time.Duration;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,6 +37,12 @@ final class Pay implements Runnable {
       description = "Retry timeout (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 120;
 
+  @Option(
+      names = "--shop-outbox",
+      description =
+          "Insert the payments into kabar_outbox in the sample database shop instead of calling the API.")
+  private boolean shopOutbox;
+
   private int retries;
 
   @Override
@@ -44,18 +53,34 @@ final class Pay implements Runnable {
     }
     long begun = System.nanoTime();
     try (LocalDeployment deployment = on.localDeployment()) {
-      Shop shop = new Shop(deployment);
-      for (int number = 1; number <= orders; number++) {
-        int customer = number;
-        long turn = begun + (number - 1) * 1_000_000_000L / perSecond;
-        Polling.pauseUntil(turn);
-        Shop.Order order = withRetries(() -> shop.place(customer));
-        withRetries(() -> shop.pay(order));
+      if (shopOutbox) {
+        insertRows(deployment);
+      } else {
+        Shop shop = new Shop(deployment);
+        forEachOrder(
+            number -> {
+              Shop.Order order = withRetries(() -> shop.place(number));
+              withRetries(() -> shop.pay(order));
+            });
       }
     }
     Terminal.info(
         "%s orders paid in %.1f s; %s requests were retried.",
         orders, (System.nanoTime() - begun) / 1e9, retries);
+  }
+
+  private void insertRows(LocalDeployment deployment) {
+    deployment.requireStub();
+    ShopDatabase database = deployment.shopDatabase();
+    forEachOrder(_ -> database.commit(Row.testPayment()));
+  }
+
+  private void forEachOrder(IntConsumer pay) {
+    long begun = System.nanoTime();
+    for (int number = 1; number <= orders; number++) {
+      Polling.pauseUntil(begun + (number - 1) * 1_000_000_000L / perSecond);
+      pay.accept(number);
+    }
   }
 
   private Shop.Order withRetries(Supplier<Shop.Order> call) {

@@ -38,12 +38,13 @@ import picocli.CommandLine.ParentCommand;
 final class Psql implements Callable<Integer> {
 
   private static final Map<String, String> OWNERS =
-      Map.of("orders", "order_service", "notifications", "notification_service");
+      Map.of(
+          "orders", "order_service", "notifications", "notification_service", "shop", "postgres");
   private static final int MOST_ROWS = 1_000;
 
   @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
 
-  @Parameters(paramLabel = "orders|notifications", description = "Database name.")
+  @Parameters(paramLabel = "orders|notifications|shop", description = "Database name.")
   private String database = "";
 
   @Option(
@@ -59,7 +60,7 @@ final class Psql implements Callable<Integer> {
     String owner = OWNERS.get(database);
     if (owner == null) {
       throw new IllegalArgumentException(
-          "Unknown database '%s'. Available: orders, notifications.".formatted(database));
+          "Unknown database '%s'. Available: orders, notifications, shop.".formatted(database));
     }
     LocalStack stack = kabar.runningStack();
     if (!builtIn && Programs.isInstalled("psql")) {

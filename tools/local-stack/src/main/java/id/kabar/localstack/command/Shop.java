@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.serviceclient.Polling;
-import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -26,10 +25,7 @@ final class Shop {
 
   /** A customer of a running Kabar, with the token that its order-service may require. */
   Shop(LocalDeployment deployment) {
-    if (!deployment.usesStub()) {
-      throw new ServerFailed(
-          "This deployment sends through your email provider, so no test orders were placed. Use `./kabar email test --to ADDRESS`, or restart it without the provider settings.");
-    }
+    deployment.requireStub();
     String token = deployment.token();
     this.orders =
         ServiceClient.of(deployment.url(Service.ORDER_SERVICE))

@@ -2,6 +2,7 @@ package id.kabar.localstack.deployment;
 
 import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.serviceclient.ServerFailed;
@@ -51,6 +52,13 @@ final class ComposeDeployment implements LocalDeployment {
         environment("orders-db", "POSTGRES_PASSWORD"),
         address("kafka", 29092),
         url(Service.EMAIL_STUB).toString());
+  }
+
+  @Override
+  public ShopDatabase shopDatabase() {
+    return new ShopDatabase(
+        "jdbc:postgresql://%s/shop".formatted(address("shop-db", 5432)),
+        environment("shop-db", "POSTGRES_PASSWORD"));
   }
 
   @Override

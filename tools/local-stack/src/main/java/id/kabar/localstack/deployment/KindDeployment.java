@@ -3,6 +3,7 @@ package id.kabar.localstack.deployment;
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerProcess;
@@ -66,6 +67,13 @@ final class KindDeployment implements LocalDeployment {
         variable("statefulset/orders-db", "POSTGRES_PASSWORD"),
         "localhost:" + forward("statefulset/kafka", KAFKA),
         url(Service.EMAIL_STUB).toString());
+  }
+
+  @Override
+  public ShopDatabase shopDatabase() {
+    return new ShopDatabase(
+        "jdbc:postgresql://localhost:%s/shop".formatted(forward("statefulset/shop-db", 5432)),
+        variable("statefulset/shop-db", "POSTGRES_PASSWORD"));
   }
 
   @Override

@@ -5,10 +5,12 @@ import static java.util.stream.Collectors.joining;
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.deployment.Platform;
+import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.nio.file.Path;
@@ -74,8 +76,19 @@ public interface LocalDeployment extends Deployment {
   /** The addresses of its databases, broker and stub. */
   Endpoints endpoints();
 
+  /** The sample database; never the database of the user's own shop. */
+  ShopDatabase shopDatabase();
+
   /** Whether emails go to email-stub, so that test orders cannot reach a real mailbox. */
   boolean usesStub();
+
+  /** Call before placing test orders. */
+  default void requireStub() {
+    if (!usesStub()) {
+      throw new ServerFailed(
+          "This deployment sends through your email provider, so no test orders were placed. Use `./kabar email test --to ADDRESS`, or restart it without the provider settings.");
+    }
+  }
 
   @Override
   default ServiceClient operator(OperatorApi api) {

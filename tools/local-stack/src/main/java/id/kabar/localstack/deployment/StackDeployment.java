@@ -2,6 +2,7 @@ package id.kabar.localstack.deployment;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.operatorcli.deployment.Platform;
 import java.net.URI;
@@ -45,6 +46,11 @@ public record StackDeployment(LocalStack stack) implements LocalDeployment {
   @Override
   public Endpoints endpoints() {
     return Endpoints.of(stack);
+  }
+
+  @Override
+  public ShopDatabase shopDatabase() {
+    return ShopDatabase.of(stack);
   }
 
   @Override
