@@ -123,6 +123,18 @@ pay_meanwhile_provider_fails() { # FAULT N: injects the fault before the first p
 
 reconciled() { kabar reconcile --from "$since" --wait 120; }
 
+doctor_reports() { # TEXT: waits until a finding contains it, and prints that finding
+  tries=15
+  until kabar doctor 2>&1 | grep -F -- "$1"; do
+    tries=$((tries - 1))
+    if [ "$tries" -eq 0 ]; then
+      printf 'kabar doctor does not report "%s"\n' "$1" >&2
+      return 1
+    fi
+    sleep 1
+  done
+}
+
 reset_provider() { kabar stub reset; }
 
 dead_letters() { kabar dead-letters --since "$since" "$@"; }

@@ -40,6 +40,27 @@ class ChaosIT {
   }
 
   @Test
+  void paymentsOfAShopThatIsKilledAfterItsCommitAreMailed(Kabar kabar) throws Exception {
+    Run run = chaos(kabar, "kill-shop", "3");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output()).contains("Killed the shop", "3 emails: 3 sent", "PASS kill-shop");
+  }
+
+  @Test
+  void rowsWaitWhileTheShopsDatabaseIsUnavailable(Kabar kabar) throws Exception {
+    Run run = chaos(kabar, "shop-db-unavailable", "2");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output())
+        .containsSubsequence(
+            "2 emails: 2 sent",
+            "too many connections",
+            "4 emails: 4 sent",
+            "PASS shop-db-unavailable");
+  }
+
+  @Test
   void brokenPromiseIsAFailure(Kabar kabar) throws Exception {
     kabar.letTheProviderIgnoreKeys(true);
     Run run;

@@ -41,7 +41,7 @@ public final class ChaosRun {
     this.live = live;
     FaultInjector.disks(stack).forEach(Disk::unmount); // of a run that was killed
     experiment = new Experiment(stack, options, live);
-    injector = new FaultInjector(stack, live);
+    injector = new FaultInjector(stack, experiment.shop(), live);
   }
 
   /** Stops the stack and unmounts its disks at the end, also if the JVM is terminated. */

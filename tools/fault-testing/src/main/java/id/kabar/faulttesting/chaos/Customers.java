@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Concurrent clients that place, pay, ship and refund orders. Most retry until they get a final
  * response; some give up, send a request twice at once, pay and cancel at once, or never pay. Every
- * request is recorded with its response.
+ * request is recorded with its response. A quarter of the orders go through the {@link Shop}.
  */
 final class Customers {
 
@@ -38,6 +38,7 @@ final class Customers {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   private final URI orders;
+  private final Shop shop;
   private final Options options;
   private final Queue<Fact> notes;
   private final boolean releasedApiOnly;
@@ -46,8 +47,9 @@ final class Customers {
   /**
    * @param orders where they reach order-service
    */
-  Customers(URI orders, Options options, Queue<Fact> notes, boolean releasedApiOnly) {
+  Customers(URI orders, Shop shop, Options options, Queue<Fact> notes, boolean releasedApiOnly) {
     this.orders = orders;
+    this.shop = shop;
     this.options = options;
     this.notes = notes;
     this.releasedApiOnly = releasedApiOnly;
@@ -71,6 +73,10 @@ final class Customers {
   }
 
   private void buy(String name, Random random) {
+    if (!releasedApiOnly && random.nextInt(4) == 0) {
+      shop.sell(random);
+      return;
+    }
     long amount = amounts.incrementAndGet();
     boolean givesUp = random.nextInt(10) == 0;
     Call place =

@@ -11,6 +11,7 @@ import id.kabar.faulttesting.history.Topics;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.Programs;
 import id.kabar.operatorcli.orders.ReconciliationWatch;
 import id.kabar.serviceclient.Polling;
@@ -48,6 +49,7 @@ public final class Experiment {
   private final Options options;
   private final Consumer<String> live;
   private final Queue<Fact> notes = new ConcurrentLinkedQueue<>();
+  private final Shop shop;
   private boolean releasedApiOnly;
 
   /**
@@ -68,6 +70,7 @@ public final class Experiment {
     }
     stack.wipe();
     stack.folder().claim();
+    shop = new Shop(ShopDatabase.of(stack), notes);
     try {
       Files.writeString(mark, "The next run deletes this folder.\n");
     } catch (IOException e) {
@@ -84,6 +87,10 @@ public final class Experiment {
   /** Facts recorded during the run; thread-safe. */
   Queue<Fact> notes() {
     return notes;
+  }
+
+  Shop shop() {
+    return shop;
   }
 
   /**
@@ -109,7 +116,7 @@ public final class Experiment {
           });
       long healedNanos; // the machine's clock may be set meanwhile
       try (ExecutorService buying = Executors.newVirtualThreadPerTaskExecutor()) {
-        new Customers(orders, options, notes, releasedApiOnly).buy(buying);
+        new Customers(orders, shop, options, notes, releasedApiOnly).buy(buying);
         event.run();
         healed = Instant.now();
         healedNanos = System.nanoTime();
@@ -155,6 +162,10 @@ public final class Experiment {
     while (open && emptyReplays < 2 && System.nanoTime() - healed < DRAIN_TIMEOUT.toNanos()) {
       Polling.pause(Duration.ofMillis(500));
       try {
+        // First, because a row is marked only after its event is in the outbox.
+        if (ShopDatabase.of(stack).hasWaitingRows()) {
+          continue;
+        }
         History history = history();
         if (HistoryCheck.judge(history).isAtRest()) {
           drained = drained == null ? Duration.ofNanos(System.nanoTime() - healed) : drained;
@@ -229,7 +240,9 @@ public final class Experiment {
       DISKFULL,
       LONGTRANSACTION,
       RESTORE,
-      DROP
+      DROP,
+      SHOPKILL,
+      SHOPDATABASE
     }
 
     public Options {

@@ -147,6 +147,24 @@ record Fault(
         injector -> injector.proxy(link).become(TcpProxy.Condition.WHOLE));
   }
 
+  /** Kills a shop's process right after it has committed reports. */
+  static Fault killShop() {
+    return new Fault(
+        FaultKind.SHOPKILL,
+        "SIGKILL the shop after its commit",
+        Set.of("shop"),
+        Set.of(),
+        injector -> injector.shop().killAfterCommit(),
+        _ -> {});
+  }
+
+  /** Makes the shop's database unavailable to order-service, while the shop keeps writing. */
+  static Fault shopDatabase(TcpProxy.Condition condition) {
+    Fault cut = network(Link.ORDERS_TO_SHOP, condition);
+    return new Fault(
+        FaultKind.SHOPDATABASE, cut.name, cut.claims, cut.parties, cut.inject, cut.revert);
+  }
+
   /** Keeps a transaction open that holds a transaction id and a snapshot. */
   static Fault longTransaction(String database) {
     String name = "long transaction in " + database;

@@ -35,6 +35,7 @@ final class FaultInjector implements AutoCloseable {
   private static final String BROKER = "SPRING_KAFKA_BOOTSTRAP_SERVERS";
 
   private final LocalStack stack;
+  private final Shop shop;
   private final Map<Link, TcpProxy> proxies = new EnumMap<>(Link.class);
   private final Map<String, Connection> transactions = new ConcurrentHashMap<>();
   private final @Nullable Clocks clocks;
@@ -44,8 +45,9 @@ final class FaultInjector implements AutoCloseable {
    * @param stack a new stack that has not started
    * @param live receives a line for each kind of fault that this machine does not support
    */
-  FaultInjector(LocalStack stack, Consumer<String> live) {
+  FaultInjector(LocalStack stack, Shop shop, Consumer<String> live) {
     this.stack = stack;
+    this.shop = shop;
     for (Link link : Link.values()) {
       boolean kafka = link.called == KAFKA;
       int target = kafka ? Ports.free() : stack.port(link.called);
@@ -90,6 +92,10 @@ final class FaultInjector implements AutoCloseable {
 
   LocalStack stack() {
     return stack;
+  }
+
+  Shop shop() {
+    return shop;
   }
 
   ServerProcess process(InstanceName name) {
@@ -172,7 +178,8 @@ final class FaultInjector implements AutoCloseable {
     NOTIFICATION_TO_POSTGRES(
         NOTIFICATION_SERVICE, POSTGRES, DATABASE, "jdbc:postgresql://%s/notifications"),
     NOTIFICATION_TO_KAFKA(NOTIFICATION_SERVICE, KAFKA, BROKER, "%s"),
-    NOTIFICATION_TO_PROVIDER(NOTIFICATION_SERVICE, EMAIL_STUB, "EMAIL_URL", "http://%s");
+    NOTIFICATION_TO_PROVIDER(NOTIFICATION_SERVICE, EMAIL_STUB, "EMAIL_URL", "http://%s"),
+    ORDERS_TO_SHOP(ORDER_SERVICE, POSTGRES, "ORDERS_SHOPOUTBOX_URL", "jdbc:postgresql://%s/shop");
 
     private final @Nullable Service caller;
     private final Service called;
@@ -200,6 +207,9 @@ final class FaultInjector implements AutoCloseable {
 
     @Override
     public String toString() {
+      if (this == ORDERS_TO_SHOP) {
+        return "order-service → the shop's database";
+      }
       return "%s → %s".formatted(caller == null ? "customers" : caller, called);
     }
   }

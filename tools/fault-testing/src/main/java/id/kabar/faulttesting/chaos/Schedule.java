@@ -37,6 +37,8 @@ final class Schedule {
           Service.OUTBOX_RELAY.number(2),
           Service.NOTIFICATION_SERVICE.number(1),
           Service.NOTIFICATION_SERVICE.number(2));
+  private static final List<Link> LINKS =
+      Stream.of(Link.values()).filter(link -> link != Link.ORDERS_TO_SHOP).toList();
 
   private static final List<String> PROVIDER_FAULTS =
       List.of(
@@ -78,6 +80,7 @@ final class Schedule {
     Random random = new Random(seed);
     // A separate generator, so that a seed keeps the other faults that it had in 0.1.0.
     RandomGenerator storage = new SplittableRandom(seed);
+    RandomGenerator shop = new SplittableRandom(~seed); // likewise, for those of 0.2.0
     List<List<Injection>> groups = new ArrayList<>();
     Duration at = WARM_UP;
     while (at.compareTo(length) < 0) {
@@ -85,6 +88,7 @@ final class Schedule {
       if (!groups.isEmpty()) {
         addStorageFault(group, groups.getLast(), storage);
       }
+      addShopFaults(group, shop);
       // Generated in full and then truncated, so that the length does not affect the draws.
       groups.add(group.stream().filter(it -> it.at().compareTo(length) < 0).toList());
       at = group.stream().map(Injection::end).max(Duration::compareTo).orElse(at);
@@ -128,6 +132,18 @@ final class Schedule {
     }
   }
 
+  /** Adds the shop's faults to some groups that have room, while their first fault lasts. */
+  private static void addShopFaults(List<Injection> group, RandomGenerator random) {
+    Injection first = group.getFirst();
+    Fault outage = Fault.shopDatabase(any(random, TcpProxy.Condition.BROKEN));
+    if (random.nextBoolean() && group.size() < 3 && first.lasts().isPositive()) {
+      group.add(new Injection(first.at(), first.lasts(), outage));
+    }
+    if (random.nextBoolean() && group.size() < 3) {
+      group.add(new Injection(first.at(), Duration.ZERO, Fault.killShop()));
+    }
+  }
+
   /** Keep the order of the draws: changing it changes the schedule of every seed. */
   private static Injection injection(Random random, Duration at) {
     return switch (random.nextInt(18)) {
@@ -157,7 +173,7 @@ final class Schedule {
         yield new Injection(at, lasts, Fault.provider(json));
       }
       case 12, 13, 14 -> {
-        Link link = any(random, List.of(Link.values()));
+        Link link = any(random, LINKS);
         Fault network = Fault.network(link, any(random, TcpProxy.Condition.BROKEN));
         yield new Injection(at, millis(random, 3_000, 25_000), network);
       }
@@ -178,7 +194,7 @@ final class Schedule {
     };
   }
 
-  private static <T> T any(Random random, List<T> all) {
+  private static <T> T any(RandomGenerator random, List<T> all) {
     return all.get(random.nextInt(all.size()));
   }
 

@@ -3,11 +3,13 @@ package id.kabar.faulttesting.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.faulttesting.chaos.DatabaseCopy;
+import id.kabar.faulttesting.chaos.KilledShop;
 import id.kabar.faulttesting.chaos.RecordLoss;
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Topics;
+import id.kabar.localstack.ShopDatabase.Row;
 import id.kabar.localstack.command.LocalDeploymentOption;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.output.Terminal;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "inject",
     aliases = "plant",
-    description = "Inject duplicate or malformed records, or data loss, into a test stack.")
+    description = "Inject bad records, data loss or a shop's faults into a test stack.")
 public final class Inject {
 
   @Command(
@@ -111,6 +113,47 @@ public final class Inject {
     try (LocalDeployment deployment = on.localDeployment()) {
       new DatabaseCopy(Sources.of(deployment.endpoints())).restore();
       Terminal.info("Replaced the notifications database with its copy.");
+    }
+  }
+
+  @Command(
+      name = "kill-shop",
+      description =
+          "Start a shop's process that commits payments to its outbox, then kill it with SIGKILL.")
+  void killShop(
+      @Mixin LocalDeploymentOption on,
+      @Option(
+              names = "--orders",
+              defaultValue = "20",
+              description = "Number of orders (default: ${DEFAULT-VALUE}).")
+          int orders) {
+    if (orders < 1 || orders > 10_000) {
+      throw new IllegalArgumentException("--orders must be between 1 and 10000.");
+    }
+    try (LocalDeployment deployment = on.localDeployment()) {
+      deployment.requireStub();
+      List<Row> payments = Stream.generate(Row::testPayment).limit(orders).toList();
+      long pid = new KilledShop(deployment.shopDatabase(), payments, List.of()).run();
+      Terminal.info("Killed the shop (process %s) after it committed %s payments.", pid, orders);
+    }
+  }
+
+  @Command(
+      name = "block-shop-database",
+      description = "Make the sample database shop reject order-service's connections.")
+  void blockShopDatabase(@Mixin LocalDeploymentOption on) {
+    try (LocalDeployment deployment = on.localDeployment()) {
+      deployment.shopDatabase().block();
+      Terminal.info(
+          "The shop's database rejects order-service until `./kabar inject unblock-shop-database`.");
+    }
+  }
+
+  @Command(name = "unblock-shop-database", description = "Revert block-shop-database.")
+  void unblockShopDatabase(@Mixin LocalDeploymentOption on) {
+    try (LocalDeployment deployment = on.localDeployment()) {
+      deployment.shopDatabase().unblock();
+      Terminal.info("The shop's database accepts order-service again.");
     }
   }
 

@@ -25,6 +25,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
 @JsonSubTypes({
   @JsonSubTypes.Type(value = Fact.Run.class, name = "run"),
   @JsonSubTypes.Type(value = Fact.Operation.class, name = "operation"),
+  @JsonSubTypes.Type(value = Fact.Report.class, name = "report"),
   @JsonSubTypes.Type(value = Fact.Disturbance.class, name = "disturbance"),
   @JsonSubTypes.Type(value = Fact.Sample.class, name = "sample"),
   @JsonSubTypes.Type(value = Fact.Order.class, name = "order"),
@@ -49,6 +50,7 @@ public sealed interface Fact {
     Stream<@Nullable String> ids =
         switch (this) {
           case Operation it -> Stream.of(it.subject, it.key);
+          case Report it -> Stream.of(it.key);
           case Order it -> Stream.of(it.id);
           case OutboxEvent it -> Stream.of(it.id, it.aggregateId);
           case TopicRecord it ->
@@ -129,6 +131,16 @@ public sealed interface Fact {
       return subject == null ? key : subject;
     }
   }
+
+  /**
+   * A row that the shop inserted into its outbox.
+   *
+   * @param key the order number, or the reference of a refund or shipment
+   * @param amount of the order, which no other order shares
+   * @param outcome of the shop's transaction: OK if committed, FAIL if rolled back
+   */
+  record Report(Action action, String key, long amount, Instant endedAt, Outcome outcome)
+      implements Fact {}
 
   /**
    * Something that was broken for a while.

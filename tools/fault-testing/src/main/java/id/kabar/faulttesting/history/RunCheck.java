@@ -11,8 +11,10 @@ import id.kabar.faulttesting.history.Fact.Order;
 import id.kabar.faulttesting.history.Fact.OrderChange;
 import id.kabar.faulttesting.history.Fact.OutboxEvent;
 import id.kabar.faulttesting.history.Fact.Outcome;
+import id.kabar.faulttesting.history.Fact.Report;
 import id.kabar.faulttesting.history.Fact.Run;
 import id.kabar.faulttesting.history.Fact.Sample;
+import id.kabar.faulttesting.history.Fact.SilentPayment;
 import id.kabar.faulttesting.history.Fact.StoredEvent;
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.faulttesting.history.Verdict.Kind;
@@ -24,11 +26,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks a chaos run. A confirmed request must have taken effect, a rejected one must not, and one
- * with an unknown outcome may have. No record blocks its partition for long, all events are
- * processed after the faults end, and duplicates are published only during faults.
+ * with an unknown outcome may have. The same holds for the shop's committed and rolled-back
+ * reports. No record blocks its partition for long, all events are processed after the faults end,
+ * and duplicates are published only during faults.
  */
 record RunCheck(History history, HistoryCheck check) {
 
@@ -63,16 +67,24 @@ record RunCheck(History history, HistoryCheck check) {
             case PAY, CANCEL, APPEND -> call.about();
           });
     }
+
+    static Request of(Report report) {
+      return new Request(
+          report.action(),
+          report.action() == Action.PLACE_AND_PAY ? report.amount() : report.key());
+    }
   }
 
   void judge() {
     List<Operation> calls = history.all(Operation.class);
-    if (!calls.isEmpty()) { // requests are recorded only in experiments
+    List<Report> reports = history.all(Report.class);
+    if (!calls.isEmpty() || !reports.isEmpty()) { // recorded only in experiments
       everythingConfirmedIsThere(calls);
+      everyCommittedReportIsThere(reports);
       everyChangeWasRequested(
-          calls.stream()
-              .filter(it -> it.outcome() != Outcome.FAIL)
-              .map(Request::of)
+          Stream.concat(
+                  calls.stream().filter(it -> it.outcome() != Outcome.FAIL).map(Request::of),
+                  reports.stream().filter(it -> it.outcome() != Outcome.FAIL).map(Request::of))
               .collect(toSet()));
     }
     Duration hold = maxHold();
@@ -115,6 +127,22 @@ record RunCheck(History history, HistoryCheck check) {
       case CANCEL -> orders.stream().anyMatch(Order::isCancelled);
       case APPEND -> !history.all(OutboxEvent.class, call.about()).isEmpty();
     };
+  }
+
+  /** The other checks follow each of these changes to its one email. */
+  private void everyCommittedReportIsThere(List<Report> reports) {
+    Set<Request> applied = new HashSet<>();
+    history.all(Order.class).stream()
+        .filter(it -> it.isPaid() && !history.has(SilentPayment.class, it.id()))
+        .forEach(it -> applied.add(new Request(Action.PLACE_AND_PAY, it.amount())));
+    history
+        .all(OrderChange.class)
+        .forEach(it -> applied.add(new Request(it.action(), it.reference())));
+    for (Report report : reports) {
+      if (report.outcome() == Outcome.OK && !applied.contains(Request.of(report))) {
+        check.violated(Kind.LOST, report.key(), "the shop committed a report that has no email");
+      }
+    }
   }
 
   /**
@@ -174,7 +202,9 @@ record RunCheck(History history, HistoryCheck check) {
   private void require(Set<Request> granted, Request request, String id) {
     if (!granted.contains(request)) {
       check.violated(
-          Kind.GHOST, id, "%s was rejected or never requested".formatted(request.action()));
+          Kind.GHOST,
+          id,
+          "%s was rejected, rolled back or never requested".formatted(request.action()));
     }
   }
 
@@ -190,6 +220,7 @@ record RunCheck(History history, HistoryCheck check) {
         Locale.ROOT,
         """
         seed %d: %,d faults; %,d requests (%,d rejected, %,d with an unknown outcome)
+        reports through the shop's outbox: %,d committed, %,d rolled back, %,d with an unknown outcome
         orders that were confirmed, shipped and then paid, with an email for each: %,d
         maximum time that a record blocked its partition: %.1f s (%,d samples)
         time to drain after the last fault: %s
@@ -199,10 +230,17 @@ record RunCheck(History history, HistoryCheck check) {
         calls.size(),
         calls.stream().filter(it -> it.outcome() == Outcome.FAIL).count(),
         calls.stream().filter(it -> it.outcome() == Outcome.UNKNOWN).count(),
+        reports(Outcome.OK),
+        reports(Outcome.FAIL),
+        reports(Outcome.UNKNOWN),
         shippedBeforePayment(),
         maxHold().toMillis() / 1e3,
         history.all(Sample.class).size(),
         drained == null ? "timed out" : drained.toSeconds() + " s");
+  }
+
+  private long reports(Outcome outcome) {
+    return history.all(Report.class).stream().filter(it -> it.outcome() == outcome).count();
   }
 
   /** How long a record held its partition at most while consumers and their servers were well. */

@@ -31,6 +31,7 @@ class ScheduleTest {
     assertThat(written(1, Duration.ofSeconds(30)))
         .containsExactly(
             "PT7.588S PT4.813S SIGKILL kafka",
+            "PT7.588S PT0S SIGKILL the shop after its commit",
             "PT17.911S PT24.473S provider {\"mode\":\"status\",\"status\":401,\"share\":0.3}",
             "PT18.567S PT0S restart order-service",
             "PT17.911S PT24.473S unread Kafka records dropped");
@@ -40,9 +41,16 @@ class ScheduleTest {
   @Test
   void seedOfTheControlRunLosesResponses() {
     assertThat(Schedule.of(266, Duration.ofSeconds(12)).getFirst())
+        .filteredOn(it -> it.fault().kind() != FaultKind.SHOPKILL)
         .singleElement()
         .satisfies(it -> assertThat(it.fault().toString()).contains("503", "afterAccepting"))
         .satisfies(it -> assertThat(it.lasts()).isGreaterThan(Duration.ofMinutes(1)));
+  }
+
+  @Test
+  void seedOfTheSlowTierCutsOffTheShopsDatabase() {
+    assertThat(written(19, Duration.ofSeconds(24)))
+        .anyMatch(it -> it.contains("the shop's database"));
   }
 
   @Test

@@ -125,6 +125,11 @@ final class Past {
     }
   }
 
+  /** A row of the shop's outbox, whose transaction had this outcome. */
+  void reported(Action action, String key, long amount, Outcome outcome) {
+    facts.add(new Fact.Report(action, key, amount, NOON, outcome));
+  }
+
   /** An event of an aggregate that has several, written with this outcome. */
   void probe(String event, long position, Outcome outcome) {
     TopicRecord record = publish(History.PROBE_TOPIC, "probe-1", event, Map.of());

@@ -3,6 +3,7 @@ package id.kabar.faulttesting.history;
 import static id.kabar.faulttesting.history.Fact.Action.CANCEL;
 import static id.kabar.faulttesting.history.Fact.Action.PAY;
 import static id.kabar.faulttesting.history.Fact.Action.PLACE;
+import static id.kabar.faulttesting.history.Fact.Action.PLACE_AND_PAY;
 import static id.kabar.faulttesting.history.Fact.Outcome.FAIL;
 import static id.kabar.faulttesting.history.Fact.Outcome.OK;
 import static id.kabar.faulttesting.history.Fact.Outcome.UNKNOWN;
@@ -10,7 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import id.kabar.faulttesting.history.Fact.Action;
 import id.kabar.faulttesting.history.Fact.Order;
+import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.faulttesting.history.Verdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The responses and durations of a run are checked too, also after saving and reading them. */
@@ -127,6 +132,33 @@ class RunCheckTest {
     assertThat(past.kinds()).isEqualTo(kinds);
   }
 
+  /** Only the order with the amount 0 was paid and mailed. */
+  @ParameterizedTest
+  @CsvSource({
+    "PLACE_AND_PAY, 1, OK,      LOST",
+    "REFUND,        0, OK,      LOST",
+    "PLACE_AND_PAY, 1, FAIL,",
+    "PLACE_AND_PAY, 1, UNKNOWN,",
+    "PLACE_AND_PAY, 0, OK,",
+  })
+  void committedReportMustHaveItsEmail(
+      Action action, long amount, Outcome outcome, @Nullable Kind violation) {
+    Past past = Past.of("a");
+    past.reported(PLACE_AND_PAY, "shop-0", 0, UNKNOWN);
+
+    past.reported(action, "other", amount, outcome);
+
+    assertThat(past.kinds()).isEqualTo(Stream.ofNullable(violation).toList());
+  }
+
+  @Test
+  void rolledBackReportMustHaveNoEmail() {
+    Past past = Past.of("a");
+    past.reported(PLACE_AND_PAY, "shop-0", 0, FAIL);
+
+    assertThat(past.kinds()).containsOnly(Kind.GHOST);
+  }
+
   @Test
   void recordThatHoldsItsPartitionBeyondTheBoundIsHeldUnlessItsConsumerWasDisturbed() {
     Past past = Past.of("a");
@@ -173,6 +205,7 @@ class RunCheckTest {
     Past past = Past.of("a");
     past.run(Duration.ofSeconds(3));
     paid(past);
+    past.reported(PLACE_AND_PAY, "lost", 7, OK);
     past.probe("one", 100, OK);
     past.probe("two", 99, OK);
     past.samples(0, 3, 5, 6);
