@@ -1,0 +1,36 @@
+package id.kabar.localstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import id.kabar.localstack.ShopDatabase.Row;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ShopDatabaseIT {
+
+  @Test
+  void rowsSurviveTheNextStartAndKabarsRoleCannotInsert(@TempDir Path folder) throws SQLException {
+    try (LocalStack stack = LocalStack.onFreePorts(folder.resolve("data"))) {
+      stack.folder().claim();
+      stack.with(Service.POSTGRES, 1).start("postgres");
+      ShopDatabase shop = ShopDatabase.of(stack);
+      ShopDatabase.create(stack.postgres());
+      shop.commit(Row.testPayment());
+
+      ShopDatabase.create(stack.postgres());
+
+      assertThat(shop.hasWaitingRows()).isTrue();
+      try (Connection kabar = DriverManager.getConnection(shop.url(), "kabar", "kabar")) {
+        assertThatThrownBy(() -> Row.testPayment().insert(kabar))
+            .hasMessageContaining("permission denied");
+      }
+    }
+  }
+}
