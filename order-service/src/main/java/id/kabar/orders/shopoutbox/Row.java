@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
+import id.kabar.orders.api.TypedText;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,6 @@ record Row(
 
   /** Whether other rows may be waiting for this one. */
   boolean isOrderOrPayment() {
-    return "order".equals(type) || "payment".equals(type);
+    return type != null && TypedText.trimmed(type).matches("(?i)order|payment");
   }
 }

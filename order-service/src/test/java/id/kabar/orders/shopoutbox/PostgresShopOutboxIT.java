@@ -1,0 +1,128 @@
+package id.kabar.orders.shopoutbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.report.Reports;
+import id.kabar.testservers.Database;
+import id.kabar.testservers.PgBouncer;
+import id.kabar.testservers.TestPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Mockito;
+
+/** The contract on a PostgreSQL database in LATIN1, and what only PostgreSQL has. */
+@Tag("slow")
+class PostgresShopOutboxIT extends ShopOutboxContract {
+
+  private static final String ROLE = "shop_outbox_reader";
+
+  private final Database admin = TestPostgres.shared().admin();
+
+  @BeforeAll
+  void createDatabase() {
+    admin.execute("create role %1$s login password '%1$s'".formatted(ROLE));
+    shop = database("shop_latin1", "LATIN1");
+    kabar = shop.as(ROLE);
+    admin.execute("alter database shop_latin1 set default_transaction_isolation = serializable");
+  }
+
+  @AfterAll
+  void dropDatabases() {
+    admin.texts("select datname from pg_database where datname in ('shop_latin1', 'shop_sql_ascii', 'shop_win1252')")
+        .forEach(name -> admin.execute("drop database " + name + " with (force)"));
+    admin.execute("drop role " + ROLE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SQL_ASCII", "WIN1252"})
+  void rowWithInvalidBytesFailsAlone(String encoding) throws IOException {
+    Database other = database("shop_" + encoding.toLowerCase(Locale.ROOT), encoding);
+    other.execute(Files.readString(Path.of("../examples/sql", script())));
+    other.execute(
+        """
+        grant select, update, delete on kabar_outbox to %1$s;
+        insert into kabar_outbox (type, payload)
+        values ('payment', '{"' || convert_from('\\x81', '%2$s')), (convert_from('\\x81', '%2$s'), '{}'), ('payment', '%3$s')
+        """.formatted(ROLE, encoding, json("A", PAID)));
+    ShopOutboxSettings settings = settings(other.as(ROLE));
+
+    reader(other.as(ROLE)).poll(closing(new ShopConnection(settings)));
+
+    assertThat(other.texts("select status from kabar_outbox order by id")).containsExactly("failed", "failed", "done");
+    assertThat(new ShopOutbox(settings, Mockito.mock(Reports.class)).oldest(10)).hasSize(2);
+  }
+
+  @Test
+  void worksThroughPgBouncerAndLeavesNoSettingBehind() {
+    Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
+    ShopConnection connection = closing(new ShopConnection(settings(pooled)));
+    ShopOutboxReader reader = reader(pooled);
+
+    for (int i = 0; i < 8; i++) { // more often than the driver's threshold for prepared statements
+      insert("payment", "O" + i, PAID);
+      reader.poll(connection);
+    }
+
+    assertThat(column("status")).containsOnly("done");
+    assertThat(pooled.texts("show enable_seqscan")).containsExactly("on");
+    assertThat(pooled.texts("select name from pg_prepared_statements")).isEmpty();
+  }
+
+  private Database database(String name, String encoding) {
+    admin.execute("create database %s template template0 encoding '%s' locale_provider libc locale 'C'".formatted(name, encoding));
+    return new Database(admin.jdbcUrl().replaceFirst("/postgres(?=$|\\?)", "/" + name), admin.user(), admin.password());
+  }
+
+  @Override
+  String script() {
+    return "postgresql.sql";
+  }
+
+  @Override
+  void administer(String sql) {
+    shop.execute(sql);
+  }
+
+  @Override
+  void setReadOnly(boolean readOnly) {
+    admin.execute("alter role " + ROLE + " set default_transaction_read_only = " + readOnly);
+  }
+
+  @Override
+  void terminateKabarSessions() {
+    admin.execute("select pg_terminate_backend(pid, 10000) from pg_stat_activity where usename = '" + ROLE + "'");
+  }
+
+  @Override
+  void rejectUpdatesOfStuckRows() {
+    shop.execute("alter table kabar_outbox add check (type <> 'stuck' or processed_at is null)");
+  }
+
+  @Override
+  void useLatin1() {
+    assertThat(shop.texts("show server_encoding")).containsExactly("LATIN1");
+  }
+
+  @Override
+  long rowsRead(ShopConnection connection) {
+    connection.inTransaction(_ -> connection.sql("select pg_stat_force_next_flush()").query().listOfRows());
+    return connection.inTransaction(
+        _ -> connection.sql(
+                """
+                select sum(pg_stat_get_tuples_returned(oid)) from pg_class where relname like 'kabar_outbox%'
+                """).query(Long.class).single());
+  }
+
+  @Override
+  String idleTimeoutQuery() {
+    return "select setting::int / 1000 from pg_settings where name = 'idle_in_transaction_session_timeout'";
+  }
+}

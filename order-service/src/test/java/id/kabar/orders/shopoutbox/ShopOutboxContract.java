@@ -1,0 +1,581 @@
+package id.kabar.orders.shopoutbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.Reports;
+import id.kabar.testservers.Database;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.mockito.AdditionalAnswers;
+import org.mockito.Mockito;
+import org.mockito.stubbing.Answer;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.CannotCreateTransactionException;
+
+/**
+ * What holds on every supported database, with the restricted role and the real use cases. Most
+ * tests poll by hand, and let time pass by changing the rows.
+ */
+@WholeService
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(OutputCaptureExtension.class)
+abstract class ShopOutboxContract {
+
+  static final String PAID = "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\", \"totalAmount\": 100}";
+  static final String REFUND = "{\"orderNumber\": \"#\", \"reference\": \"R\", \"amount\": 10}";
+  private static final String SHIPMENT = "{\"orderNumber\": \"#\", \"reference\": \"S\"}";
+  private static final Duration MAX_WAIT = Duration.ofHours(1);
+
+  @Autowired Shop api;
+  @Autowired private Reports realReports;
+
+  /** The shop's own view of its database, and the view of Kabar's role. */
+  Database shop;
+
+  Database kabar;
+
+  /** The ids of the rows that were accepted, in that order. */
+  private final List<Long> accepted = new CopyOnWriteArrayList<>();
+
+  private final List<AutoCloseable> resources = new ArrayList<>();
+  private volatile Function<Long, @Nullable Outcome> interceptor = _ -> null;
+  private Reports reports;
+  private ShopOutboxReader reader;
+  private ShopConnection connection;
+  private ShopOutbox outbox;
+  private String prefix;
+
+  abstract String script();
+
+  /** Runs statements in the shop's database as its administrator. */
+  abstract void administer(String sql);
+
+  abstract void setReadOnly(boolean readOnly);
+
+  abstract void terminateKabarSessions();
+
+  /** Makes the database reject each update of a row of the type {@code stuck}. */
+  abstract void rejectUpdatesOfStuckRows();
+
+  abstract void useLatin1();
+
+  /** The rows and index entries that this connection has read. */
+  abstract long rowsRead(ShopConnection connection);
+
+  /** The seconds after which the server ends this transaction if its client is silent. */
+  abstract String idleTimeoutQuery();
+
+  @BeforeEach
+  void createTable() throws IOException {
+    administer("drop table if exists kabar_outbox");
+    shop.execute(Files.readString(Path.of("../examples/sql", script())));
+    administer("grant select, update, delete on kabar_outbox to " + kabar.user());
+    prefix = UUID.randomUUID() + "-";
+    accepted.clear();
+    interceptor = _ -> null;
+    reports = observed(realReports);
+    reader = reader(kabar);
+    connection = closing(new ShopConnection(settings(kabar)));
+    outbox = new ShopOutbox(settings(kabar), reports);
+  }
+
+  @AfterEach
+  void closeResources() throws Exception {
+    for (AutoCloseable resource : resources.reversed()) {
+      resource.close();
+    }
+    resources.clear();
+  }
+
+  @Test
+  void rowIsAppliedAndLosesItsPayload() {
+    insert("payment", "A", PAID.replace("}", ", \"customerName\": \"René\", \"locale\": \"?\"}"));
+
+    drain();
+
+    assertThat(column("status")).containsExactly("done");
+    assertThat(column("payload")).containsOnlyNulls();
+    assertThat(column("order_number")).containsExactly(prefix + "A");
+    assertThat(column("warnings").getFirst()).contains("locale");
+    assertThat(events("A")).singleElement().asString().contains("René");
+  }
+
+  @Test
+  void rowIsMarkedOnlyAfterKabarCommittedAndIsNotDoubled() {
+    insert("payment", "A", PAID);
+    interceptor =
+        _ -> {
+          terminateKabarSessions();
+          return null;
+        };
+
+    assertThatThrownBy(() -> reader.poll(connection)).isInstanceOf(DataAccessException.class);
+    assertThat(column("status")).containsExactly("waiting");
+    assertThat(events("A")).hasSize(1);
+
+    interceptor = _ -> null;
+    reader.poll(closing(new ShopConnection(settings(kabar))));
+    assertThat(column("status")).containsExactly("done");
+    assertThat(events("A")).hasSize(1);
+  }
+
+  @Test
+  void openTransactionsDelayNeitherSideAndALateCommitIsRead() throws SQLException {
+    Connection late = transaction();
+    insert(late, "payment", "late", PAID);
+    insert("payment", "A", PAID);
+    interceptor =
+        id -> {
+          if (id == 2) { // while Kabar holds its locks; a wait would fail the batch
+            insert("payment", "during", PAID);
+          }
+          return null;
+        };
+
+    drain();
+    Pruner.prune(connection, Duration.ZERO);
+    assertThat(accepted).containsExactly(2L, 3L);
+
+    late.commit();
+    drain();
+    assertThat(accepted).containsExactly(2L, 3L, 1L);
+  }
+
+  @Test
+  void lockedRowHoldsBackOnlyItsOwnOrder() throws SQLException {
+    useLatin1();
+    insert("order", "A", PAID);
+    insertMany(1000, "payment", "A", PAID);
+    insert("payment", "a", PAID); // another order, whatever the collation says
+    Connection other = transaction();
+    try (Statement lock = other.createStatement()) {
+      lock.execute("select id from kabar_outbox where id = 1 for update");
+    }
+
+    drain();
+    assertThat(accepted).containsExactly(1002L);
+
+    other.rollback();
+    acceptWithoutApplying();
+    drain();
+    assertThat(accepted.subList(1, accepted.size())).hasSize(1001).isSorted();
+  }
+
+  @Test
+  void replicasApplyEachRowOnceAndEachOrderInSequence() throws SQLException {
+    int orders = 150;
+    try (Connection bulk = shop.connect()) {
+      bulk.setAutoCommit(false);
+      for (int i = 0; i < 1200; i++) { // the rows of an order span two or three batches
+        insert(bulk, "shipment", "O" + (i / 300 * orders + i % orders), SHIPMENT);
+      }
+      bulk.commit();
+    }
+    acceptWithoutApplying();
+
+    List<ShopOutboxReader> replicas = List.of(reader(kabar), reader(kabar), reader(kabar));
+    replicas.forEach(ShopOutboxReader::start);
+
+    await().until(() -> outbox.backlog().waiting() == 0);
+    assertThat(accepted).hasSize(1200).doesNotHaveDuplicates();
+    assertThat(accepted.stream().collect(Collectors.groupingBy(id -> (id - 1) / 300 * orders + (id - 1) % orders)).values())
+        .allSatisfy(ids -> assertThat(ids).isSorted());
+  }
+
+  @Test
+  void paymentOvertakesEarlyRowsAndReleasesThemAtOnce() {
+    insert("refund", "A", REFUND);
+    insert("shipment", "A", SHIPMENT);
+    insert("order", "A", PAID);
+    drain();
+    assertThat(column("status")).containsExactly("waiting", "waiting", "done");
+    assertThat(column("error").get(1)).isEqualTo("Waits for row 1 of the same order.");
+    shop.execute("update kabar_outbox set due_ms = due_ms + 3600000 where status = 'waiting'");
+
+    insert("shipment", "A", SHIPMENT.replace("\"S\"", "\"T\""));
+    insert(" Payment", "A", PAID);
+    reader.poll(connection);
+
+    assertThat(accepted).containsExactly(3L, 5L, 1L, 2L, 4L);
+    assertThat(events("A")).hasSize(5);
+  }
+
+  @Test
+  void earlyRowFailsAfterMaxWaitAndARetryStartsAfresh() {
+    insert("refund", "A", REFUND);
+    drain();
+    almostExpire();
+    await().until(() -> drain().equals(List.of("failed")));
+    assertThat(rejectedReports("A")).isEqualTo(1);
+
+    shop.execute("update kabar_outbox set payload = '%s', status = 'waiting'".formatted(json("B", REFUND)));
+    assertThat(drain()).containsExactly("waiting");
+    assertThat(column("order_number")).containsExactly(prefix + "B");
+    assertThat(column("waited_ms")).containsExactly("0");
+
+    insert("payment", "B", PAID);
+    assertThat(drain()).containsExactly("done", "done");
+  }
+
+  @Test
+  void downtimeDoesNotUseUpTheWait() {
+    insert("refund", "A", REFUND);
+    drain();
+    shop.execute("update kabar_outbox set due_ms = 1, created_at = '2020-01-01', processed_at = '2020-01-01'");
+
+    reader(kabar).poll(connection);
+
+    assertThat(column("status")).containsExactly("waiting");
+    assertThat(column("waited_ms")).containsExactly("0");
+  }
+
+  @Test
+  void newRowGoesBeforeThousandsOfEarlyRows() {
+    insertMany(2000, "refund", "A", REFUND);
+    shop.execute("update kabar_outbox set due_ms = 1, order_number = '" + prefix + "A'");
+    insert("payment", "B", PAID);
+
+    reader.poll(connection);
+
+    assertThat(accepted).containsExactly(2001L);
+  }
+
+  @Test
+  void unexpectedFaultHoldsBackOnlyItsOrderUntilMaxWait(CapturedOutput log) {
+    insert("order", "A", PAID);
+    insert("payment", "A", PAID);
+    insert("payment", "B", PAID);
+    interceptor =
+        id -> {
+          if (id == 1) {
+            throw new IllegalStateException("quotes ani@example.com");
+          }
+          return null;
+        };
+
+    assertThat(drain()).containsExactly("waiting", "waiting", "done");
+    almostExpire();
+    await().until(() -> drain().equals(List.of("failed", "done", "done")));
+    assertThat(log).contains("Row 1 of the shop's outbox failed unexpectedly").doesNotContain("ani@example.com");
+  }
+
+  @Test
+  void nothingFailsWhileKabarsDatabaseIsUnavailable() {
+    insert("payment", "A", PAID);
+    insert("payment", "B", "{");
+    interceptor =
+        _ -> {
+          throw new CannotCreateTransactionException("down", new SQLException("refused", "08001"));
+        };
+    reader.poll(connection);
+    shop.execute("update kabar_outbox set due_ms = 1, waited_ms = " + MAX_WAIT.toMillis());
+
+    reader.poll(connection);
+    assertThat(column("status")).containsOnly("waiting");
+
+    interceptor = _ -> null;
+    shop.execute("update kabar_outbox set due_ms = 1");
+    assertThat(drain()).containsExactly("done", "failed");
+  }
+
+  @Test
+  void invalidRowsFailWithTheErrorOfTheApiInAnyCharacterSet() {
+    useLatin1();
+    shop.execute("insert into kabar_outbox (type, payload) values (null, null), ('payment', null)");
+    insert("payment", "A", PAID.replace("100", "-1"));
+    insert("payment", "B", PAID.replace("}", ", \"\\u4e2d\\u0000\": 1}"));
+    insert("payment", "\\u4e2d", PAID.replace("}", ", \"customerName\": \"René\"}"));
+    insert("payment", "huge", PAID + " ".repeat(3_000_000));
+    insert("payment", "large", " ".repeat(100_000) + PAID);
+
+    assertThat(drain()).containsExactly("failed", "failed", "failed", "failed", "done", "failed", "done");
+    assertThat(column("error").get(2)).contains("totalAmount");
+    assertThat(column("error").get(3)).contains("\\u4e2d");
+    assertThat(column("order_number").get(4)).endsWith("\\u4e2d");
+    assertThat(events("中")).singleElement().asString().contains("René");
+    assertThat(rejectedReports("A")).isEqualTo(1);
+  }
+
+  @Test
+  void rowThatCannotBeMarkedBlocksNoOther() {
+    insertMany(Claim.BATCH_SIZE, "stuck", "A", "{}");
+    insert("payment", "B", PAID);
+    rejectUpdatesOfStuckRows();
+    acceptWithoutApplying();
+
+    assertThat(drain().getLast()).isEqualTo("done");
+    assertThat(outbox.backlog().waiting()).isEqualTo(Claim.BATCH_SIZE);
+  }
+
+  @Test
+  void operatorListsRetriesAndDismissesRows() {
+    useLatin1();
+    for (String order : List.of("A", "B", "C")) {
+      insert("payment", order, PAID.replace("100", "-1"));
+    }
+    insert("refund", "D", REFUND);
+    drain();
+
+    ShopOutbox.Backlog backlog = outbox.backlog();
+    assertThat(List.of(backlog.waiting(), backlog.failed())).containsExactly(1L, 3L);
+    assertThat(backlog.oldestFailed()).isPositive().isLessThan(Duration.ofMinutes(30));
+    assertThat(outbox.oldest(2)).extracting(ShopOutbox.Entry::id).containsExactly(1L, 2L, 4L);
+    assertThat(Duration.between(outbox.oldest(1).getFirst().createdAt(), Instant.now()).abs()).isLessThan(Duration.ofMinutes(30));
+
+    assertThat(outbox.retry(1, json("A", PAID.replace("}", ", \"customerName\": \"中\"}")))).isTrue();
+    assertThat(List.of(outbox.dismiss(2), outbox.dismiss(4), outbox.retry(4, null))).containsExactly(true, false, false);
+    outbox.dismissByKey("3@1"); // the row that had this id before a restore
+    assertThat(outbox.retryAll()).isEqualTo(1);
+    assertThat(drain()).containsExactly("done", "failed", "waiting");
+    assertThat(events("A")).singleElement().asString().contains("中");
+
+    outbox.dismissByKey(Row.key(3, outbox.oldest(1).getFirst().createdAt().toEpochMilli()));
+    assertThat(outbox.backlog().failed()).isZero();
+  }
+
+  @Test
+  void prunesOldDoneRowsAndThePayloadsOfOldFailedRows() {
+    insertMany(600, "payment", "A", PAID);
+    shop.execute("update kabar_outbox set status = 'done', due_ms = 1");
+    insert("payment", "B", PAID);
+    insertMany(2, "nonsense", "C", PAID);
+    drain();
+    shop.execute("update kabar_outbox set processed_at = '2020-01-01' where id = 602");
+
+    assertThat(Pruner.prune(connection, Duration.ofMinutes(30))).isTrue();
+    assertThat(Pruner.prune(connection, Duration.ofMinutes(30))).isFalse();
+
+    assertThat(column("status")).containsExactly("done", "failed", "failed");
+    assertThat(column("payload")).containsExactly(null, null, json("C", PAID));
+    assertThat(outbox.retryAll()).isEqualTo(1);
+  }
+
+  @Test
+  void costOfAPollGrowsNeitherWithDoneRowsNorWithTheBacklog() {
+    acceptWithoutApplying();
+    shop.execute(series(10_000, "(status, due_ms)", "'done', 4000000000000"));
+    insert("payment", "A", PAID);
+    long before = rowsRead(connection);
+    drain();
+    Pruner.prune(connection, Duration.ofDays(1));
+    assertThat(rowsRead(connection) - before).isBetween(1L, 100L);
+
+    shop.execute(series(10_000, "(type)", "'payment'"));
+    before = rowsRead(connection);
+    reader.poll(connection);
+    assertThat(rowsRead(connection) - before).isBetween(200L, 3000L);
+  }
+
+  @Test
+  void serverEndsTheTransactionOfASilentInstance() {
+    Long seconds = connection.inTransaction(_ -> connection.sql(idleTimeoutQuery()).query(Long.class).single());
+
+    assertThat(seconds).isEqualTo(20);
+  }
+
+  @Test
+  void stopWaitsForTheBatchInFlight() {
+    insert("payment", "A", PAID);
+    CompletableFuture<Boolean> applying = new CompletableFuture<>();
+    interceptor =
+        _ -> {
+          applying.complete(true);
+          await().until(() -> !reader.isRunning());
+          return null;
+        };
+    reader.start();
+    await().until(applying::isDone);
+
+    reader.stop();
+
+    assertThat(column("status")).containsExactly("done");
+  }
+
+  @Test
+  void doctorNamesCauseAndFix() {
+    assertThat(doctor(kabar)).singleElement().extracting(Finding::severity).isEqualTo(Severity.OK);
+    assertThat(doctor(new Database(kabar.jdbcUrl(), kabar.user(), "wrong-secret")).toString())
+        .contains("rejects the login", "orders.shop-outbox.password")
+        .doesNotContain("wrong-secret");
+
+    shop.execute("insert into kabar_outbox (status, created_at) values ('failed', '2020-01-01'), ('waiting', '2020-01-01')");
+    assertThat(doctor(kabar).toString()).contains("Failed rows in kabar_outbox: 1", "exceeds orders.shop-outbox.max-wait");
+
+    administer("revoke delete on kabar_outbox from " + kabar.user());
+    assertThat(doctor(kabar).toString()).contains("lacks a privilege");
+    administer("alter table kabar_outbox drop column warnings");
+    assertThat(doctor(kabar).toString()).contains("is missing", "warnings");
+    administer("drop table kabar_outbox");
+    assertThat(doctor(kabar).toString()).contains("is missing", "examples/sql");
+    assertThat(outbox.backlog().problem()).contains("is missing");
+  }
+
+  @Test
+  void readerLogsAnIncidentOnceAndRecovers(CapturedOutput log) {
+    insert("payment", "A", PAID);
+    ShopOutboxHealth health = new ShopOutboxHealth(settings(kabar), reader);
+    setReadOnly(true);
+    try {
+      reader.start();
+      await().until(() -> health.health().getStatus().getCode().equals("READ_ONLY"));
+      Fault first = reader.fault().orElseThrow();
+      await().untilAsserted(() -> assertThat(reader.fault()).get().isNotSameAs(first));
+      assertThat(accepted).isEmpty();
+    } finally {
+      setReadOnly(false);
+    }
+
+    await().until(() -> health.health().getStatus().getCode().equals("UP"));
+    assertThat(column("status")).containsExactly("done");
+    assertThat(log).containsOnlyOnce("Reading the shop's outbox failed").contains("works again");
+  }
+
+  @Test
+  void missingDeletePrivilegeStopsOnlyThePruning() {
+    administer("revoke delete on kabar_outbox from " + kabar.user());
+    reader.start();
+    await().until(() -> reader.fault().map(Fault::kind).equals(Optional.of(Fault.Kind.ACCESS_DENIED)));
+
+    insert("payment", "A", PAID);
+
+    await().until(() -> column("status").equals(List.of("done")));
+  }
+
+  private Reports observed(Reports real) {
+    Answer<Object> delegate = AdditionalAnswers.delegatesTo(real);
+    Answer<Object> observer =
+        call -> {
+          if (!call.getMethod().getName().equals("apply")) {
+            return delegate.answer(call);
+          }
+          byte[] json = call.getArgument(1);
+          if (json != null && json.length > real.maxPayloadBytes() + 1) {
+            return new Outcome.Accepted(List.of("loaded beyond the limit"));
+          }
+          String key = call.getArgument(2);
+          long id = Long.parseLong(key.substring(0, key.indexOf('@')));
+          Object outcome = interceptor.apply(id);
+          outcome = outcome == null ? delegate.answer(call) : outcome;
+          if (outcome instanceof Outcome.Accepted) {
+            accepted.add(id);
+          }
+          return outcome;
+        };
+    return Mockito.mock(Reports.class, Mockito.withSettings().stubOnly().defaultAnswer(observer));
+  }
+
+  private void acceptWithoutApplying() {
+    interceptor = _ -> new Outcome.Accepted(List.of());
+  }
+
+  static ShopOutboxSettings settings(Database database) {
+    return new ShopOutboxSettings(
+        database.jdbcUrl().replace("jdbc:mariadb:", "jdbc:mysql:").replace("?allowPublicKeyRetrieval=true", ""),
+        database.user(), database.password(), MAX_WAIT, Duration.ofDays(7));
+  }
+
+  ShopOutboxReader reader(Database database) {
+    ShopOutboxReader replica = new ShopOutboxReader(settings(database), reports, 10);
+    closing(replica::stop);
+    return replica;
+  }
+
+  private List<Finding> doctor(Database database) {
+    return new ShopOutboxDiagnostic(settings(database), new ShopOutbox(settings(database), reports), reader).run();
+  }
+
+  <T extends AutoCloseable> T closing(T resource) {
+    resources.add(resource);
+    return resource;
+  }
+
+  /** Polls until no row is due, and returns the statuses. */
+  private List<String> drain() {
+    for (int polls = 0; reader.poll(connection).isZero(); polls++) {
+      assertThat(polls).as("polls").isLessThan(100);
+    }
+    return column("status");
+  }
+
+  private void almostExpire() {
+    shop.execute("update kabar_outbox set due_ms = 1, waited_ms = %s where status = 'waiting'".formatted(MAX_WAIT.toMillis() - 1));
+  }
+
+  private Connection transaction() throws SQLException {
+    Connection transaction = closing(shop.connect());
+    transaction.setAutoCommit(false);
+    return transaction;
+  }
+
+  String json(String order, String template) {
+    return template.replace("#", prefix + order);
+  }
+
+  void insert(String type, String order, String template) {
+    try (Connection own = shop.connect()) {
+      insert(own, type, order, template);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private void insert(Connection transaction, String type, String order, String template) throws SQLException {
+    try (PreparedStatement insert = transaction.prepareStatement("insert into kabar_outbox (type, payload) values (?, ?)")) {
+      insert.setString(1, type);
+      insert.setString(2, json(order, template));
+      insert.execute();
+    }
+  }
+
+  private void insertMany(int rows, String type, String order, String template) {
+    shop.execute(series(rows, "(type, payload)", "'%s', '%s'".formatted(type, json(order, template))));
+  }
+
+  private static String series(int rows, String columns, String values) {
+    return "insert into kabar_outbox " + columns + " values " + String.join(",", Collections.nCopies(rows, "(" + values + ")"));
+  }
+
+  List<String> column(String name) {
+    return shop.texts("select " + name + " from kabar_outbox order by id");
+  }
+
+  List<String> events(String order) {
+    return api.sql().queryForList("select payload::text from outbox_event where payload ->> 'orderNumber' = ?", String.class, prefix + order);
+  }
+
+  private int rejectedReports(String order) {
+    return api.sql().queryForList("select id from rejected_report where order_number = ?", prefix + order).size();
+  }
+}
