@@ -93,25 +93,26 @@ final class BatchRun {
 
   private Result attempt(Row row, boolean mustWait) {
     if (row.payload() == null) {
-      mark(
-          Mark.failed(
-              row, "The type or payload has bytes that the database cannot convert to UTF-8."));
+      mark(Mark.failed(row, "The payload has bytes that the database cannot convert to UTF-8."));
       return Result.FINISHED;
     }
     try {
       Outcome outcome =
           reports.apply(
               row.type(), row.payload().get(), row.key(), mustWait || !clock.isExpired(row));
-      mark(
-          switch (outcome) {
-            case Outcome.Accepted(List<String> warnings) -> Mark.done(row, warnings, clock.now());
-            case Outcome.Rejected(String error) -> Mark.failed(row, error);
-            case Outcome.Early(String reason) -> clock.postpone(row, reason);
-          });
+      mark(markFor(row, outcome));
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
       return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
     }
+  }
+
+  private Mark markFor(Row row, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Accepted(List<String> warnings) -> Mark.done(row, warnings, clock.now());
+      case Outcome.Rejected(String error) -> Mark.failed(row, error);
+      case Outcome.Early(String reason) -> clock.postpone(row, reason);
+    };
   }
 
   /** Any failure of a database that the row's values do not explain. It never fails a row. */

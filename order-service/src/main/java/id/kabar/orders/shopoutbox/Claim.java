@@ -85,7 +85,7 @@ final class Claim {
             .toList();
     lock(postponed);
     candidates.addAll(rows.readPostponed(postponed));
-    candidates.sort(Comparator.comparing(Row::id));
+    candidates.sort(Comparator.comparingLong(Row::id));
 
     List<Sequence> sequences = new ArrayList<>();
     candidates.stream()

@@ -14,6 +14,7 @@ enum Dialect {
       "begin-postgresql.sql",
       "clock_timestamp()",
       "cast(floor(extract(epoch from $1) * 1000) as bigint)",
+      "convert_to($1, 'SQL_ASCII')",
       // SQL_ASCII stores any bytes. Unconverted, invalid ones are rejected like those of a request.
       "convert_to($1, case getdatabaseencoding() when 'SQL_ASCII' then 'SQL_ASCII' else 'UTF8' end)",
       Map.of(
@@ -30,6 +31,7 @@ enum Dialect {
       "utc_timestamp(6)",
       "(timestampdiff(microsecond, '1970-01-01', $1) div 1000)",
       "cast(convert($1 using utf8mb4) as binary)",
+      "cast(convert($1 using utf8mb4) as binary)",
       Map.of(
           "connectTimeout", "5000",
           "socketTimeout", "10000",
@@ -39,6 +41,7 @@ enum Dialect {
   private final String begin;
   private final String now;
   private final String epochMillis;
+  private final String ascii;
   private final String utf8;
 
   @SuppressWarnings("ImmutableEnumChecker") // Map.of
@@ -48,11 +51,13 @@ enum Dialect {
       String beginFile,
       String now,
       String epochMillis,
+      String ascii,
       String utf8,
       Map<String, String> driverDefaults) {
     this.begin = SqlFile.read(Dialect.class, beginFile);
     this.now = now;
     this.epochMillis = epochMillis;
+    this.ascii = ascii;
     this.utf8 = utf8;
     this.driverDefaults = driverDefaults;
   }
@@ -85,11 +90,12 @@ enum Dialect {
     return this == POSTGRESQL ? List.of(begin) : List.of(begin.split(";"));
   }
 
-  /** Expands the three macros of {@link ShopOutboxSql}. */
+  /** Expands the macros of {@link ShopOutboxSql}. */
   String expand(String statement) {
     return statement
         .replace("NOW", now)
         .replaceAll("EPOCH_MS\\[(.*?)]", epochMillis)
+        .replaceAll("ASCII\\[(.*?)]", ascii)
         .replaceAll("UTF8\\[(.*?)]", utf8);
   }
 }

@@ -1,8 +1,9 @@
 package id.kabar.orders.shopoutbox;
 
 /**
- * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code EPOCH_MS[time]} and
- * {@code UTF8[text]}.
+ * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code EPOCH_MS[time]},
+ * and two macros that return bytes: {@code UTF8[text]}, and {@code ASCII[text]}, which never fails
+ * but may garble other characters.
  *
  * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
  * of the secondary index whose rows it skipped, and replicas would deadlock.
@@ -48,7 +49,7 @@ final class ShopOutboxSql {
       select id, status, due_ms, waited_ms, order_number,
              EPOCH_MS[created_at] as created_ms,
              case when due_ms > 0 and error is not null then EPOCH_MS[processed_at] end as postponed_ms,
-             UTF8[left(type, :typeLength)] as type,
+             ASCII[left(type, 100)] as type,
              substring(UTF8[left(payload, :bytes)] from 1 for :bytes) as payload
       from kabar_outbox
       where id in (:ids)
@@ -97,7 +98,7 @@ final class ShopOutboxSql {
 
   static final String OLDEST =
       """
-      select id, UTF8[left(type, 40)] as type, order_number, status, EPOCH_MS[created_at] as created_ms, error
+      select id, ASCII[left(type, 100)] as type, order_number, status, EPOCH_MS[created_at] as created_ms, error
       from kabar_outbox
       where status = :status
       order by created_at, id

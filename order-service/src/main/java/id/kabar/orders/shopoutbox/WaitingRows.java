@@ -22,8 +22,6 @@ final class WaitingRows {
   /** Larger payloads are loaded one at a time, which bounds the memory of a batch. */
   private static final int SMALL_PAYLOAD = 16 * 1024;
 
-  private static final int TYPE_LENGTH = 40;
-
   private final ShopConnection shop;
   private final Reports reports;
   private final boolean oneByOne;
@@ -44,7 +42,7 @@ final class WaitingRows {
         .toList();
   }
 
-  /** The same for postponed rows, whose order numbers are stored. An order may have any number. */
+  /** The same for postponed rows, whose order numbers are stored. An order may have thousands. */
   List<Row> readPostponed(List<Long> ids) {
     return read(ids, 0);
   }
@@ -52,29 +50,29 @@ final class WaitingRows {
   private List<Row> read(List<Long> ids, int bytes) {
     return oneByOne
         ? ids.stream().flatMap(id -> readAlone(id, bytes).stream()).toList()
-        : ShopConnection.inSlices(ids, slice -> query(slice, TYPE_LENGTH, bytes));
+        : ShopConnection.inSlices(ids, slice -> query(slice, bytes));
   }
 
   private List<Row> readAlone(long id, int bytes) {
     try {
       return shop.inSavepoint(
           () -> {
-            payload(id);
-            return query(List.of(id), TYPE_LENGTH, bytes);
+            payload(id); // a large payload may fail only after its start
+            return query(List.of(id), bytes);
           });
     } catch (DataAccessException failure) {
       if (Fault.sqlCauses(failure).stream().noneMatch(Fault::isCausedByData)) {
         throw failure;
       }
-      return query(List.of(id), 0, 0).stream()
-          .map(row -> new Row(id, row.createdAt(), null, null, 0, 0, 0, null))
+      return query(List.of(id), 0).stream()
+          .map(row -> new Row(id, row.createdAt(), row.type(), null, 0, 0, 0, null))
           .toList();
     }
   }
 
-  private List<Row> query(List<Long> ids, int typeLength, int bytes) {
+  private List<Row> query(List<Long> ids, int bytes) {
     List<Row> rows = new ArrayList<>();
-    statement(ids, typeLength, bytes)
+    statement(ids, bytes)
         .query(
             result -> {
               if ("waiting".equalsIgnoreCase(result.getString("status"))) {
@@ -101,18 +99,15 @@ final class WaitingRows {
 
   /** One byte more than the limit is enough to reject it. The workers share the connection. */
   private synchronized byte @Nullable [] payload(long id) {
-    return statement(List.of(id), 0, reports.maxPayloadBytes() + 1)
+    return statement(List.of(id), reports.maxPayloadBytes() + 1)
         .query((result, _) -> Optional.ofNullable(result.getBytes("payload")))
         .optional()
         .flatMap(payload -> payload)
         .orElse(null);
   }
 
-  private JdbcClient.StatementSpec statement(List<Long> ids, int typeLength, int bytes) {
-    return shop.sql(ShopOutboxSql.READ)
-        .param("ids", ids)
-        .param("typeLength", typeLength)
-        .param("bytes", bytes);
+  private JdbcClient.StatementSpec statement(List<Long> ids, int bytes) {
+    return shop.sql(ShopOutboxSql.READ).param("ids", ids).param("bytes", bytes);
   }
 
   private @Nullable String orderNumberOf(Row row) {

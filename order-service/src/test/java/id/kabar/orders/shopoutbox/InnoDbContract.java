@@ -1,6 +1,5 @@
 package id.kabar.orders.shopoutbox;
 
-
 import id.kabar.testservers.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,7 +13,8 @@ abstract class InnoDbContract extends ShopOutboxContract {
 
   @BeforeAll
   void startServer() {
-    server = MySqlServer.start(product(), "--default-time-zone=+07:00", "--character-set-server=latin1");
+    server =
+        MySqlServer.start(product(), "--default-time-zone=+07:00", "--character-set-server=latin1");
     shop = server.createDatabase("shop");
     kabar = server.createUser("shop", "kabar", "usage on *.*");
   }
@@ -43,12 +43,9 @@ abstract class InnoDbContract extends ShopOutboxContract {
 
   @Override
   void terminateKabarSessions() {
-    server.execute("shop", "select id from information_schema.processlist where user = 'kabar'").forEach(id -> administer("kill " + id));
-  }
-
-  @Override
-  void rejectUpdatesOfStuckRows() {
-    shop.execute("alter table kabar_outbox add check (type <> 'stuck' or processed_at is null)");
+    server
+        .execute("shop", "select id from information_schema.processlist where user = 'kabar'")
+        .forEach(id -> administer("kill " + id));
   }
 
   /** Also makes the collation ignore case. */
@@ -59,7 +56,13 @@ abstract class InnoDbContract extends ShopOutboxContract {
 
   @Override
   long rowsRead(ShopConnection connection) {
-    return connection.sql("show session status like 'Handler_read%'").query((row, _) -> row.getLong(2)).list().stream().mapToLong(Long::longValue).sum();
+    return connection
+        .sql("show session status like 'Handler_read%'")
+        .query((row, _) -> row.getLong(2))
+        .list()
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   @Override

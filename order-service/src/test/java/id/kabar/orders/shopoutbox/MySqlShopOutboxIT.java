@@ -1,6 +1,5 @@
 package id.kabar.orders.shopoutbox;
 
-
 import id.kabar.testservers.MySqlServer;
 import org.junit.jupiter.api.Tag;
 

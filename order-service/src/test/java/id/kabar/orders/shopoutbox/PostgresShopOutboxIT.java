@@ -36,7 +36,9 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
 
   @AfterAll
   void dropDatabases() {
-    admin.texts("select datname from pg_database where datname in ('shop_latin1', 'shop_sql_ascii', 'shop_win1252')")
+    admin
+        .texts(
+            "select datname from pg_database where datname in ('shop_latin1', 'shop_sql_ascii', 'shop_win1252')")
         .forEach(name -> admin.execute("drop database " + name + " with (force)"));
     admin.execute("drop role " + ROLE);
   }
@@ -51,12 +53,14 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
         grant select, update, delete on kabar_outbox to %1$s;
         insert into kabar_outbox (type, payload)
         values ('payment', '{"' || convert_from('\\x81', '%2$s')), (convert_from('\\x81', '%2$s'), '{}'), ('payment', '%3$s')
-        """.formatted(ROLE, encoding, json("A", PAID)));
+        """
+            .formatted(ROLE, encoding, json("A", PAID)));
     ShopOutboxSettings settings = settings(other.as(ROLE));
 
     reader(other.as(ROLE)).poll(closing(new ShopConnection(settings)));
 
-    assertThat(other.texts("select status from kabar_outbox order by id")).containsExactly("failed", "failed", "done");
+    assertThat(other.texts("select status from kabar_outbox order by id"))
+        .containsExactly("failed", "failed", "done");
     assertThat(new ShopOutbox(settings, Mockito.mock(Reports.class)).oldest(10)).hasSize(2);
   }
 
@@ -77,8 +81,13 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
   }
 
   private Database database(String name, String encoding) {
-    admin.execute("create database %s template template0 encoding '%s' locale_provider libc locale 'C'".formatted(name, encoding));
-    return new Database(admin.jdbcUrl().replaceFirst("/postgres(?=$|\\?)", "/" + name), admin.user(), admin.password());
+    admin.execute(
+        "create database %s template template0 encoding '%s' locale_provider libc locale 'C'"
+            .formatted(name, encoding));
+    return new Database(
+        admin.jdbcUrl().replaceFirst("/postgres(?=$|\\?)", "/" + name),
+        admin.user(),
+        admin.password());
   }
 
   @Override
@@ -98,12 +107,10 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
 
   @Override
   void terminateKabarSessions() {
-    admin.execute("select pg_terminate_backend(pid, 10000) from pg_stat_activity where usename = '" + ROLE + "'");
-  }
-
-  @Override
-  void rejectUpdatesOfStuckRows() {
-    shop.execute("alter table kabar_outbox add check (type <> 'stuck' or processed_at is null)");
+    admin.execute(
+        "select pg_terminate_backend(pid, 10000) from pg_stat_activity where usename = '"
+            + ROLE
+            + "'");
   }
 
   @Override
@@ -113,12 +120,17 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
 
   @Override
   long rowsRead(ShopConnection connection) {
-    connection.inTransaction(_ -> connection.sql("select pg_stat_force_next_flush()").query().listOfRows());
+    connection.inTransaction(
+        _ -> connection.sql("select pg_stat_force_next_flush()").query().listOfRows());
     return connection.inTransaction(
-        _ -> connection.sql(
-                """
+        _ ->
+            connection
+                .sql(
+                    """
                 select sum(pg_stat_get_tuples_returned(oid)) from pg_class where relname like 'kabar_outbox%'
-                """).query(Long.class).single());
+                """)
+                .query(Long.class)
+                .single());
   }
 
   @Override

@@ -26,7 +26,8 @@ import org.springframework.test.context.DynamicPropertySource;
 class ShopDatabaseOutageIT {
 
   private static final Database ADMIN = TestPostgres.shared().admin();
-  private static final Database SHOP = TestPostgres.shared().freshDatabase("closed_shop", "order_service");
+  private static final Database SHOP =
+      TestPostgres.shared().freshDatabase("closed_shop", "order_service");
 
   @Autowired Shop api;
 
@@ -44,20 +45,28 @@ class ShopDatabaseOutageIT {
     assertThat(api.manage("/actuator/health").text("status")).isEqualTo("UP");
     assertThat(api.manage("/actuator/health/readiness").status()).isEqualTo(200);
     assertThat(api.pay(api.placeOrder()).status()).isEqualTo(200);
-    assertThat(api.get("/diagnostics", Shop.operator()).body()).contains("The shop's database is unavailable", "too many connections");
+    assertThat(api.get("/diagnostics", Shop.operator()).body())
+        .contains("The shop's database is unavailable", "too many connections");
 
     limitConnections(-1);
     awaitComponent("TABLE_MISSING");
     SHOP.execute(Files.readString(Path.of("../examples/sql/postgresql.sql")));
-    SHOP.execute("insert into kabar_outbox (type, payload) values ('payment', '%s')".formatted(ShopOutboxContract.PAID.replace("#", UUID.randomUUID().toString())));
+    SHOP.execute(
+        "insert into kabar_outbox (type, payload) values ('payment', '%s')"
+            .formatted(ShopOutboxContract.PAID.replace("#", UUID.randomUUID().toString())));
 
     await().until(() -> SHOP.texts("select status from kabar_outbox").equals(List.of("done")));
     awaitComponent("UP");
-    assertThat(SHOP.texts("select tablename from pg_tables where schemaname = 'public'")).containsExactly("kabar_outbox");
+    assertThat(SHOP.texts("select tablename from pg_tables where schemaname = 'public'"))
+        .containsExactly("kabar_outbox");
   }
 
   private void awaitComponent(String status) {
-    await().untilAsserted(() -> assertThat(api.manage("/actuator/health").text("components/shopOutbox/status")).isEqualTo(status));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(api.manage("/actuator/health").text("components/shopOutbox/status"))
+                    .isEqualTo(status));
   }
 
   private static void limitConnections(int limit) {

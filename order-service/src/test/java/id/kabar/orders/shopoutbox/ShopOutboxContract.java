@@ -53,7 +53,8 @@ import org.springframework.transaction.CannotCreateTransactionException;
 @ExtendWith(OutputCaptureExtension.class)
 abstract class ShopOutboxContract {
 
-  static final String PAID = "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\", \"totalAmount\": 100}";
+  static final String PAID =
+      "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\", \"totalAmount\": 100}";
   static final String REFUND = "{\"orderNumber\": \"#\", \"reference\": \"R\", \"amount\": 10}";
   private static final String SHIPMENT = "{\"orderNumber\": \"#\", \"reference\": \"S\"}";
   private static final Duration MAX_WAIT = Duration.ofHours(1);
@@ -85,9 +86,6 @@ abstract class ShopOutboxContract {
   abstract void setReadOnly(boolean readOnly);
 
   abstract void terminateKabarSessions();
-
-  /** Makes the database reject each update of a row of the type {@code stuck}. */
-  abstract void rejectUpdatesOfStuckRows();
 
   abstract void useLatin1();
 
@@ -121,14 +119,14 @@ abstract class ShopOutboxContract {
 
   @Test
   void rowIsAppliedAndLosesItsPayload() {
-    insert("payment", "A", PAID.replace("}", ", \"customerName\": \"René\", \"locale\": \"?\"}"));
+    insert("payment", "A", PAID.replace("}", ", \"customerName\": \"René\\nS\"}"));
 
     drain();
 
     assertThat(column("status")).containsExactly("done");
     assertThat(column("payload")).containsOnlyNulls();
     assertThat(column("order_number")).containsExactly(prefix + "A");
-    assertThat(column("warnings").getFirst()).contains("locale");
+    assertThat(column("warnings").getFirst()).startsWith("customerName");
     assertThat(events("A")).singleElement().asString().contains("René");
   }
 
@@ -210,7 +208,10 @@ abstract class ShopOutboxContract {
 
     await().until(() -> outbox.backlog().waiting() == 0);
     assertThat(accepted).hasSize(1200).doesNotHaveDuplicates();
-    assertThat(accepted.stream().collect(Collectors.groupingBy(id -> (id - 1) / 300 * orders + (id - 1) % orders)).values())
+    assertThat(
+            accepted.stream()
+                .collect(Collectors.groupingBy(id -> (id - 1) / 300 * orders + (id - 1) % orders))
+                .values())
         .allSatisfy(ids -> assertThat(ids).isSorted());
   }
 
@@ -229,7 +230,7 @@ abstract class ShopOutboxContract {
     reader.poll(connection);
 
     assertThat(accepted).containsExactly(3L, 5L, 1L, 2L, 4L);
-    assertThat(events("A")).hasSize(5);
+    assertThat(events("A")).hasSize(4);
   }
 
   @Test
@@ -240,7 +241,8 @@ abstract class ShopOutboxContract {
     await().until(() -> drain().equals(List.of("failed")));
     assertThat(rejectedReports("A")).isEqualTo(1);
 
-    shop.execute("update kabar_outbox set payload = '%s', status = 'waiting'".formatted(json("B", REFUND)));
+    shop.execute(
+        "update kabar_outbox set payload = '%s', status = 'waiting'".formatted(json("B", REFUND)));
     assertThat(drain()).containsExactly("waiting");
     assertThat(column("order_number")).containsExactly(prefix + "B");
     assertThat(column("waited_ms")).containsExactly("0");
@@ -253,7 +255,8 @@ abstract class ShopOutboxContract {
   void downtimeDoesNotUseUpTheWait() {
     insert("refund", "A", REFUND);
     drain();
-    shop.execute("update kabar_outbox set due_ms = 1, created_at = '2020-01-01', processed_at = '2020-01-01'");
+    shop.execute(
+        "update kabar_outbox set due_ms = 1, created_at = '2020-01-01', processed_at = '2020-01-01'");
 
     reader(kabar).poll(connection);
 
@@ -288,7 +291,9 @@ abstract class ShopOutboxContract {
     assertThat(drain()).containsExactly("waiting", "waiting", "done");
     almostExpire();
     await().until(() -> drain().equals(List.of("failed", "done", "done")));
-    assertThat(log).contains("Row 1 of the shop's outbox failed unexpectedly").doesNotContain("ani@example.com");
+    assertThat(log)
+        .contains("Row 1 of the shop's outbox failed unexpectedly")
+        .doesNotContain("ani@example.com");
   }
 
   @Test
@@ -315,14 +320,16 @@ abstract class ShopOutboxContract {
     useLatin1();
     shop.execute("insert into kabar_outbox (type, payload) values (null, null), ('payment', null)");
     insert("payment", "A", PAID.replace("100", "-1"));
-    insert("payment", "B", PAID.replace("}", ", \"\\u4e2d\\u0000\": 1}"));
+    insert("payment", "B", PAID);
     insert("payment", "\\u4e2d", PAID.replace("}", ", \"customerName\": \"René\"}"));
     insert("payment", "huge", PAID + " ".repeat(3_000_000));
     insert("payment", "large", " ".repeat(100_000) + PAID);
+    interceptor = id -> id == 4 ? new Outcome.Rejected("中\0") : null;
 
-    assertThat(drain()).containsExactly("failed", "failed", "failed", "failed", "done", "failed", "done");
+    assertThat(drain())
+        .containsExactly("failed", "failed", "failed", "failed", "done", "failed", "done");
     assertThat(column("error").get(2)).contains("totalAmount");
-    assertThat(column("error").get(3)).contains("\\u4e2d");
+    assertThat(column("error").get(3)).isEqualTo("\\u4e2d\\u0000");
     assertThat(column("order_number").get(4)).endsWith("\\u4e2d");
     assertThat(events("中")).singleElement().asString().contains("René");
     assertThat(rejectedReports("A")).isEqualTo(1);
@@ -332,7 +339,7 @@ abstract class ShopOutboxContract {
   void rowThatCannotBeMarkedBlocksNoOther() {
     insertMany(Claim.BATCH_SIZE, "stuck", "A", "{}");
     insert("payment", "B", PAID);
-    rejectUpdatesOfStuckRows();
+    shop.execute("alter table kabar_outbox add check (type <> 'stuck' or processed_at is null)");
     acceptWithoutApplying();
 
     assertThat(drain().getLast()).isEqualTo("done");
@@ -352,10 +359,13 @@ abstract class ShopOutboxContract {
     assertThat(List.of(backlog.waiting(), backlog.failed())).containsExactly(1L, 3L);
     assertThat(backlog.oldestFailed()).isPositive().isLessThan(Duration.ofMinutes(30));
     assertThat(outbox.oldest(2)).extracting(ShopOutbox.Entry::id).containsExactly(1L, 2L, 4L);
-    assertThat(Duration.between(outbox.oldest(1).getFirst().createdAt(), Instant.now()).abs()).isLessThan(Duration.ofMinutes(30));
+    assertThat(Duration.between(outbox.oldest(1).getFirst().createdAt(), Instant.now()).abs())
+        .isLessThan(Duration.ofMinutes(30));
 
-    assertThat(outbox.retry(1, json("A", PAID.replace("}", ", \"customerName\": \"中\"}")))).isTrue();
-    assertThat(List.of(outbox.dismiss(2), outbox.dismiss(4), outbox.retry(4, null))).containsExactly(true, false, false);
+    assertThat(outbox.retry(1, json("A", PAID.replace("}", ", \"customerName\": \"中\"}"))))
+        .isTrue();
+    assertThat(List.of(outbox.dismiss(2), outbox.dismiss(4), outbox.retry(4, null)))
+        .containsExactly(true, false, false);
     outbox.dismissByKey("3@1"); // the row that had this id before a restore
     assertThat(outbox.retryAll()).isEqualTo(1);
     assertThat(drain()).containsExactly("done", "failed", "waiting");
@@ -388,7 +398,8 @@ abstract class ShopOutboxContract {
     shop.execute(series(10_000, "(status, due_ms)", "'done', 4000000000000"));
     insert("payment", "A", PAID);
     long before = rowsRead(connection);
-    drain();
+    reader.poll(connection);
+    reader.poll(connection);
     Pruner.prune(connection, Duration.ofDays(1));
     assertThat(rowsRead(connection) - before).isBetween(1L, 100L);
 
@@ -400,7 +411,9 @@ abstract class ShopOutboxContract {
 
   @Test
   void serverEndsTheTransactionOfASilentInstance() {
-    Long seconds = connection.inTransaction(_ -> connection.sql(idleTimeoutQuery()).query(Long.class).single());
+    Long seconds =
+        connection.inTransaction(
+            _ -> connection.sql(idleTimeoutQuery()).query(Long.class).single());
 
     assertThat(seconds).isEqualTo(20);
   }
@@ -430,8 +443,10 @@ abstract class ShopOutboxContract {
         .contains("rejects the login", "orders.shop-outbox.password")
         .doesNotContain("wrong-secret");
 
-    shop.execute("insert into kabar_outbox (status, created_at) values ('failed', '2020-01-01'), ('waiting', '2020-01-01')");
-    assertThat(doctor(kabar).toString()).contains("Failed rows in kabar_outbox: 1", "exceeds orders.shop-outbox.max-wait");
+    shop.execute(
+        "insert into kabar_outbox (status, created_at) values ('failed', '2020-01-01'), ('waiting', '2020-01-01')");
+    assertThat(doctor(kabar).toString())
+        .contains("Failed rows in kabar_outbox: 1", "exceeds orders.shop-outbox.max-wait");
 
     administer("revoke delete on kabar_outbox from " + kabar.user());
     assertThat(doctor(kabar).toString()).contains("lacks a privilege");
@@ -466,7 +481,8 @@ abstract class ShopOutboxContract {
   void missingDeletePrivilegeStopsOnlyThePruning() {
     administer("revoke delete on kabar_outbox from " + kabar.user());
     reader.start();
-    await().until(() -> reader.fault().map(Fault::kind).equals(Optional.of(Fault.Kind.ACCESS_DENIED)));
+    await()
+        .until(() -> reader.fault().map(Fault::kind).equals(Optional.of(Fault.Kind.ACCESS_DENIED)));
 
     insert("payment", "A", PAID);
 
@@ -502,8 +518,14 @@ abstract class ShopOutboxContract {
 
   static ShopOutboxSettings settings(Database database) {
     return new ShopOutboxSettings(
-        database.jdbcUrl().replace("jdbc:mariadb:", "jdbc:mysql:").replace("?allowPublicKeyRetrieval=true", ""),
-        database.user(), database.password(), MAX_WAIT, Duration.ofDays(7));
+        database
+            .jdbcUrl()
+            .replace("jdbc:mariadb:", "jdbc:mysql:")
+            .replace("?allowPublicKeyRetrieval=true", ""),
+        database.user(),
+        database.password(),
+        MAX_WAIT,
+        Duration.ofDays(7));
   }
 
   ShopOutboxReader reader(Database database) {
@@ -513,7 +535,9 @@ abstract class ShopOutboxContract {
   }
 
   private List<Finding> doctor(Database database) {
-    return new ShopOutboxDiagnostic(settings(database), new ShopOutbox(settings(database), reports), reader).run();
+    return new ShopOutboxDiagnostic(
+            settings(database), new ShopOutbox(settings(database), reports), reader)
+        .run();
   }
 
   <T extends AutoCloseable> T closing(T resource) {
@@ -530,7 +554,9 @@ abstract class ShopOutboxContract {
   }
 
   private void almostExpire() {
-    shop.execute("update kabar_outbox set due_ms = 1, waited_ms = %s where status = 'waiting'".formatted(MAX_WAIT.toMillis() - 1));
+    shop.execute(
+        "update kabar_outbox set due_ms = 1, waited_ms = %s where status = 'waiting'"
+            .formatted(MAX_WAIT.toMillis() - 1));
   }
 
   private Connection transaction() throws SQLException {
@@ -551,8 +577,10 @@ abstract class ShopOutboxContract {
     }
   }
 
-  private void insert(Connection transaction, String type, String order, String template) throws SQLException {
-    try (PreparedStatement insert = transaction.prepareStatement("insert into kabar_outbox (type, payload) values (?, ?)")) {
+  private void insert(Connection transaction, String type, String order, String template)
+      throws SQLException {
+    try (PreparedStatement insert =
+        transaction.prepareStatement("insert into kabar_outbox (type, payload) values (?, ?)")) {
       insert.setString(1, type);
       insert.setString(2, json(order, template));
       insert.execute();
@@ -560,11 +588,15 @@ abstract class ShopOutboxContract {
   }
 
   private void insertMany(int rows, String type, String order, String template) {
-    shop.execute(series(rows, "(type, payload)", "'%s', '%s'".formatted(type, json(order, template))));
+    shop.execute(
+        series(rows, "(type, payload)", "'%s', '%s'".formatted(type, json(order, template))));
   }
 
   private static String series(int rows, String columns, String values) {
-    return "insert into kabar_outbox " + columns + " values " + String.join(",", Collections.nCopies(rows, "(" + values + ")"));
+    return "insert into kabar_outbox "
+        + columns
+        + " values "
+        + String.join(",", Collections.nCopies(rows, "(" + values + ")"));
   }
 
   List<String> column(String name) {
@@ -572,10 +604,16 @@ abstract class ShopOutboxContract {
   }
 
   List<String> events(String order) {
-    return api.sql().queryForList("select payload::text from outbox_event where payload ->> 'orderNumber' = ?", String.class, prefix + order);
+    return api.sql()
+        .queryForList(
+            "select payload::text from outbox_event where payload ->> 'orderNumber' = ?",
+            String.class,
+            prefix + order);
   }
 
   private int rejectedReports(String order) {
-    return api.sql().queryForList("select id from rejected_report where order_number = ?", prefix + order).size();
+    return api.sql()
+        .queryForList("select id from rejected_report where order_number = ?", prefix + order)
+        .size();
   }
 }

@@ -13,13 +13,21 @@ class ShopOutboxSettingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"mysql://kabar:secret@db/shop", "jdbc:sqlserver://db;password=secret"})
   void otherSchemeIsRejected(String url) {
-    assertThatThrownBy(() -> settings(url)).hasMessageContaining("must start with jdbc:postgresql:").hasMessageNotContaining("secret");
+    assertThatThrownBy(() -> settings(url))
+        .hasMessageContaining("must start with jdbc:postgresql:")
+        .hasMessageNotContaining("secret");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"jdbc:mysql://kabar:secret@db/shop", "jdbc:postgresql://db/shop?user=kabar&password=secret"})
+  @ValueSource(
+      strings = {
+        "jdbc:mysql://kabar:secret@db/shop",
+        "jdbc:postgresql://db/shop?user=kabar&password=secret"
+      })
   void passwordInTheUrlIsRejected(String url) {
-    assertThatThrownBy(() -> settings(url)).hasMessageContaining("orders.shop-outbox.password").hasMessageNotContaining("secret");
+    assertThatThrownBy(() -> settings(url))
+        .hasMessageContaining("orders.shop-outbox.password")
+        .hasMessageNotContaining("secret");
   }
 
   @Test
