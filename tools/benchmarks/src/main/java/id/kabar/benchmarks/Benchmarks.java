@@ -6,6 +6,7 @@ import id.kabar.benchmarks.outbox.Steady;
 import id.kabar.benchmarks.payments.ColdStart;
 import id.kabar.benchmarks.payments.EmailBacklog;
 import id.kabar.benchmarks.payments.Pipeline;
+import id.kabar.benchmarks.payments.ShopOutbox;
 import id.kabar.benchmarks.payments.Size;
 import id.kabar.benchmarks.report.Report;
 import id.kabar.benchmarks.report.Sample;
@@ -47,6 +48,7 @@ final class Benchmarks implements Callable<Integer> {
           new HeldSnapshot(),
           new Pipeline(),
           new EmailBacklog(),
+          new ShopOutbox(),
           new ColdStart(),
           new Size());
 
@@ -89,7 +91,7 @@ final class Benchmarks implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      description = "Warm-up of each variant of pipeline and email-backlog.")
+      description = "Warm-up of each variant of pipeline, email-backlog and shop-outbox.")
   private @Nullable Integer warmUpSeconds;
 
   @Option(

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.io.file.PathUtils;
 
@@ -43,8 +44,13 @@ record Shop(
   private static final String SENT =
       "select order_id, sent_at from processed_event where sent_at >= ?";
 
-  /** The orders that were paid in a period, all of them mailed. */
-  record Mailed(int orders, double perSecond, Latencies latencies) {}
+  /**
+   * The orders that were paid in a period, all of them mailed.
+   *
+   * @param perSecond from the start of the period to the last email
+   * @param recordedPerSecond from the first payment to the last
+   */
+  record Mailed(int orders, double perSecond, double recordedPerSecond, Latencies latencies) {}
 
   boolean hasPaymentsRoute() {
     return ServiceClient.of(orders).call("POST", "/payments", Map.of()).status() != 404;
@@ -122,30 +128,61 @@ record Shop(
           return sent.keySet().containsAll(paid.keySet()) && emails() == sent.size();
         });
     Duration took = Duration.between(start, Collections.max(sent.values()));
-    double[] millis =
-        paid.entrySet().stream()
+    Duration recording =
+        Duration.between(Collections.min(paid.values()), Collections.max(paid.values()));
+    return new Mailed(
+        paid.size(),
+        paid.size() * 1e3 / took.toMillis(),
+        (paid.size() - 1) * 1e3 / recording.toMillis(),
+        latencies(paid, sent));
+  }
+
+  /** From the given time of each order number to its email; all must have been mailed. */
+  Latencies latenciesSince(Instant start, Map<String, Instant> byOrderNumber) {
+    Map<String, Instant> byId = new HashMap<>();
+    query(
+        "orders",
+        "select id, order_number from orders where paid_at >= ?",
+        start,
+        row ->
+            byId.put(
+                row.getString(1), Objects.requireNonNull(byOrderNumber.get(row.getString(2)))));
+    return latencies(byId, times("notifications", SENT, start));
+  }
+
+  private static Latencies latencies(Map<String, Instant> from, Map<String, Instant> sent) {
+    return new Latencies(
+        from.entrySet().stream()
             .map(order -> Duration.between(order.getValue(), sent.get(order.getKey())))
             .mapToDouble(latency -> latency.toNanos() / 1e6)
-            .toArray();
-    return new Mailed(paid.size(), paid.size() * 1e3 / took.toMillis(), new Latencies(millis));
+            .toArray());
   }
 
   private Map<String, Instant> times(String database, String sql, Instant since) {
     Map<String, Instant> times = new HashMap<>();
+    query(
+        database, sql, since, row -> times.put(row.getString(1), row.getTimestamp(2).toInstant()));
+    return times;
+  }
+
+  private interface RowHandler {
+    void handle(ResultSet row) throws SQLException;
+  }
+
+  private void query(String database, String sql, Instant since, RowHandler handler) {
     try (Connection connection = postgres.connect(database);
         PreparedStatement query = connection.prepareStatement(sql)) {
       query.setTimestamp(1, Timestamp.from(since));
       ResultSet rows = query.executeQuery();
       while (rows.next()) {
-        times.put(rows.getString(1), rows.getTimestamp(2).toInstant());
+        handler.handle(rows);
       }
-      return times;
     } catch (SQLException e) {
       throw new IllegalStateException("Failed to query " + database, e);
     }
   }
 
-  private static void await(String what, BooleanSupplier condition) {
+  static void await(String what, BooleanSupplier condition) {
     if (!Polling.until(TIMEOUT, Duration.ofMillis(500), condition)) {
       throw new IllegalStateException("Timed out waiting for " + what);
     }

@@ -98,11 +98,17 @@ final class ShopLauncher {
         Map.of(),
         () -> {
           switch (variant) {
-            case KABAR, BEFORE -> launchKabar();
+            case KABAR, BEFORE -> launchKabar(Map.of());
             case DEBEZIUM -> launchDebezium();
             case SIMPLE -> launchSimple();
           }
         });
+  }
+
+  /** Kabar, with order-service reading a {@link ShopOutboxTable}. */
+  Shop startWithShopOutbox() throws Exception {
+    return start(
+        Map.of(), () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout())));
   }
 
   /** Without relays and a consumer, and with a provider that ignores idempotency keys. */
@@ -168,8 +174,8 @@ final class ShopLauncher {
     execute("postgres", "create extension pg_stat_statements");
   }
 
-  private void launchKabar() {
-    startOrderService(Map.of());
+  private void launchKabar(Map<String, Object> orderServiceSettings) {
+    startOrderService(orderServiceSettings);
     for (int replica = 0; replica < 2; replica++) {
       launchJava(
           "relay",

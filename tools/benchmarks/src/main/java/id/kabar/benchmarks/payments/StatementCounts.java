@@ -7,6 +7,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,6 +29,15 @@ final class StatementCounts {
         sum(calls) filter (where query like '%outbox_bucket%skip locked%') as "relay claims"
       from pg_stat_statements
       where userid <> 'postgres'::regrole
+      """;
+
+  /** An idle reader's most frequent statement is its poll. */
+  private static final String PER_POLL =
+      """
+      select max(calls) as polls, sum(shared_blks_hit + shared_blks_read) / max(calls) as "buffers/poll",
+        sum(total_exec_time + total_plan_time) / max(calls) as "ms/poll"
+      from pg_stat_statements
+      where userid = cast(? as regrole)
       """;
 
   private static final String PROFILE =
@@ -67,6 +77,21 @@ final class StatementCounts {
       }
     }
     writeProfile(profile);
+  }
+
+  /** Returns the work of a role that only polls; rejected if it ran no statement. */
+  Sample perPoll(String role) throws SQLException {
+    try (Connection connection = postgres.connect("postgres");
+        PreparedStatement query = connection.prepareStatement(PER_POLL)) {
+      query.setString(1, role);
+      ResultSet row = query.executeQuery();
+      row.next();
+      Sample sample = new Sample();
+      for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+        sample.put(row.getMetaData().getColumnLabel(column), row.getDouble(column));
+      }
+      return sample.figure("polls") > 0 ? sample : sample.reject("no poll; increase --steady");
+    }
   }
 
   void writeProfile(Path profile) throws SQLException, IOException {
