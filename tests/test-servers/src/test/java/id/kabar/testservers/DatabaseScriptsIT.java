@@ -49,8 +49,8 @@ class DatabaseScriptsIT {
       new Database(server.jdbcUrl("template1"), superuser.user(), superuser.password())
           .execute("alter schema public owner to " + schemaOwner);
 
-      run(server, "orders.sql");
-      run(server, "notifications.sql");
+      run(server, "postgres", "orders.sql");
+      run(server, "postgres", "notifications.sql");
 
       Database orders = new Database(server.jdbcUrl("orders"), "order_service", PASSWORD);
       orders.execute("create table mine (id int)");
@@ -78,12 +78,20 @@ class DatabaseScriptsIT {
             .hasSize(4)
             .isEqualTo(local.admin().texts(RIGHTS.formatted(name)));
       }
+
+      superuser.execute("create database shop owner administrator");
+      run(server, "shop", "../examples/sql/postgresql.sql");
+      run(server, "shop", "shop.sql");
+      Database reader = new Database(server.jdbcUrl("shop"), "kabar", PASSWORD);
+      reader.execute("delete from kabar_outbox where status = 'done'");
+      assertThatThrownBy(() -> reader.execute("insert into kabar_outbox default values"))
+          .hasStackTraceContaining("permission denied for table");
     } finally {
       server.stop();
     }
   }
 
-  private static void run(PostgresServer server, String script)
+  private static void run(PostgresServer server, String database, String script)
       throws IOException, InterruptedException {
     ProcessBuilder psql =
         new ProcessBuilder(
@@ -92,15 +100,26 @@ class DatabaseScriptsIT {
     psql.environment()
         .putAll(
             Map.of(
-                "PGHOST", "127.0.0.1",
-                "PGPORT", Integer.toString(server.port()),
-                "PGDATABASE", "postgres",
-                "PGUSER", "administrator",
-                "PGPASSWORD", "administrator",
-                "PGCLIENTENCODING", "UTF8",
-                "ORDER_SERVICE_PASSWORD", PASSWORD,
-                "OUTBOX_RELAY_PASSWORD", PASSWORD,
-                "NOTIFICATION_SERVICE_PASSWORD", PASSWORD));
+                "PGHOST",
+                "127.0.0.1",
+                "PGPORT",
+                Integer.toString(server.port()),
+                "PGDATABASE",
+                database,
+                "PGUSER",
+                "administrator",
+                "PGPASSWORD",
+                "administrator",
+                "PGCLIENTENCODING",
+                "UTF8",
+                "ORDER_SERVICE_PASSWORD",
+                PASSWORD,
+                "OUTBOX_RELAY_PASSWORD",
+                PASSWORD,
+                "SHOP_OUTBOX_PASSWORD",
+                PASSWORD,
+                "NOTIFICATION_SERVICE_PASSWORD",
+                PASSWORD));
     Process running = psql.start();
     String output = new String(running.getInputStream().readAllBytes(), UTF_8);
     assertThat(running.waitFor()).as(output).isZero();
