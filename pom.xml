@@ -429,6 +429,10 @@
 					<version>${spotless.version}</version>
 					<configuration>
 						<java>
+							<includes>
+								<include>src/*/java/**/*.java</include>
+								<include>examples/spring/*.java</include>
+							</includes>
 							<googleJavaFormat>
 								<version>${google-java-format.version}</version>
 							</googleJavaFormat>

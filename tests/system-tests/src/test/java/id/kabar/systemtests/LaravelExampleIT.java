@@ -1,0 +1,53 @@
+package id.kabar.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.ExternalProgram;
+import id.kabar.testservers.MySqlServer;
+import id.kabar.testservers.MySqlServer.Product;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** examples/laravel on the real framework and MariaDB. */
+@ExtendWith(RunningKabar.class)
+@Tag("slow")
+class LaravelExampleIT {
+
+  @BeforeAll
+  static void requireLaravel() {
+    LaravelShop.requireInstalled();
+  }
+
+  @Test
+  void sendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) {
+    try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
+      List<OrderEmail> emails =
+          new ShopCrashRun(kabar, LaravelShop.migrated(server), 24)
+              .verify(Proof.size("kabar.shop.kills", 3, 30), Proof.LONG ? 3 : 1);
+
+      assertThat(emails)
+          .as("the orders are as varied as intended")
+          .anyMatch(email -> email.amount().startsWith("¥"))
+          .anyMatch(email -> email.amount().startsWith("€"))
+          .anyMatch(email -> email.amount().startsWith("KWD"))
+          .anyMatch(email -> email.name().endsWith("🌸"));
+    }
+  }
+
+  @Test
+  void codeSnifferFindsNothing() throws Exception {
+    String phpcs = ExternalProgram.require("phpcs").toString();
+
+    Run run =
+        Script.run(
+            Map.of(),
+            List.of(phpcs, "--standard=PSR12", "examples/laravel", LaravelShop.SOURCES.toString()));
+
+    assertThat(run.code()).as(run.output()).isZero();
+  }
+}
