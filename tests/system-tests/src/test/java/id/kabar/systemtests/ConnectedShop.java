@@ -8,6 +8,7 @@ import id.kabar.localstack.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Lets the order-service of a shared stack read a shop's outbox until this is closed. */
 final class ConnectedShop implements AutoCloseable {
@@ -33,15 +34,29 @@ final class ConnectedShop implements AutoCloseable {
   /** Returns every email since the connection, once all rows are done and their emails sent. */
   List<OrderEmail> awaitEmails() {
     kabar.stack().instance(ORDER_SERVICE).awaitReady();
-    patiently("no row of the shop's outbox waits").until(() -> database.rows("waiting") == 0);
-    assertThat(database.owner().texts("select error from kabar_outbox where status <> 'done'"))
-        .as("errors of failed rows")
-        .isEmpty();
+    awaitAllDone();
     kabar.awaitConsumed();
     int count = kabar.provider().acceptedInAll() - earlierEmails;
     List<OrderEmail> emails = kabar.provider().latest(count).stream().map(OrderEmail::of).toList();
     assertThat(emails).as("emails that the stub still has").hasSize(count);
     return emails;
+  }
+
+  /** A refund whose payment was lost also waits. CI would retry a timeout, but not this error. */
+  private void awaitAllDone() {
+    try {
+      patiently("no row of the shop's outbox waits").until(() -> database.rows("waiting") == 0);
+    } catch (ConditionTimeoutException _) {
+      throw new AssertionError("Rows still wait after the timeout: " + unfinishedRows());
+    }
+    assertThat(unfinishedRows()).as("failed rows").isEmpty();
+  }
+
+  private List<String> unfinishedRows() {
+    return database
+        .owner()
+        .texts(
+            "select concat_ws(' ', type, order_number, error) from kabar_outbox where status <> 'done'");
   }
 
   /** {@link RunningKabar} starts order-service again, with the stack's own settings. */
