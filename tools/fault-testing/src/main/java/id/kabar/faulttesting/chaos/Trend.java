@@ -65,7 +65,9 @@ record Trend(Figure figure, double early, double late, double perHour, String ve
       // Each of the broker's histograms keeps a thousand samples, which come within an hour or so.
       case "heap after GC, MB" ->
           figure.subject().equals("kafka") ? 6 : Math.max(0.5, 0.01 * level);
-      case "memory, MB", "open files" -> Math.max(6, 0.05 * level);
+      // A pooled connection caches the plan of each statement that happens to run on it.
+      case "memory, MB" -> Math.max(6, (figure.subject().equals("postgres") ? 0.2 : 0.05) * level);
+      case "open files" -> Math.max(6, 0.05 * level);
       case "threads" -> Math.max(4, 0.05 * level);
       case "table and indexes, KB" -> Math.max(256, 0.1 * level);
       case "dead rows" -> Math.max(2_000, 0.25 * level); // cleaned up when a fifth is dead

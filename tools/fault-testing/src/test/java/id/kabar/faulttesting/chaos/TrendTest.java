@@ -93,6 +93,15 @@ class TrendTest {
   }
 
   @Test
+  void postgresMayFillItsPlanCachesAndNoMore() {
+    Course fills = minute -> 140 - 40 * Math.exp(-minute / 15);
+    assertThat(trend("postgres", "memory, MB", READINGS, fills).verdict()).isEqualTo(FLAT);
+    assertThat(trend("order-service", "memory, MB", READINGS, fills).verdict()).isEqualTo(GROWS);
+    Course leaks = minute -> 100 + 2 * minute;
+    assertThat(trend("postgres", "memory, MB", READINGS, leaks).verdict()).isEqualTo(GROWS);
+  }
+
+  @Test
   void aBrokerMayFillItsSamplesAndNoMore() {
     Course fills = minute -> 42 + 3 * (1 - Math.exp(-minute / 15));
     assertThat(trend("kafka", "heap after GC, MB", READINGS, fills).verdict()).isEqualTo(FLAT);
