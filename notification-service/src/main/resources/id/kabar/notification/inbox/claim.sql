@@ -46,13 +46,14 @@ with due as materialized (
     delete from inbox
     where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
 )
-select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of,
-       unknown_since, unknown_provider, unknown_attempts,
-       (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
-       idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
-from ready
-join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
-  on c.event = event_id
+(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of,
+        unknown_since, unknown_provider, unknown_attempts,
+        (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
+        idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
+ from ready
+ join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
+   on c.event = event_id
+ order by last_failed_at nulls first, due_at)
 union all
 select status, event_id, null, null, null, null, null, null, null, null, null, null, null
 from inspected
