@@ -3,7 +3,6 @@ package id.kabar.notification.reconciliation;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.orderservice.ShopOutbox;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
@@ -38,12 +37,18 @@ class ReconciliationController {
       throw Problems.badRequest("to: must not be earlier than from");
     }
     ReconciliationReport report = reports.of(start, end);
-    RejectedReports rejected = null;
     try {
-      rejected = orders.rejectedReports(null);
-      return report.with(rejected, orders.shopOutbox());
-    } catch (OrderLookupFailed unavailable) { // the balance does not depend on order-service
-      return report.with(rejected, ShopOutbox.unreadable(String.valueOf(unavailable.getMessage())));
+      return report.with(orders.rejectedReports(null), shopOutbox());
+    } catch (OrderLookupFailed unavailable) {
+      return report; // the balance does not depend on order-service, and null means unknown
+    }
+  }
+
+  private ShopOutbox shopOutbox() {
+    try {
+      return orders.shopOutbox();
+    } catch (OrderLookupFailed failure) { // it also times out when the shop's database hangs
+      return ShopOutbox.unreadable(String.valueOf(failure.getMessage()));
     }
   }
 

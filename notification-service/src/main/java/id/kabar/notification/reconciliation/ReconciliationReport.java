@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param missingEvents the oldest 100 events that await recovery, of any period
  * @param rejectedReports what never became an event, of any period; null if order-service is
  *     unavailable
- * @param shopOutbox what the shop has committed, but order-service has not accepted
+ * @param shopOutbox what the shop has committed, but order-service has not accepted; null like the
+ *     rejected reports
  */
 record ReconciliationReport(
     State state,
@@ -31,7 +32,7 @@ record ReconciliationReport(
     @Nullable RejectedReports rejectedReports,
     @Nullable ShopOutbox shopOutbox) {
 
-  ReconciliationReport with(@Nullable RejectedReports rejected, ShopOutbox backlog) {
+  ReconciliationReport with(RejectedReports rejected, ShopOutbox backlog) {
     return new ReconciliationReport(
         state,
         problem,
