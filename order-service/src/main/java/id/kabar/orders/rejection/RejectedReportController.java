@@ -59,7 +59,7 @@ class RejectedReportController {
   @Operation(
       summary = "Dismiss a rejected report",
       description =
-          "Also deletes its failed rows in the shop's outbox. Requires operator credentials.")
+          "If it has an order number, also deletes its failed rows in the shop's outbox. Requires operator credentials.")
   @ApiResponse(responseCode = "200", description = "The dismissed report")
   @ApiResponse(responseCode = "404", description = "No open report has this id")
   @PostMapping("/{id}/dismiss")

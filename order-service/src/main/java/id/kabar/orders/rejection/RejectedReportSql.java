@@ -7,6 +7,9 @@ final class RejectedReportSql {
   private static final String NUMBER =
       "coalesce(cast(:number as text), (select order_number from orders where id = cast(:order as uuid)))";
 
+  private static final String NAMES_ANOTHER_CUSTOMER =
+      "problem::jsonb @> '{\"status\": 409, \"errors\": [{\"field\": \"customerEmail\"}]}'";
+
   static final String RECORD =
       """
       insert into rejected_report as r (kind, order_id, reference, problem, order_number)
@@ -27,12 +30,26 @@ final class RejectedReportSql {
       """
       delete from rejected_report
       where kind = :kind
-        and (:created or not problem::jsonb @> '{"status": 409, "errors": [{"field": "customerEmail"}]}')
+        and (:created or not
+      """
+          + NAMES_ANOTHER_CUSTOMER
+          + """
+      )
         and (reference is null or reference = cast(:reference as text))
         and coalesce(order_number, order_id::text) = coalesce(
       """
           + NUMBER
           + ", cast(:order as text))";
+
+  static final String IS_DISPUTED =
+      """
+      select count(*) > 0
+      from rejected_report
+      where coalesce(order_number, order_id::text) = :number
+        and kind in ('order', 'confirmation', 'payment')
+        and
+      """
+          + NAMES_ANOTHER_CUSTOMER;
 
   static final String RECORD_ROW =
       "with report as ("
@@ -81,7 +98,14 @@ final class RejectedReportSql {
       limit :limit
       """;
 
-  static final String ROWS_OF = "select row_key from rejected_row where report_id = :id";
+  /** Rows without an order number share a report although they have nothing in common. */
+  static final String ROWS_OF =
+      """
+      select row_key
+      from rejected_row
+      join rejected_report r on r.id = report_id
+      where r.id = :id and r.order_number is not null
+      """;
 
   static final String COUNT = "select count(*) from rejected_report";
 

@@ -87,6 +87,14 @@ public class RejectedReports {
         .update();
   }
 
+  /** Whether an order or payment was rejected because it gave this number to another customer. */
+  public boolean isDisputed(String orderNumber) {
+    return jdbc.sql(RejectedReportSql.IS_DISPUTED)
+        .param("number", orderNumber)
+        .query(Boolean.class)
+        .single();
+  }
+
   List<String> rowsOf(long id) {
     return jdbc.sql(RejectedReportSql.ROWS_OF)
         .param("id", id)

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ProblemDetail;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.ErrorResponse;
 
 /**
@@ -32,25 +34,34 @@ public class Reports {
 
   private static final byte[] EMPTY = {};
 
+  /** The rows of other orders wait for the end of their batch. */
+  private static final String LIMIT_LOCK_WAIT = "set local lock_timeout = '500ms'";
+
   private final Map<String, ReportType<?>> types = new TreeMap<>();
   private final List<ProblemMapper> problems;
   private final JsonBodies bodies;
   private final RejectedRows rejected;
+  private final TransactionTemplate transaction;
+  private final JdbcClient jdbc;
 
   Reports(
       List<ReportType<?>> types,
       List<ProblemMapper> problems,
       JsonBodies bodies,
-      RejectedRows rejected) {
+      RejectedRows rejected,
+      TransactionTemplate transaction,
+      JdbcClient jdbc) {
     types.forEach(type -> this.types.put(type.name(), type));
     this.problems = problems;
     this.bodies = bodies;
     this.rejected = rejected;
+    this.transaction = transaction;
+    this.jdbc = jdbc;
   }
 
   /**
-   * Commits the report or its rejection. Throws if Kabar's database is unavailable, or on an
-   * unexpected fault.
+   * Commits the report or its rejection. Throws if Kabar's database is unavailable, if the order is
+   * locked, or on an unexpected fault.
    *
    * @param rowKey identifies the row across restores of the shop's database
    * @param mayWait whether a report that precedes its order or payment is early, or rejected
@@ -91,8 +102,12 @@ public class Reports {
   private <T> Outcome accept(ReportType<T> type, byte[] body, String rowKey) {
     List<InvalidField> warnings = new ArrayList<>();
     T request = bodies.read(body, type.body(), warnings::addAll, "orderNumber");
-    Recorded<?> result = type.useCase().apply(request, rowKey);
-    rejected.resolve(rowKey, type.name(), body, result.created());
+    transaction.executeWithoutResult(
+        _ -> {
+          jdbc.sql(LIMIT_LOCK_WAIT).update();
+          Recorded<?> result = type.useCase().apply(request, rowKey);
+          rejected.resolve(rowKey, type.name(), body, result.created());
+        });
     return new Outcome.Accepted(warnings.stream().map(InvalidField::sentence).toList());
   }
 

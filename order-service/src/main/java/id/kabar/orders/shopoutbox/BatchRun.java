@@ -103,6 +103,12 @@ final class BatchRun {
       mark(markFor(row, outcome));
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
+      if (Fault.of(failure).kind() == Fault.Kind.LOCKED) {
+        mark(
+            clock.postpone(
+                row, "The order is locked in Kabar's database. Kabar retries automatically."));
+        return Result.FAULTY;
+      }
       return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
     }
   }

@@ -65,7 +65,13 @@ record Fault(Kind kind, String detail) {
             .findFirst()
             .orElse(Kind.FAILING);
     Throwable cause = causes.isEmpty() ? failure : causes.getLast();
-    return new Fault(kind, String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
+    String message = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+    return new Fault(kind, withoutPasswords(message));
+  }
+
+  /** A URL may hold the password of a key store. */
+  static String withoutPasswords(String text) {
+    return text.replaceAll("(?i)(password=)[^&\\s]*", "$1***");
   }
 
   static List<SQLException> sqlCauses(Throwable failure) {
@@ -77,10 +83,11 @@ record Fault(Kind kind, String detail) {
   }
 
   /**
-   * Whether a statement failed because of its values: a data exception or a violated constraint.
+   * Whether a statement failed because of its values: a data exception, a violated constraint or an
+   * exceeded limit.
    */
   static boolean isCausedByData(SQLException failure) {
-    return String.valueOf(failure.getSQLState()).matches("2[23]...");
+    return String.valueOf(failure.getSQLState()).matches("(22|23|54)...");
   }
 
   String cause() {

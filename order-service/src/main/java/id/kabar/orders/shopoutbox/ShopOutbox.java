@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,6 +72,9 @@ public class ShopOutbox implements FailedRows {
   private static final Duration GRACE = Duration.ofMinutes(1);
 
   private static final Pattern ROW_KEY = Pattern.compile("\\d{1,18}@-?\\d+");
+
+  /** However many requests arrive, they must not use up the shop's connections. */
+  private final Semaphore connections = new Semaphore(2, true);
 
   private final ShopOutboxSettings settings;
   private final Reports reports;
@@ -165,7 +170,9 @@ public class ShopOutbox implements FailedRows {
         (shop, _) -> shop.sql(ShopOutboxSql.RETRY).paramSource(retryOf(id, payload)).update() > 0);
   }
 
-  /** Retries the failed rows that still have a payload, and returns their number. */
+  /**
+   * Retries the failed rows that still have a payload, except corrections. Returns their number.
+   */
   public int retryAll() {
     return inTransaction(
         (shop, _) -> {
@@ -217,10 +224,24 @@ public class ShopOutbox implements FailedRows {
     if (!isEnabled()) {
       throw new Unavailable("No shop's outbox is configured. Set orders.shop-outbox.url.");
     }
+    awaitConnection();
     try (ShopConnection shop = new ShopConnection(settings)) {
       return shop.inTransaction(now -> work.apply(shop, now));
     } catch (DataAccessException failure) {
       throw new Unavailable(Fault.of(failure).toString());
+    } finally {
+      connections.release();
     }
+  }
+
+  private void awaitConnection() {
+    try {
+      if (connections.tryAcquire(5, TimeUnit.SECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new Unavailable("Earlier requests still wait for the shop's database. Try again later.");
   }
 }

@@ -46,6 +46,6 @@ record ShopOutboxSettings(
 
   @Override
   public String toString() {
-    return "ShopOutboxSettings[" + username + " at " + url + "]";
+    return "ShopOutboxSettings[" + username + " at " + Fault.withoutPasswords(url) + "]";
   }
 }

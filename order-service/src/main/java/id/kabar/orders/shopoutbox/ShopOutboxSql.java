@@ -108,8 +108,13 @@ final class ShopOutboxSql {
   static final String FAILED_ROW =
       "select EPOCH_MS[created_at] as created_ms from kabar_outbox where id = :id and status = 'failed'";
 
+  /** An old correction could undo a newer one, so it is retried only by its id. */
   static final String RETRIABLE =
-      "select id from kabar_outbox where status = 'failed' and payload is not null";
+      """
+      select id
+      from kabar_outbox
+      where status = 'failed' and payload is not null and lower(coalesce(type, '')) not like '%correction%'
+      """;
 
   static final String RETRY =
       """

@@ -83,6 +83,19 @@ class ReportsIT {
   }
 
   @Test
+  void rowsThatNameNoCustomerFailWhileTheNumberIsDisputed() {
+    apply(1, "payment", ORDER);
+    error(apply(2, "payment", ORDER.replace("#@", "other-#@")));
+
+    assertThat(error(apply(3, "shipment", SHIPMENT))).contains("another customer");
+    assertThat(error(apply(4, "correction", correction("b")))).contains("another customer");
+    assertThat(apply(5, "refund", REFUND)).isEqualTo(ACCEPTED);
+
+    reports.dismiss(key(2));
+    assertThat(apply(3, "shipment", SHIPMENT)).isEqualTo(ACCEPTED);
+  }
+
+  @Test
   void reportWaitsOnlyForAnOrderThatCanStillBePaid() {
     assertThat(apply(1, "correction", correction("b"))).isInstanceOf(Early.class);
     assertThat(apply(2, "shipment", SHIPMENT)).isInstanceOf(Early.class);

@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -192,6 +193,26 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void orderThatIsLockedInKabarHoldsBackNoOther() throws SQLException {
+    insert("payment", "A", PAID);
+    drain();
+    insert("refund", "A", REFUND);
+    insert("payment", "B", PAID);
+    try (Connection holder = requireNonNull(api.sql().getDataSource()).getConnection();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("select from orders where order_number = '" + prefix + "A' for update");
+
+      reader.poll(connection);
+
+      assertThat(column("status")).containsExactly("done", "waiting", "done");
+      assertThat(column("error").get(1)).startsWith("The order is locked");
+      holder.rollback();
+    }
+    await().until(() -> drain().equals(List.of("done", "done", "done")));
+  }
+
+  @Test
   void replicasApplyEachRowOnceAndEachOrderInSequence() throws SQLException {
     int orders = 150;
     try (Connection bulk = shop.connect()) {
@@ -373,6 +394,15 @@ abstract class ShopOutboxContract {
 
     outbox.dismissByKey(Row.key(3, outbox.oldest(1).getFirst().createdAt().toEpochMilli()));
     assertThat(outbox.backlog().failed()).isZero();
+  }
+
+  @Test
+  void correctionIsRetriedOnlyByItsId() {
+    insert(" Correction", "A", "{}");
+    drain();
+
+    assertThat(outbox.retryAll()).isZero();
+    assertThat(outbox.retry(1, null)).isTrue();
   }
 
   @Test

@@ -3,7 +3,9 @@ package id.kabar.orders.shopoutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +30,15 @@ class ShopOutboxSettingsTest {
     assertThatThrownBy(() -> settings(url))
         .hasMessageContaining("orders.shop-outbox.password")
         .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void passwordOfAKeyStoreIsNeverQuoted() {
+    String url = "jdbc:mysql://db/shop?trustStorePassword=secret&sslMode=verify-full";
+
+    assertThat(List.of(settings(url), Fault.of(new SQLException("Cannot parse " + url))).toString())
+        .contains("sslMode=verify-full")
+        .doesNotContain("secret");
   }
 
   @Test

@@ -1,12 +1,23 @@
 package id.kabar.orders.order.web;
 
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.report.ReportType;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** Makes the routes that take an order number available as rows of the shop's outbox. */
 @Configuration(proxyBeanMethods = false)
 class OrderReportTypes {
+
+  private final RejectedReports rejected;
+
+  OrderReportTypes(RejectedReports rejected) {
+    this.rejected = rejected;
+  }
 
   @Bean
   ReportType<PlaceOrder> orderReport(OrderRequests requests) {
@@ -20,17 +31,45 @@ class OrderReportTypes {
 
   @Bean
   ReportType<RefundOrder> refundReport(OrderRequests requests) {
-    return new ReportType<>("refund", RefundOrder.class, (body, _) -> requests.refund(null, body));
+    return new ReportType<>(
+        "refund",
+        RefundOrder.class,
+        (body, _) -> {
+          requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          return requests.refund(null, body);
+        });
   }
 
   @Bean
   ReportType<ShipOrder> shipmentReport(OrderRequests requests) {
-    return new ReportType<>("shipment", ShipOrder.class, (body, _) -> requests.ship(null, body));
+    return new ReportType<>(
+        "shipment",
+        ShipOrder.class,
+        (body, _) -> {
+          requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          return requests.ship(null, body);
+        });
   }
 
   @Bean
   ReportType<CorrectAddress> correctionReport(OrderRequests requests) {
     return new ReportType<>(
-        "correction", CorrectAddress.class, (body, row) -> requests.correct(null, body, row));
+        "correction",
+        CorrectAddress.class,
+        (body, row) -> {
+          requireKnownCustomer(body.orderNumber(), false);
+          return requests.correct(null, body, row);
+        });
+  }
+
+  /**
+   * A shop that uses a number twice, for example after a restore, sees no 409 and continues. Its
+   * next rows would reach the customer of the first order.
+   */
+  private void requireKnownCustomer(@Nullable String orderNumber, boolean namesCustomer) {
+    if (!namesCustomer && rejected.isDisputed(requireNonNull(orderNumber))) {
+      throw Problem.CUSTOMER_MISMATCH.exception(
+          "This order number was also reported for another customer, so this row may belong to either order. Resolve that rejected report, check this row's orderNumber, and retry it.");
+    }
   }
 }

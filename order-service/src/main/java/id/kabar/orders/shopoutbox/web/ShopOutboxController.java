@@ -71,7 +71,9 @@ class ShopOutboxController {
   }
 
   @Tag(name = "operators")
-  @Operation(summary = "Retry all failed rows", description = "Requires operator credentials.")
+  @Operation(
+      summary = "Retry all failed rows except corrections",
+      description = "Requires operator credentials.")
   @ApiResponse(responseCode = "200", description = "The rows are waiting again")
   @PostMapping("/retry")
   Changed retryAllRows(Principal operator) {

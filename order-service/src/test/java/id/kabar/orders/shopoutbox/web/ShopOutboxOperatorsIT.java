@@ -14,8 +14,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,38 @@ class ShopOutboxOperatorsIT {
     failedRow("payment", payment(-1));
     assertThat(dismissRejectedReport().status()).isEqualTo(200);
     assertThat(backlog().get("rows")).isEmpty();
+  }
+
+  @Test
+  void rowWithoutAnOrderNumberOutlivesTheReportThatItShares() {
+    String row = failedRow("payment", "{");
+    JsonNode shared = shop.get("/rejected-reports").json().at("/reports/0");
+
+    String dismissal = "/rejected-reports/" + shared.get("id") + "/dismiss";
+    assertThat(shop.post(dismissal, "", Shop.operator()).status()).isEqualTo(200);
+
+    assertThat(backlog().findValuesAsString("id")).containsExactly(row);
+  }
+
+  @Test
+  void requestsOpenAtMostTwoConnections() throws SQLException {
+    try (var callers = Executors.newVirtualThreadPerTaskExecutor();
+        Connection holder = TABLE.connect();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("lock table kabar_outbox");
+      var responses = Stream.generate(() -> callers.submit(this::backlog)).limit(8).toList();
+      String blocked =
+          "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+
+      await()
+          .during(Duration.ofMillis(500))
+          .until(() -> TABLE.texts(blocked), List.of("3")::equals); // with the reader's
+
+      holder.rollback();
+      assertThat(responses)
+          .allSatisfy(it -> assertThat(it.get().get("enabled").asBoolean()).isTrue());
+    }
   }
 
   @Test

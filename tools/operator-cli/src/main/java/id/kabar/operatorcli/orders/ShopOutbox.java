@@ -45,7 +45,9 @@ public final class ShopOutbox implements Callable<Integer> {
       description = "With --retry of one row: its corrected JSON, or - for standard input.")
   private @Nullable Path payload;
 
-  @Option(names = "--retry-all", description = "Retry every failed row.")
+  @Option(
+      names = "--retry-all",
+      description = "Retry every failed row except corrections, which could undo a newer one.")
   private boolean retryAll;
 
   @Option(
