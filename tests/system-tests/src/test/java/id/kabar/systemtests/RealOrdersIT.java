@@ -2,7 +2,11 @@ package id.kabar.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.localstack.ShopDatabase;
+import id.kabar.localstack.ShopDatabase.Row;
 import id.kabar.serviceclient.ServiceClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Orders as they really go, from the shop's request to the operator's command. */
 @ExtendWith(RunningKabar.class)
@@ -111,6 +116,33 @@ class RealOrdersIT {
     assertThat(Script.run(kabar, "./kabar", "rejected", "--dismiss", listed.group(1)).code())
         .isZero();
     assertThat(Script.run(kabar, "./kabar", "rejected").output()).doesNotContain(number);
+  }
+
+  @Test
+  void failedRowFailsReconciliationUntilItIsCorrected(Kabar kabar, @TempDir Path folder)
+      throws Exception {
+    ShopDatabase.of(kabar.stack()).commit(Row.of("payment", Map.of("orderNumber", number)));
+    String id =
+        Kabar.patiently("the failed row")
+            .until(
+                () ->
+                    kabar.management(Kabar.NOTIFICATION).get("/reconciliation").path("shopOutbox"),
+                backlog -> backlog.path("failed").asInt() > 0)
+            .at("/rows/0/id")
+            .asString();
+
+    Script.Run reconcile = Script.run(kabar, "./kabar", "reconcile");
+    assertThat(reconcile.code()).isOne();
+    assertThat(reconcile.output()).contains("1  failed in the shop's outbox (oldest: ");
+    assertThat(Script.run(kabar, "./kabar", "shop-outbox").output())
+        .contains(number, "totalAmount is required");
+
+    Path fixed = folder.resolve("fixed.json");
+    Files.writeString(fixed, Row.of("payment", order("orderNumber", number)).payload());
+    Script.Run retry =
+        Script.run(kabar, "./kabar", "shop-outbox", "--retry", id, "--payload", fixed.toString());
+    assertThat(retry.code()).as(retry.output()).isZero();
+    assertThat(kabar.awaitMessages(address, 1)).hasSize(1);
   }
 
   private Map<String, Object> order(String field, Object value) {
