@@ -14,7 +14,7 @@ final class Orders
     public function markPaid(Order $order): void
     {
         DB::transaction(function () use ($order): void {
-            $order->update(['paid_at' => now()]);
+            $order->forceFill(['paid_at' => now()])->save();
             $this->report('payment', [
                 'orderNumber' => $order->number,
                 'customerEmail' => $order->customer_email,
@@ -58,9 +58,8 @@ final class Orders
     /** @param array<string, mixed> $payload */
     private function report(string $type, array $payload): void
     {
-        DB::table('kabar_outbox')->insert([
-            'type' => $type,
-            'payload' => json_encode($payload, JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR),
-        ]);
+        $json = json_encode($payload, JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR);
+        // Not DB::table(), which would add the connection's table prefix.
+        DB::insert('insert into kabar_outbox (type, payload) values (?, ?)', [$type, $json]);
     }
 }

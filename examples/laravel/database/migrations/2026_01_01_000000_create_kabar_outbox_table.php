@@ -5,7 +5,6 @@ declare(strict_types=1);
 use Illuminate\Database\Migrations\Migration;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\File;
-use Illuminate\Support\Facades\Schema;
 
 return new class extends Migration
 {
@@ -17,6 +16,6 @@ return new class extends Migration
 
     public function down(): void
     {
-        Schema::drop('kabar_outbox');
+        DB::statement('drop table kabar_outbox');
     }
 };

@@ -27,7 +27,7 @@ final class Sales
     public function __construct(private readonly Orders $orders, private readonly int $seed)
     {
         DB::listen(function (QueryExecuted $query): void {
-            if ($this->failAfterReport && str_starts_with($query->sql, 'insert into `kabar_outbox`')) {
+            if ($this->failAfterReport && str_starts_with($query->sql, 'insert into kabar_outbox')) {
                 $this->failAfterReport = false;
                 throw new DomainException('The transaction fails after its report');
             }

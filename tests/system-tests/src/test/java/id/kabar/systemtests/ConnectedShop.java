@@ -50,6 +50,10 @@ final class ConnectedShop implements AutoCloseable {
       throw new AssertionError("Rows still wait after the timeout: " + unfinishedRows());
     }
     assertThat(unfinishedRows()).as("failed rows").isEmpty();
+    assertThat(
+            database.owner().texts("select warnings from kabar_outbox where warnings is not null"))
+        .as("fields that Kabar repaired or dropped")
+        .isEmpty();
   }
 
   private List<String> unfinishedRows() {

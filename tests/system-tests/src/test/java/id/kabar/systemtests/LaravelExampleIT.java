@@ -1,6 +1,8 @@
 package id.kabar.systemtests;
 
+import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.ExternalProgram;
@@ -26,8 +28,9 @@ class LaravelExampleIT {
   @Test
   void sendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) {
     try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
+      LaravelShop shop = LaravelShop.migrated(server);
       List<OrderEmail> emails =
-          new ShopCrashRun(kabar, LaravelShop.migrated(server), 24)
+          new ShopCrashRun(kabar, shop, 24)
               .verify(Proof.size("kabar.shop.kills", 3, 30), Proof.LONG ? 3 : 1);
 
       assertThat(emails)
@@ -36,6 +39,27 @@ class LaravelExampleIT {
           .anyMatch(email -> email.amount().startsWith("€"))
           .anyMatch(email -> email.amount().startsWith("KWD"))
           .anyMatch(email -> email.name().endsWith("🌸"));
+      assertReceiptsShowItems(kabar, shop.database());
+    }
+  }
+
+  /** Kabar checks the sum of the parts, so without a rounding line their amounts are right too. */
+  private static void assertReceiptsShowItems(Kabar kabar, ExampleDatabase database) {
+    record Item(String customerEmail, String name, int quantity) {}
+    List<Item> items =
+        database
+            .sql(
+                "select customer_email, name, quantity from order_items join orders on orders.id = order_id where paid_at is not null")
+            .query(Item.class)
+            .list();
+    assertThat(items).isNotEmpty();
+    for (Item item : items) {
+      assertThat(kabar.provider().messagesFor(item.customerEmail()))
+          .filteredOn(message -> OrderEmail.of(message).kind() == OrderEmail.Kind.RECEIPT)
+          .singleElement()
+          .extracting(message -> message.required("text").asString(), as(STRING))
+          .contains(item.name() + "\n  " + item.quantity() + " x ")
+          .doesNotContain("Rounding");
     }
   }
 
