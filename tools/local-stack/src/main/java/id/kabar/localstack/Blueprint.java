@@ -158,7 +158,12 @@ final class Blueprint {
   private Map<String, String> shopOutbox() {
     Map<String, String> user = userEnvironment;
     if (user != null && UserSettings.maySetShopOutboxUrl(user, Path.of(""))) {
+      stack.folder().readsOwnShop(true);
       return Map.of();
+    }
+    if (user != null && stack.folder().readsOwnShop()) { // its rows would wait unnoticed
+      throw new ServerFailed(
+          "This stack reads your shop's database, but ORDERS_SHOP_OUTBOX_URL is missing here. Set it, the user name and the password again, or switch to the sample database with `./kabar down` and `./kabar up`.");
     }
     Map<String, String> sample = new HashMap<>();
     sample.put("ORDERS_SHOP_OUTBOX_URL", stack.jdbcUrl(ShopDatabase.NAME));

@@ -150,6 +150,17 @@ public record StackFolder(Path home) {
         file -> setting == null ? Files.deleteIfExists(file) : Files.writeString(file, setting));
   }
 
+  /** Whether order-service was started with the user's own shop instead of the sample database. */
+  boolean readsOwnShop() {
+    return Files.exists(home.resolve("own-shop"));
+  }
+
+  /** Records that for later commands. */
+  public void readsOwnShop(boolean own) {
+    claim();
+    with("own-shop", file -> own ? Files.writeString(file, "") : Files.deleteIfExists(file));
+  }
+
   /** Who issues the tokens of a stack that asks for them; null if it does not. */
   @Nullable TestIssuer issuer() {
     Path keys = home.resolve("issuer");

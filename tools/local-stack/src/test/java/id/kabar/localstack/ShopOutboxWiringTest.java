@@ -1,6 +1,7 @@
 package id.kabar.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,13 @@ class ShopOutboxWiringTest {
 
     assertThat(wiring(Map.of("SPRING_CONFIG_IMPORT", "file:" + file)).keySet())
         .noneMatch(it -> it.startsWith("ORDERS_SHOP"));
+  }
+
+  @Test
+  void restartWithoutTheUsersUrlIsRefused() {
+    wiring(Map.of("ORDERS_SHOP_OUTBOX_URL", "jdbc:mariadb://localhost/toko"));
+
+    assertThatThrownBy(() -> wiring(Map.of())).hasMessageContaining("reads your shop's database");
   }
 
   private Map<String, String> wiring(Map<String, String> user) {

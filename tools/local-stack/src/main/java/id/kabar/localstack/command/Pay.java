@@ -73,6 +73,8 @@ final class Pay implements Runnable {
     deployment.requireStub();
     ShopDatabase database = deployment.shopDatabase();
     forEachOrder(_ -> database.commit(Row.testPayment()));
+    Terminal.info(
+        "The rows are in the sample database shop. order-service reads it unless you have set ORDERS_SHOP_OUTBOX_URL.");
   }
 
   private void forEachOrder(IntConsumer pay) {

@@ -107,6 +107,7 @@ public final class Up implements Callable<Integer> {
       stack.folder().mailBySmtp(email == Protocol.SMTP);
       stack.folder().askForTokens(secure);
       stack.folder().externalProvider(provider.orElse(null));
+      stack.folder().readsOwnShop(false); // until order-service starts with such settings
       stack.start(
           instance ->
               Terminal.good(
