@@ -4,11 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
-/** Deletes old done rows and erases the payloads of old failed rows, a small batch at a time. */
+/**
+ * Deletes old done rows, erases the payloads of old failed rows, and drops due times that a wrong
+ * clock has set, a small batch at a time.
+ */
 final class Pruner {
 
   /** Time enough to correct a row, and a limit for its personal data. */
   private static final Duration FAILED_PAYLOAD_RETENTION = Duration.ofDays(30);
+
+  /** A negative age: later than any row is postponed. */
+  private static final Duration BEYOND_ANY_DELAY = Duration.ofMinutes(-1);
 
   private static final int BATCH_SIZE = 500;
 
@@ -16,6 +22,9 @@ final class Pruner {
 
   /** Returns whether more rows may have expired. */
   static boolean prune(ShopConnection shop, Duration retention) {
+    boolean morePostponed =
+        prune(
+            shop, "waiting", ShopOutboxSql.DUE_TOO_LATE, BEYOND_ANY_DELAY, ShopOutboxSql.MAKE_DUE);
     boolean moreFailed =
         prune(
             shop,
@@ -24,7 +33,8 @@ final class Pruner {
             FAILED_PAYLOAD_RETENTION,
             ShopOutboxSql.ERASE_PAYLOAD);
     return prune(shop, "done", ShopOutboxSql.EXPIRED_DONE, retention, ShopOutboxSql.DELETE)
-        || moreFailed;
+        || moreFailed
+        || morePostponed;
   }
 
   private static boolean prune(

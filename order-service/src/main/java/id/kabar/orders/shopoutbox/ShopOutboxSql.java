@@ -81,12 +81,19 @@ final class ShopOutboxSql {
       limit :limit
       """;
 
+  /** Rows that were postponed before the database's clock was set back. */
+  static final String DUE_TOO_LATE =
+      "select id from kabar_outbox where status = 'waiting' and due_ms > :before limit :limit";
+
   /** Here and below, lower() keeps the planner on the primary key. */
   static final String DELETE =
       "delete from kabar_outbox where id = :id and lower(status) = :status";
 
   static final String ERASE_PAYLOAD =
       "update kabar_outbox set payload = null where id = :id and lower(status) = :status";
+
+  static final String MAKE_DUE =
+      "update kabar_outbox set due_ms = 1 where id = :id and lower(status) = :status";
 
   static final String TOTAL =
       """

@@ -286,6 +286,18 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void rowThatWasPostponedBeforeTheClockWasSetBackBecomesDue() {
+    insert("refund", "A", REFUND);
+    drain();
+    shop.execute("update kabar_outbox set due_ms = due_ms + 3600000");
+    api.post("/payments", json("A", PAID));
+
+    Pruner.prune(connection, Duration.ofDays(1));
+
+    assertThat(drain()).containsExactly("done");
+  }
+
+  @Test
   void newRowGoesBeforeThousandsOfEarlyRows() {
     insertMany(2000, "refund", "A", REFUND);
     shop.execute("update kabar_outbox set due_ms = 1, order_number = '" + prefix + "A'");

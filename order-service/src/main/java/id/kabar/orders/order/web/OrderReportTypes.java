@@ -69,7 +69,7 @@ class OrderReportTypes {
   private void requireKnownCustomer(@Nullable String orderNumber, boolean namesCustomer) {
     if (!namesCustomer && rejected.isDisputed(requireNonNull(orderNumber))) {
       throw Problem.CUSTOMER_MISMATCH.exception(
-          "This order number was also reported for another customer, so this row may belong to either order. Resolve that rejected report, check this row's orderNumber, and retry it.");
+          "This order number was also reported for another customer, so this row may belong to either order. If the customer has a new address, correct it with `kabar order NUMBER --correct-address`; otherwise give the second order another number. Then retry the order's failed rows, oldest first.");
     }
   }
 }
