@@ -61,6 +61,8 @@ class ArchitectureTest {
           .doNotHaveSimpleName("DatabaseSession")
           .and()
           .doNotHaveSimpleName("WakeUpListener")
+          .and()
+          .doNotHaveSimpleName("WakeUpLock")
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(PreparedStatement.class, Statement.class);

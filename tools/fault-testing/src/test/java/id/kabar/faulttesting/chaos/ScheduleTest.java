@@ -48,7 +48,7 @@ class ScheduleTest {
   }
 
   @Test
-  void seedOfTheSlowTierCutsOffTheShopsDatabase() {
+  void defaultSeedOfNemesisCutsOffTheShopsDatabase() {
     assertThat(written(19, Duration.ofSeconds(24)))
         .anyMatch(it -> it.contains("the shop's database"));
   }
