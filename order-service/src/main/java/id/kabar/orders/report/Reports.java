@@ -32,6 +32,9 @@ public class Reports {
   /** The kind of the rejected report, because the row's own text may be anything. */
   private static final String UNKNOWN_TYPE = "unknown";
 
+  private static final String EARLY =
+      "Waits until its order or payment is accepted, at most for orders.shop-outbox.max-wait.";
+
   private static final byte[] EMPTY = {};
 
   /** The rows of other orders wait for the end of their batch. */
@@ -79,7 +82,7 @@ public class Reports {
     } catch (RuntimeException failure) {
       ProblemDetail problem = problemOf(failure).orElseThrow(() -> failure);
       return mayWait && failure instanceof OrderRejection rejection && rejection.isEarly()
-          ? new Outcome.Early(String.valueOf(problem.getDetail()))
+          ? new Outcome.Early(EARLY)
           : new Outcome.Rejected(rejected.add(rowKey, name, body, problem));
     }
   }

@@ -147,7 +147,8 @@ public final class Order implements Runnable {
     }
     if (orders.isEmpty()) {
       throw new ServerFailed(
-          "No order has the number '%s'. Order numbers are case-sensitive.".formatted(query));
+          "No order has the number '%s'. Order numbers are case-sensitive. `kabar shop-outbox` lists reports that still wait in the shop's database."
+              .formatted(query));
     }
     return "/orders/" + text(orders.get(0), "id");
   }

@@ -83,6 +83,10 @@ public final class ShopOutbox implements Callable<Integer> {
   /** From notification-service, which has a token for order-service. */
   private JsonNode fetch(ServiceClient notifications) {
     JsonNode json = notifications.get("/reconciliation").path("shopOutbox");
+    if (json.isNull()) {
+      throw new ServerFailed(
+          "The shop's outbox cannot be checked, because order-service is unavailable. Run `kabar doctor`.");
+    }
     var backlog = new ShopBacklog(json);
     if (!backlog.isEnabled()) {
       throw new ServerFailed(

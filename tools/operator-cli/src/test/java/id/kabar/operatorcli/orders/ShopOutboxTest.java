@@ -47,6 +47,15 @@ class ShopOutboxTest {
   }
 
   @Test
+  void blamesNoSettingWhileOrderServiceIsUnavailable() throws IOException {
+    try (var deployment = new FakeDeployment("{\"shopOutbox\": null}")) {
+      assertThat(deployment.kabar("shop-outbox").errors())
+          .contains("order-service is unavailable")
+          .doesNotContain("orders.shop-outbox.url");
+    }
+  }
+
+  @Test
   void retriesAndDismisses(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("payload.json"), PAYLOAD);
     InputStream stdin = System.in;
