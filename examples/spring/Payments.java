@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import java.time.OffsetDateTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,7 +22,8 @@ public class Payments {
       String customerName,
       String customerLocale,
       String currency,
-      long totalAmount) {}
+      long totalAmount,
+      OffsetDateTime paidAt) {}
 
   public Payments(JdbcClient jdbc) {
     this.jdbc = jdbc;

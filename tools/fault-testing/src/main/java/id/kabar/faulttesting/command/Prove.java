@@ -45,7 +45,7 @@ public final class Prove implements Callable<Integer> {
       crashes      | 12 | system-tests: NotificationCrashIT | consumers killed 100 times under load send each customer one email
       outage       |  4 | system-tests: ProviderOutageIT    | 2,000 events survive a provider outage, and each customer gets one email
       data-loss    | 12 | system-tests: DataLossIT,ChaosIT  | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
-      shops        |  7 | system-tests: LaravelExampleIT,VendureExampleIT | Laravel and Vendure each place 200 orders while they and order-service are killed: one email per commit, none per rollback
+      shops        |  9 | system-tests: LaravelExampleIT,VendureExampleIT | Laravel and Vendure each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
       outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
