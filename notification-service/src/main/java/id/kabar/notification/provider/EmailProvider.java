@@ -28,6 +28,14 @@ public interface EmailProvider {
     return send(key, email);
   }
 
+  /**
+   * Whether {@code send} delivers {@link Email#attachments}. Otherwise, an email that has any
+   * becomes a dead letter.
+   */
+  default boolean supportsAttachments() {
+    return false;
+  }
+
   /** Whether repeated calls with the same key result in one email. */
   default boolean supportsIdempotencyKeys() {
     return false;
