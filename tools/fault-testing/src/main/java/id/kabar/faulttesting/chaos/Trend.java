@@ -11,7 +11,8 @@ import java.util.NavigableMap;
 /**
  * Where one figure goes, after the warm-up. It grows if the median of the last quarter is above
  * that of the first by more than its allowance, and most pairs of readings rise (Kendall's tau): a
- * peak moves no median, and noise has as many pairs that fall.
+ * peak moves no median, and noise has as many pairs that fall. It must also rise in both halves,
+ * because a single step, as when rarely used classes are loaded, is not a leak.
  *
  * @param early median of the first quarter of what is judged
  * @param late median of its last quarter
@@ -37,12 +38,16 @@ record Trend(Figure figure, double early, double late, double perHour, String ve
     int quarter = Math.max(1, values.length / 4);
     double early = median(Arrays.copyOf(values, quarter));
     double late = median(Arrays.copyOfRange(values, values.length - quarter, values.length));
+    int center = (values.length - quarter) / 2;
+    double middle = median(Arrays.copyOfRange(values, center, center + quarter));
+    double allowance = allowance(figure, early);
+    boolean continues = Math.min(middle - early, late - middle) > allowance / 10;
     String verdict = FLAT;
     if (isKept(figure)) {
       verdict = KEPT;
     } else if (values.length < 6) {
       verdict = TOO_FEW;
-    } else if (late - early > allowance(figure, early) && rising(values) > 0.4) {
+    } else if (late - early > allowance && continues && rising(values) > 0.4) {
       verdict = GROWS;
     }
     // From the middle of the first quarter to that of the last.

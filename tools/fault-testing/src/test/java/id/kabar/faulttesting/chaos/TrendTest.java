@@ -42,6 +42,8 @@ class TrendTest {
         course("a leak", "heap after GC, MB", minute -> 40 + 0.05 * minute, GROWS),
         course("a leak behind noise", "memory, MB", m -> 300 + 1.5 * m + noise(6), GROWS),
         course("a handle a minute", "open files", m -> Math.floor(100 + m), GROWS),
+        course("a step every five minutes", "heap after GC, MB", m -> 20 + (int) (m / 5), GROWS),
+        course("one step", "heap after GC, MB", m -> (m < 18 ? 20 : 20.75) + m / 1000, FLAT),
         course("noise", "memory, MB", _ -> 300 + noise(30), FLAT),
         course("noise of few", "threads", _ -> 40 + noise(5), FLAT),
         course("warm-up", "memory, MB", m -> 300 - 200 * Math.exp(-m / 2), FLAT),
