@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
@@ -34,7 +35,7 @@ public class EmailComposer {
   /**
    * Returns the email, or nothing if the customer was erased.
    *
-   * @throws id.kabar.notification.event.UnreadableRecord if the event is invalid
+   * @throws UnreadableRecord if the event is invalid or its data has expired
    * @throws RenderFailed if the templates yield no email for it
    * @throws id.kabar.notification.orderservice.OrderLookupFailed if order-service does not return
    *     the personal fields, or its list of corrected and erased orders after a restore
@@ -44,9 +45,9 @@ public class EmailComposer {
     if (corrected.isErased(envelope.orderId(), envelope.eventId())) {
       return Optional.empty();
     }
-    EmailKind kind = kinds.ofType(envelope.type());
     ObjectNode json = EventJson.parse(envelope.data());
     var event = new EventData(json);
+    EmailKind kind = kinds.of(envelope.type(), event);
     String address = event.address("customerEmail");
     UUID original =
         Stream.of(EmailKinds.COPY_OF, EmailKinds.RESEND_OF)
@@ -54,8 +55,14 @@ public class EmailComposer {
             .findFirst()
             .map(event::id)
             .orElse(envelope.eventId());
-    if (address.equals(OrderService.ERASED) || corrected.isErased(null, original)) {
+    boolean requested = EmailKinds.isRequested(envelope.type());
+    if (address.equals(OrderService.ERASED)
+        || corrected.isErased(requested ? event.id("emailId") : null, original)) {
       return Optional.empty();
+    }
+    if (requested && event.raw("dataExpired").booleanValue(false)) {
+      throw new UnreadableRecord(
+          "the data of this email has expired; request the email again with a new key");
     }
     if (address.equals(OrderService.WITHHELD)) {
       json.setAll(personalFields(envelope, original));

@@ -31,6 +31,11 @@ public class EmailKinds {
 
   public static final String RECEIPT_TYPE = "id.kabar.OrderPaid.v1";
 
+  /** The type of a requested email in records and in order-service, whatever its kind. */
+  public static final String REQUESTED_TYPE = "id.kabar.EmailRequested.v1";
+
+  private static final String REQUESTED_PREFIX = REQUESTED_TYPE + "/";
+
   /** Fields of the shop's copy: the id of the customer's email, and the shop's address. */
   static final String COPY_OF = "copyOf";
 
@@ -88,7 +93,7 @@ public class EmailKinds {
     String copyTo = settings.of(kind).copyTo();
     if (copyTo != null) {
       copyRecipients.put(
-          kind.eventType(),
+          kind.name(),
           Branding.mailbox("email.kinds." + kind.name() + ".copy-to", copyTo).address());
     }
   }
@@ -100,6 +105,9 @@ public class EmailKinds {
    * @throws UnreadableRecord if it is not a valid event of a registered kind
    */
   public Envelope read(@Nullable String type, byte @Nullable [] value) {
+    if (isRequested(type)) {
+      return readRequested(value);
+    }
     EmailKind kind = ofType(type);
     var event = new EventData(EventJson.parse(value));
     boolean erased = event.address("customerEmail").equals(OrderService.ERASED);
@@ -117,6 +125,39 @@ public class EmailKinds {
         event.id("eventId"), event.id("orderId"), kind.eventType(), requireNonNull(value));
   }
 
+  /** Its data is checked when it is rendered, so that a mistake in it shows in its history. */
+  private static Envelope readRequested(byte @Nullable [] value) {
+    var event = new EventData(EventJson.parse(value));
+    event.address("customerEmail");
+    UUID aggregateId = event.id("emailId");
+    if (event.hasOrder()) {
+      aggregateId = event.id("orderId");
+      event.total();
+    }
+    return new Envelope(
+        event.id("eventId"), aggregateId, requestedType(event.kind()), requireNonNull(value));
+  }
+
+  /** Returns whether this is the plain or the qualified type of a requested email. */
+  public static boolean isRequested(@Nullable String type) {
+    return type != null && (type.equals(REQUESTED_TYPE) || type.startsWith(REQUESTED_PREFIX));
+  }
+
+  /** Returns the qualified type, under which this service stores requested emails of a kind. */
+  public static String requestedType(String kind) {
+    return REQUESTED_PREFIX + kind;
+  }
+
+  /** Returns the type that this service stores for an event with this type and {@code kind}. */
+  public static String qualifiedType(String type, @Nullable String kind) {
+    return type.equals(REQUESTED_TYPE) && kind != null ? requestedType(kind) : type;
+  }
+
+  /** Returns the type as records and order-service have it. */
+  public static String plainType(String type) {
+    return isRequested(type) ? REQUESTED_TYPE : type;
+  }
+
   /** Omits the exception's message, which may contain customer data. */
   private static String describe(RuntimeException e) {
     StackTraceElement[] trace = e.getStackTrace();
@@ -125,6 +166,9 @@ public class EmailKinds {
 
   /** Returns a name such as {@code refund}, or the type itself if no kind is registered for it. */
   public String nameOf(String type) {
+    if (type.startsWith(REQUESTED_PREFIX)) {
+      return type.substring(REQUESTED_PREFIX.length());
+    }
     EmailKind kind = byType.get(type);
     return kind == null ? type : kind.name();
   }
@@ -137,7 +181,7 @@ public class EmailKinds {
    * Returns the shop's copy, if one is configured: a separate email with a stable id of its own.
    */
   public Optional<Envelope> shopCopy(Envelope original) {
-    String recipient = copyRecipients.get(original.type());
+    String recipient = copyRecipients.get(nameOf(original.type()));
     if (recipient == null) {
       return Optional.empty();
     }
@@ -176,7 +220,14 @@ public class EmailKinds {
     return new Envelope(id, original.orderId(), original.type(), data);
   }
 
-  EmailKind ofType(@Nullable String type) {
+  /** Returns the kind that renders an event. */
+  EmailKind of(String type, EventData event) {
+    return isRequested(type)
+        ? named(event.kind()).orElseGet(() -> new FolderKind(event.kind()))
+        : ofType(type);
+  }
+
+  private EmailKind ofType(@Nullable String type) {
     EmailKind kind = type == null ? null : byType.get(type);
     if (kind == null) {
       throw new UnreadableRecord("ce_type is not one of " + String.join(", ", byType.keySet()));

@@ -98,6 +98,17 @@ public final class EventData {
     return id;
   }
 
+  boolean hasOrder() {
+    return has("orderId");
+  }
+
+  /** Returns the kind of a requested email. */
+  String kind() {
+    String kind = parse("kind", "the name of a kind", text -> text);
+    require(FolderKind.isName(kind), "kind", "is not the name of a kind");
+    return kind;
+  }
+
   Currency currency() {
     return parse("currency", "an ISO 4217 code", Currency::getInstance);
   }

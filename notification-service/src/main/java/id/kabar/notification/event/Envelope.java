@@ -7,7 +7,9 @@ import java.util.UUID;
  * content.
  *
  * @param eventId identifies the email, and is its idempotency key
- * @param type the CloudEvents type, such as {@code id.kabar.OrderPaid.v1}
+ * @param orderId the id of its order, or the email's own id for a standalone email
+ * @param type the CloudEvents type, such as {@code id.kabar.OrderPaid.v1}; for a requested email,
+ *     followed by a slash and its kind
  * @param data the event as JSON
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

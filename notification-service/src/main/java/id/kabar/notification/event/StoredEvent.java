@@ -33,7 +33,13 @@ public record StoredEvent(JsonNode json) {
           "amount",
           "refundedAmount",
           "copyOf",
-          "resendOf");
+          "resendOf",
+          "emailId",
+          "attachmentCount",
+          "attachmentBytes");
+
+  /** Of a requested email only: an event of a custom kind may use these names for anything. */
+  private static final List<String> OF_REQUEST = List.of("kind", "key");
 
   /** A payload that is not JSON has no fields. */
   public static StoredEvent of(byte @Nullable [] payload) {
@@ -49,6 +55,26 @@ public record StoredEvent(JsonNode json) {
     return Math.max(1, json.path("sequence").intValue(1));
   }
 
+  /** The id of its order, or the email's own id for a standalone email. */
+  public @Nullable UUID aggregateId() {
+    return uuid(json.hasNonNull("orderId") ? "orderId" : "emailId");
+  }
+
+  /** Returns whether this is a requested email without an order. */
+  public boolean isStandalone() {
+    return !json.hasNonNull("orderId") && uuid("emailId") != null;
+  }
+
+  /** The number of files that came with its request. */
+  public int attachmentCount() {
+    return Math.max(0, json.path("attachmentCount").intValue(0));
+  }
+
+  /** The total size of those files. */
+  public long attachmentBytes() {
+    return Math.max(0, json.path("attachmentBytes").longValue(0));
+  }
+
   /** Returns only the fields that are known to say nothing about the customer. */
   public ObjectNode withoutPersonalData() {
     ObjectNode kept = JsonMapper.shared().createObjectNode();
@@ -56,6 +82,11 @@ public record StoredEvent(JsonNode json) {
       if (json.path(field).isValueNode()) {
         kept.set(field, json.path(field));
       }
+    }
+    if (uuid("emailId") != null) {
+      OF_REQUEST.stream()
+          .filter(field -> text(field) != null)
+          .forEach(field -> kept.set(field, json.path(field)));
     }
     return kept;
   }

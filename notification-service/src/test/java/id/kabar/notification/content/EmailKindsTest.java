@@ -11,7 +11,9 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.orderservice.ErasedPayload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +78,30 @@ class EmailKindsTest {
   void fieldsOfLaterMinorVersionsAreIgnored() {
     String newer = EVENT.replace("{\"eventId\"", "{\"loyalty\":{\"points\":[1,2]},\"eventId\"");
     assertThat(CONTENT.email(read(newer))).isEqualTo(CONTENT.email(read(EVENT)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"id.kabar.EmailRequested.v1", "id.kabar.EmailRequested.v1/other"})
+  void readsARequestedEmailWithOrWithoutAnOrder(String type) {
+    String request =
+        "{\"emailId\":\"01939c5a-7a3e-7c11-8a52-3f1d2b6c9e03\",\"kind\":\"low-stock\",\"key\":\"k\",";
+    String ofOrder = EVENT.replace("{", request);
+    String standalone = ofOrder.replaceAll("\"(orderId|totalAmount|currency)\":[^,]*,", "");
+
+    Envelope envelope = CONTENT.kinds.read(type, standalone.getBytes(UTF_8));
+
+    assertThat(envelope.type()).isEqualTo("id.kabar.EmailRequested.v1/low-stock");
+    assertThat(CONTENT.kinds.nameOf(envelope.type())).isEqualTo("low-stock");
+    assertThat(envelope.orderId()).hasToString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e03");
+    assertThat(CONTENT.kinds.read(type, ofOrder.getBytes(UTF_8)).orderId())
+        .hasToString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02");
+    byte[] erased = ErasedPayload.of(envelope.data());
+    assertThat(CONTENT.kinds.read(type, erased).type()).isEqualTo(envelope.type());
+    assertThat(StoredEvent.of(erased).aggregateId()).isEqualTo(envelope.orderId());
+    assertThatExceptionOfType(UnreadableRecord.class)
+        .isThrownBy(
+            () -> CONTENT.kinds.read(type, ofOrder.replace("low-stock", "a/b").getBytes(UTF_8)))
+        .withMessage("kind is not the name of a kind");
   }
 
   @Test

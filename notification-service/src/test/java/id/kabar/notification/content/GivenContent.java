@@ -64,7 +64,7 @@ public final class GivenContent {
   }
 
   Email email(Envelope event) {
-    return renderer.render(
-        kinds.ofType(event.type()), new EventData(EventJson.parse(event.data())));
+    var data = new EventData(EventJson.parse(event.data()));
+    return renderer.render(kinds.of(event.type(), data), data);
   }
 }
