@@ -1,6 +1,8 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.notification.operator.Problems;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +14,10 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads orders, their events and their customers from order-service, and corrects addresses. */
+/**
+ * Reads orders, requested emails, their events and their recipients from order-service, and
+ * corrects addresses.
+ */
 @Component
 public class OrderService {
 
@@ -36,27 +41,31 @@ public class OrderService {
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Orders(List<Order> orders) {}
 
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Emails(@JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails) {}
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Attachments(List<RequestAttachment> attachments) {}
+
   /**
    * Returns the fields that an event omits when {@code orders.events.addresses} is false.
    *
+   * @param aggregate the id of an order or of a standalone email
    * @param number finds the order if it was lost in a failover and reported again, with a new id
    */
-  public ObjectNode personalFields(UUID order, @Nullable String number, UUID event) {
-    try {
-      return personalFields(order, event);
-    } catch (OrderLookupFailed e) {
-      if (!e.isPermanent()) {
-        throw e;
-      }
-      return Optional.ofNullable(number)
-          .flatMap(it -> reportedAgain(it, event))
-          .map(newId -> personalFields(newId, event))
-          .orElseThrow(
-              () ->
-                  new OrderLookupFailed(
-                      "order-service has no such order; if it was lost in a failover or restore, the shop must report it again",
-                      true));
-    }
+  public ObjectNode personalFields(UUID aggregate, @Nullable String number, UUID event) {
+    return personalFields("orders", aggregate, event)
+        .or(
+            () ->
+                number == null
+                    ? personalFields("emails", aggregate, event)
+                    : reportedAgain(number, event)
+                        .flatMap(newId -> personalFields("orders", newId, event)))
+        .orElseThrow(
+            () ->
+                new OrderLookupFailed(
+                    "order-service has no such order or email; if it was lost in a failover or restore, the shop must report it again",
+                    true));
   }
 
   private Optional<UUID> reportedAgain(String number, UUID event) {
@@ -73,17 +82,53 @@ public class OrderService {
         .anyMatch(each -> event.equals(each.eventId()));
   }
 
-  private ObjectNode personalFields(UUID order, UUID event) {
-    return get(ObjectNode.class, SEND_TIMEOUT, "/orders/{order}/customer?eventId=" + event, order);
+  private Optional<ObjectNode> personalFields(String collection, UUID id, UUID event) {
+    return find(
+        ObjectNode.class, SEND_TIMEOUT, "/" + collection + "/{id}/customer?eventId=" + event, id);
   }
 
-  /** Returns the complete events of an order, oldest first. */
-  public List<OrderEvent> events(UUID order) {
-    return activity(order).events();
+  /** Returns the complete events of an order or of a standalone email, oldest first. */
+  public List<OrderEvent> events(UUID aggregate) {
+    return activity(aggregate).events();
   }
 
-  public OrderActivity activity(UUID order) {
-    return get(OrderActivity.class, TIMEOUT, "/orders/{order}/events", order);
+  public OrderActivity activity(UUID aggregate) {
+    return find(OrderActivity.class, TIMEOUT, "/orders/{order}/events", aggregate)
+        .orElseGet(() -> get(OrderActivity.class, TIMEOUT, "/emails/{email}/events", aggregate));
+  }
+
+  /** Returns the requested email with this id or event id. Version 0.2.0 has none. */
+  public Optional<RequestedEmail> email(UUID id) {
+    return find(RequestedEmail.class, TIMEOUT, "/emails/{email}", id);
+  }
+
+  /** The latest requested emails with this key, of any kind. */
+  public List<RequestedEmail> emailsByKey(String key) {
+    return searchEmails("key", key);
+  }
+
+  /** The latest requested emails to a mailbox. */
+  public List<RequestedEmail> emailsTo(String address) {
+    return searchEmails("to", address);
+  }
+
+  /** No email has a value that order-service rejects, and version 0.2.0 has no emails. */
+  private List<RequestedEmail> searchEmails(String parameter, String value) {
+    try {
+      return client.get(Emails.class, TIMEOUT, "/emails?" + parameter + "={value}", value).emails();
+    } catch (OrderServiceException e) {
+      if (e.status() == 400 || e.status() == 404) {
+        return List.of();
+      }
+      throw lookupFailed(e);
+    }
+  }
+
+  /** Lists the request attachments of an event, in the order of the request. */
+  public List<RequestAttachment> attachments(UUID event) {
+    return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event)
+        .map(Attachments::attachments)
+        .orElse(List.of());
   }
 
   /** Returns the open rejected reports of an order number, or all of them. */
@@ -177,9 +222,20 @@ public class OrderService {
     }
   }
 
+  private <T> Optional<T> find(Class<T> type, Duration timeout, String path, Object variable) {
+    try {
+      return Optional.of(client.get(type, timeout, path, variable));
+    } catch (OrderServiceException e) {
+      if (e.status() == 404) {
+        return Optional.empty();
+      }
+      throw lookupFailed(e);
+    }
+  }
+
   private static OrderLookupFailed lookupFailed(OrderServiceException e) {
     return e.status() == 404
-        ? new OrderLookupFailed("order-service has no such order", true)
+        ? new OrderLookupFailed("order-service has no such order or email", true)
         : new OrderLookupFailed(e.getMessage(), false);
   }
 }

@@ -105,6 +105,19 @@ class OrderServiceTest {
   }
 
   @Test
+  void fetchesThePersonalFieldsOfAStandaloneEmail() {
+    UUID email = UUID.randomUUID();
+    String fields = "{\"customerEmail\":\"gudang@example.com\"}";
+    orderService.stubFor(get(anyUrl()).willReturn(okJson("{}").withStatus(404)));
+    orderService.stubFor(
+        get("/emails/" + email + "/customer?eventId=" + EVENT).willReturn(okJson(fields)));
+
+    assertThat(orders().personalFields(email, null, EVENT)).hasToString(fields);
+    assertThatThrownBy(() -> orders().personalFields(UUID.randomUUID(), null, EVENT))
+        .hasMessageContaining("the shop must report it again");
+  }
+
+  @Test
   void keepsDecimalsAsWritten() {
     String fields = "{\"data\":{\"total\":15000000.00}}";
     orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
