@@ -32,6 +32,7 @@ public enum Problem {
   REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
   REFUND_EXCEEDS_PAYMENT(HttpStatus.CONFLICT, "The refunds would exceed the payment"),
   REQUEST_IN_PROGRESS(HttpStatus.CONFLICT, "A request with this key is in progress"),
+  ATTACHMENT_EXPIRED(HttpStatus.GONE, "The attachment has expired"),
   BODY_TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "The body is too large"),
   UNSUPPORTED_MEDIA_TYPE(
       HttpStatus.UNSUPPORTED_MEDIA_TYPE, "The body has an unsupported media type"),
@@ -79,6 +80,13 @@ public enum Problem {
   }
 
   public ErrorResponseException exception(String detail) {
-    return new ErrorResponseException(status, detail(detail), null);
+    return exception(status, detail);
+  }
+
+  /** For a route on which this problem has another status than its usual one. */
+  public ErrorResponseException exception(HttpStatus actual, String detail) {
+    ProblemDetail problem = detail(detail);
+    problem.setStatus(actual);
+    return new ErrorResponseException(actual, problem, null);
   }
 }

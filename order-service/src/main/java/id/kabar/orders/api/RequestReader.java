@@ -67,15 +67,22 @@ final class RequestReader {
 
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
   private final Map<Class<?>, FieldDefault> defaults = new HashMap<>();
+  private final Map<Class<?>, FieldReader<?>> readers = new HashMap<>();
   private final JsonMapper json;
   private final Validator validator;
   private final Clock clock;
 
-  RequestReader(JsonMapper json, Validator validator, List<FieldDefault> defaults, Clock clock) {
+  RequestReader(
+      JsonMapper json,
+      Validator validator,
+      List<FieldDefault> defaults,
+      List<FieldReader<?>> readers,
+      Clock clock) {
     this.json = json;
     this.validator = validator;
     this.clock = clock;
     defaults.forEach(each -> this.defaults.put(each.type(), each));
+    readers.forEach(each -> this.readers.put(each.type(), each));
   }
 
   /** Returns the valid request, or throws {@link InvalidRequest} with every error. */
@@ -99,7 +106,7 @@ final class RequestReader {
 
   /**
    * For a record whose fields are all optional: drops invalid ones with a warning, and ignores
-   * others.
+   * others. A field with a {@link FieldReader} is never dropped.
    */
   <T> Result<T> readValidFields(JsonNode body, Class<T> type) {
     Shape shape = shapes.computeIfAbsent(type, Shape::of);
@@ -107,10 +114,21 @@ final class RequestReader {
     shape.fields().forEach(field -> known.set(field.name(), body.get(field.name())));
     Fields fields = new Fields();
     T request = type.cast(bind(known, type, "", List.of(), fields));
+    if (shape.fields().stream()
+        .anyMatch(
+            field ->
+                readers.containsKey(field.component().getType())
+                    && !fields.areValid(field.name()))) {
+      fields.requireValid();
+    }
     return new Result<>(
         request,
-        fields.errors().stream()
-            .map(error -> new InvalidField(error.field(), "was dropped: it " + error.message()))
+        Stream.concat(
+                fields.warnings().stream(),
+                fields.errors().stream()
+                    .map(
+                        error ->
+                            new InvalidField(error.field(), "was dropped: it " + error.message())))
             .toList());
   }
 
@@ -148,6 +166,10 @@ final class RequestReader {
   private @Nullable Object convert(
       JsonNode node, RecordComponent component, String path, Fields fields) {
     Class<?> type = component.getType();
+    FieldReader<?> reader = readers.get(type);
+    if (reader != null) {
+      return reader.read(node, path, fields);
+    }
     if (type == String.class) {
       return ScalarFields.text(node);
     }

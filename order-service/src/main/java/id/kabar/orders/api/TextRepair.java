@@ -8,13 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Makes text storable and printable. Each change is reported without quoting the text. */
 final class TextRepair {
 
-  /** Control characters, halves of characters, and what reverses the direction of nearby text. */
-  private static final String UNPRINTABLE = "\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069";
-
-  private static final Pattern NOT_IN_A_LINE =
-      Pattern.compile("[" + UNPRINTABLE + "\\p{Zl}\\p{Zp}]+");
+  private static final Pattern NOT_IN_A_LINE = Pattern.compile(TypedText.NOT_IN_A_LINE);
   private static final Pattern NOT_IN_LINES =
-      Pattern.compile("[[" + UNPRINTABLE + "]&&[^\\t\\r\\n]]+");
+      Pattern.compile("[[" + TypedText.UNPRINTABLE + "]&&[^\\t\\r\\n]]+");
 
   private static final Pattern URL = Pattern.compile("(?i)https?://[^\\s/?#\"<>]+([/?#].*)?");
   private static final Pattern NOT_IN_A_URL = Pattern.compile("[ \"<>]");

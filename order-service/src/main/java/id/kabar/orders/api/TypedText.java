@@ -3,6 +3,12 @@ package id.kabar.orders.api;
 /** Text as people type and paste it. */
 public final class TypedText {
 
+  /** Control characters, halves of characters, and what reverses the direction of nearby text. */
+  static final String UNPRINTABLE = "\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069";
+
+  /** A regular expression for a run of characters that one line of text must not have. */
+  public static final String NOT_IN_A_LINE = "[" + UNPRINTABLE + "\\p{Zl}\\p{Zp}]+";
+
   private TypedText() {}
 
   /**

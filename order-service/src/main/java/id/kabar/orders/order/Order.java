@@ -361,6 +361,10 @@ public class Order implements Persistable<UUID> {
     return recipient.isErased();
   }
 
+  @Nullable UUID confirmationEventId() {
+    return confirmationEventId;
+  }
+
   public boolean isPaidLater() {
     return confirmationEventId != null;
   }

@@ -1,5 +1,7 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderConfirmed;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,6 +37,7 @@ public class OrderEvents {
   private final Shipments shipments;
   private final TrackingUpdates updates;
   private final Milestones milestones;
+  private final Attachments attachments;
   private final Outbox outbox;
   private final JsonMapper json;
   private final EventSettings settings;
@@ -44,6 +48,7 @@ public class OrderEvents {
       Shipments shipments,
       TrackingUpdates updates,
       Milestones milestones,
+      Attachments attachments,
       Outbox outbox,
       JsonMapper json,
       EventSettings settings,
@@ -53,6 +58,7 @@ public class OrderEvents {
     this.shipments = shipments;
     this.updates = updates;
     this.milestones = milestones;
+    this.attachments = attachments;
     this.outbox = outbox;
     this.json = json;
     this.settings = settings;
@@ -60,7 +66,8 @@ public class OrderEvents {
     OrderEvent.types().forEach(type -> meters.counter("outbox.appended", "type", type));
   }
 
-  void publish(Order order, OrderEvent event) {
+  /** An erased order takes no files, because a second erasure could not find them. */
+  void publish(Order order, OrderEvent event, @Nullable NewAttachments files) {
     switch (event) {
       case OrderRefunded it -> refunds.save(new Refund(it));
       case OrderShipped it -> shipments.save(new Shipment(it));
@@ -71,7 +78,16 @@ public class OrderEvents {
         }
       }
     }
-    outbox.append(event.toOutboxEvent(json, settings.addresses()));
+    outbox.append(
+        attachments.store(
+            event.toOutboxEvent(json, settings.addresses()), order.isErased() ? null : files));
+  }
+
+  /** The result of a request, with a warning if its files do not go with that event's email. */
+  <T> Recorded<T> recorded(
+      T value, boolean created, @Nullable UUID eventId, @Nullable NewAttachments files) {
+    return new Recorded<>(value, created)
+        .withAttachmentWarning(attachments.warningUnlessStored(eventId, files, created));
   }
 
   /** Rejects an order now if a later event of it could exceed the outbox's limit. */
@@ -94,7 +110,7 @@ public class OrderEvents {
         .flatMap(order -> of(order, eventId).stream())
         .filter(event -> event.type().equals(eventType) && event.eventId().equals(eventId))
         .findFirst()
-        .map(event -> event.toOutboxEvent(json, settings.addresses()));
+        .map(event -> attachments.withSummary(event.toOutboxEvent(json, settings.addresses())));
   }
 
   /** All events of an order, oldest first. A payment whose id was not stored gets a substitute. */

@@ -1,11 +1,13 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.event.ParcelEvent;
 import java.time.Clock;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
@@ -40,44 +42,48 @@ public class OrderFollowUps {
     this.clock = clock;
   }
 
-  public Recorded<OrderRefunded> refund(OrderSelector selector, NewRefund request) {
+  public Recorded<OrderRefunded> refund(
+      OrderSelector selector, NewRefund request, @Nullable NewAttachments files) {
     Order order = orders.lock(selector);
     Optional<Refund> earlier = refunds.findByOrderIdAndReference(order.id(), request.reference());
     if (earlier.isPresent()) {
       earlier.get().requireSameAs(request);
-      return new Recorded<>(earlier.get().toEvent(order), false);
+      return events.recorded(earlier.get().toEvent(order), false, earlier.get().eventId, files);
     }
-    return publish(order, order.refund(request, clock));
+    return publish(order, order.refund(request, clock), files);
   }
 
-  public Recorded<? extends ParcelEvent> ship(OrderSelector selector, Parcel parcel) {
+  public Recorded<? extends ParcelEvent> ship(
+      OrderSelector selector, Parcel parcel, @Nullable NewAttachments files) {
     Order order = orders.lock(selector);
     Shipment shipment =
         shipments.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
     if (shipment == null) {
-      return publish(order, order.ship(parcel, clock));
+      return publish(order, order.ship(parcel, clock), files);
     }
     TrackingUpdate update =
         updates.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
     if (update != null) {
-      return repeated(order, update, parcel);
+      return repeated(order, update, parcel, files);
     }
     Optional<Parcel> tracked =
         order.isErased() ? Optional.empty() : shipment.withTrackingOf(parcel);
     return tracked.isPresent()
-        ? publish(order, order.addTracking(tracked.get(), clock))
-        : repeated(order, shipment, parcel);
+        ? publish(order, order.addTracking(tracked.get(), clock), files)
+        : repeated(order, shipment, parcel, files);
   }
 
-  private static Recorded<ParcelEvent> repeated(Order order, ParcelReport earlier, Parcel parcel) {
+  private Recorded<ParcelEvent> repeated(
+      Order order, ParcelReport earlier, Parcel parcel, @Nullable NewAttachments files) {
     if (!order.isErased()) {
       earlier.requireSameAs(parcel);
     }
-    return new Recorded<>(earlier.toEvent(order), false);
+    return events.recorded(earlier.toEvent(order), false, earlier.eventId, files);
   }
 
-  private <E extends OrderEvent> Recorded<E> publish(Order order, E event) {
-    events.publish(order, event);
-    return new Recorded<>(event, true);
+  private <E extends OrderEvent> Recorded<E> publish(
+      Order order, E event, @Nullable NewAttachments files) {
+    events.publish(order, event, files);
+    return events.recorded(event, true, event.eventId(), files);
   }
 }

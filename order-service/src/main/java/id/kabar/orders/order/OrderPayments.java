@@ -1,5 +1,6 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.OrderEvent;
 import java.time.Clock;
 import java.util.Optional;
@@ -66,38 +67,40 @@ public class OrderPayments {
   private Order create(NewOrder request) {
     Order order = new Order(ids.get(), request, clock);
     events.requirePublishable(order);
-    return save(order, Optional.empty());
+    return save(order, Optional.empty(), null).value();
   }
 
   /**
    * Confirms the order of the request's number, creating it if necessary. Changes nothing if it is
    * already confirmed or paid.
    */
-  public Recorded<Order> placeToPayLater(NewOrder request, boolean silent) {
+  public Recorded<Order> placeToPayLater(
+      NewOrder request, boolean silent, @Nullable NewAttachments files) {
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
       order = new Order(ids.get(), request, clock);
     } else {
       order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
       if (order.isPaidLater() || order.status() == OrderStatus.PAID) {
-        return new Recorded<>(order, false);
+        return events.recorded(order, false, order.confirmationEventId(), files);
       }
       order.takeDetails(request);
     }
     events.requirePublishable(order);
-    return new Recorded<>(save(order, order.confirm(silent, namespace(), clock)), true);
+    return save(order, order.confirm(silent, namespace(), clock), files);
   }
 
-  public Order pay(UUID id, Payment payment) {
+  public Recorded<Order> pay(UUID id, Payment payment, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
-    return save(order, order.pay(payment, namespace(), clock));
+    return save(order, order.pay(payment, namespace(), clock), files);
   }
 
   /**
    * Pays the order of the request's number, creating it if necessary. Changes nothing if it is
    * already paid.
    */
-  public Recorded<Order> placeAndPay(NewOrder request, Payment payment) {
+  public Recorded<Order> placeAndPay(
+      NewOrder request, Payment payment, @Nullable NewAttachments files) {
     UUID installation = namespace();
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
@@ -105,17 +108,17 @@ public class OrderPayments {
     } else {
       order.requireSameAs(request, Mismatch.Subject.PAYMENT);
       if (order.status() == OrderStatus.PAID) {
-        return new Recorded<>(order, false);
+        return events.recorded(order, false, order.paymentEventId(), files);
       }
       order.takeDetails(request);
     }
     events.requirePublishable(order);
-    return new Recorded<>(save(order, order.pay(payment, installation, clock)), true);
+    return save(order, order.pay(payment, installation, clock), files);
   }
 
-  public Order cancel(UUID id) {
+  public Recorded<Order> cancel(UUID id, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
-    return save(order, order.cancel(!settings.cancellations(), namespace(), clock));
+    return save(order, order.cancel(!settings.cancellations(), namespace(), clock), files);
   }
 
   private Optional<Order> findLocked(@Nullable String number) {
@@ -127,12 +130,13 @@ public class OrderPayments {
   }
 
   /** Called after the transition, so that a new order needs no update. */
-  private Order save(Order order, Optional<? extends OrderEvent> event) {
+  private Recorded<Order> save(
+      Order order, Optional<? extends OrderEvent> event, @Nullable NewAttachments files) {
     if (order.isNew()) {
       orders.save(order);
     }
-    event.ifPresent(it -> events.publish(order, it));
-    return order;
+    event.ifPresent(it -> events.publish(order, it, files));
+    return events.recorded(order, true, event.map(OrderEvent::eventId).orElse(null), files);
   }
 
   private UUID namespace() {

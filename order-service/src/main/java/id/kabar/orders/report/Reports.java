@@ -110,6 +110,9 @@ public class Reports {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
           Recorded<?> result = type.useCase().apply(request, rowKey);
           rejected.resolve(rowKey, type.name(), body, result.created());
+          if (result.attachmentWarning() != null) {
+            warnings.add(new InvalidField("attachments", result.attachmentWarning()));
+          }
         });
     return new Outcome.Accepted(warnings.stream().map(InvalidField::sentence).toList());
   }

@@ -24,6 +24,7 @@ public final class Requests {
           JSON,
           Validation.buildDefaultValidatorFactory().getValidator(),
           List.of(GivenRequests.currency("IDR")),
+          List.of(),
           Clock.fixed(NOW, ZoneOffset.UTC));
 
   private Requests() {}

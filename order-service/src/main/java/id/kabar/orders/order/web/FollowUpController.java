@@ -94,12 +94,14 @@ class FollowUpController {
   private ResponseEntity<RefundView> recordRefund(
       @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
     Recorded<OrderRefunded> refund = requests.refund(id, request);
-    return RecordedResponse.of(refund).body(RefundView.of(refund.value(), warnings));
+    return RecordedResponse.of(refund)
+        .body(RefundView.of(refund.value(), RecordedResponse.warnings(refund, warnings)));
   }
 
   private ResponseEntity<ShipmentView> recordShipment(
       @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
     Recorded<? extends ParcelEvent> shipment = requests.ship(id, request);
-    return RecordedResponse.of(shipment).body(ShipmentView.of(shipment.value(), warnings));
+    return RecordedResponse.of(shipment)
+        .body(ShipmentView.of(shipment.value(), RecordedResponse.warnings(shipment, warnings)));
   }
 }

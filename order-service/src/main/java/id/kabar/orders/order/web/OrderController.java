@@ -124,8 +124,8 @@ class OrderController {
       @RequestBody @ValidBody(optional = true) PayOrder payment,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    Order paid = payments.pay(id, caller.isShop() ? payment.toPayment() : Payment.NOW);
-    return OrderView.of(paid, warnings);
+    Payment paid = caller.isShop() ? payment.toPayment() : Payment.NOW;
+    return view(payments.pay(id, paid, payment.attachments()), warnings);
   }
 
   @Operation(
@@ -135,14 +135,22 @@ class OrderController {
   @ApiResponse(responseCode = "404", description = "Order not found")
   @ApiResponse(responseCode = "409", description = "The order is already cancelled, or paid")
   @PostMapping("/orders/{id}/cancel")
-  OrderView cancel(@PathVariable UUID id) {
-    return OrderView.of(payments.cancel(id));
+  OrderView cancel(
+      @PathVariable UUID id,
+      @RequestBody @ValidBody(optional = true) CancelOrder cancellation,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return view(payments.cancel(id, cancellation.attachments()), warnings);
   }
 
   private static ResponseEntity<OrderView> withLocation(
       Recorded<Order> order, @Nullable List<InvalidField> warnings) {
     return RecordedResponse.of(order)
         .location(URI.create("/orders/" + order.value().id()))
-        .body(OrderView.of(order.value(), warnings));
+        .body(view(order, warnings));
+  }
+
+  private static OrderView view(Recorded<Order> order, @Nullable List<InvalidField> warnings) {
+    return OrderView.of(order.value(), RecordedResponse.warnings(order, warnings));
   }
 }

@@ -1,6 +1,7 @@
 package id.kabar.orders.order.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.OrderEvent;
@@ -135,6 +136,7 @@ class OrderEventController {
   private final WaitingEvents waiting;
   private final OrderCorrections corrections;
   private final RejectedReports rejected;
+  private final Attachments attachments;
   private final Caller caller;
   private final JsonMapper json;
 
@@ -144,6 +146,7 @@ class OrderEventController {
       WaitingEvents waiting,
       OrderCorrections corrections,
       RejectedReports rejected,
+      Attachments attachments,
       Caller caller,
       JsonMapper json) {
     this.orders = orders;
@@ -151,6 +154,7 @@ class OrderEventController {
     this.waiting = waiting;
     this.corrections = corrections;
     this.rejected = rejected;
+    this.attachments = attachments;
     this.caller = caller;
     this.json = json;
   }
@@ -236,6 +240,6 @@ class OrderEventController {
         row.isPresent() ? State.WAITING : finalState,
         row.map(WaitingEvents.Event::waitsFor).orElse(null),
         row.map(WaitingEvents.Event::until).orElse(null),
-        json.valueToTree(event));
+        attachments.withSummary(event.eventId(), json.valueToTree(event)));
   }
 }

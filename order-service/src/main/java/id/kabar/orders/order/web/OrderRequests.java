@@ -54,7 +54,8 @@ class OrderRequests {
     }
     if (request.isPaidLater()) {
       caller.requireWholeShop(); // the confirmation shows payment instructions from the request
-      return payments.placeToPayLater(request.toNewOrder(), request.payment().silent());
+      return payments.placeToPayLater(
+          request.toNewOrder(), request.payment().silent(), request.attachments());
     }
     return repeatable
         ? payments.placeUnlessPlaced(request.toNewOrder())
@@ -65,19 +66,20 @@ class OrderRequests {
     caller.requireWholeShop();
     NewOrder order = request.toNewOrder();
     return duplicates.run(
-        requireNonNull(order.orderNumber()), () -> payments.placeAndPay(order, request.payment()));
+        requireNonNull(order.orderNumber()),
+        () -> payments.placeAndPay(order, request.payment(), request.attachments()));
   }
 
   Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
-    return followUps.refund(selector, request.toNewRefund());
+    return followUps.refund(selector, request.toNewRefund(), request.attachments());
   }
 
   Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
-    return followUps.ship(selector, request.parcel());
+    return followUps.ship(selector, request.parcel(), request.attachments());
   }
 
   /**

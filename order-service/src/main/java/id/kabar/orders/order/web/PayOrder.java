@@ -1,6 +1,7 @@
 package id.kabar.orders.order.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.order.Payment;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 record PayOrder(
     @Schema(description = "When the customer paid; now if omitted") @Nullable Instant paidAt,
     @Schema(description = "False records the payment without a receipt") @JsonProperty("notify")
-        @Nullable Boolean notifies) {
+        @Nullable Boolean notifies,
+    @Nullable NewAttachments attachments) {
 
   Payment toPayment() {
     return new Payment(paidAt, Boolean.FALSE.equals(notifies));

@@ -7,6 +7,7 @@ import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
+import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.CustomerLocale;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
@@ -77,7 +78,8 @@ record PlaceOrder(
             description =
                 "False records the payment, or the order with payLater, without its email")
         @JsonProperty("notify")
-        @Nullable Boolean notifies)
+        @Nullable Boolean notifies,
+    @Nullable NewAttachments attachments)
     implements CrossChecked {
 
   NewOrder toNewOrder() {
@@ -96,7 +98,7 @@ record PlaceOrder(
   }
 
   Payment payment() {
-    return new PayOrder(paidAt, notifies).toPayment();
+    return new PayOrder(paidAt, notifies, null).toPayment();
   }
 
   private Receipt receipt(Fields fields) {
@@ -132,6 +134,10 @@ record PlaceOrder(
     }
     if (payment().silent() && !isPaidLater()) {
       fields.reject("notify", "has no effect without payLater; send it with the payment");
+    }
+    if (attachments != null && !isPaidLater()) {
+      fields.reject(
+          "attachments", "have no email to go with; set payLater, or send them with the payment");
     }
     fields.requireValid();
   }

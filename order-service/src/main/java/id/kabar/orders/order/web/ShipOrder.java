@@ -4,6 +4,7 @@ import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
+import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.receipt.Details;
@@ -44,7 +45,8 @@ record ShipOrder(
         @Nullable EmailAddress customerEmail,
     @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
     @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
-        @Nullable JsonNode data)
+        @Nullable JsonNode data,
+    @Nullable NewAttachments attachments)
     implements CrossChecked {
 
   Parcel parcel() {

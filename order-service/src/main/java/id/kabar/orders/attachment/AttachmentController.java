@@ -1,0 +1,100 @@
+package id.kabar.orders.attachment;
+
+import id.kabar.orders.api.Permits;
+import id.kabar.orders.api.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves the files of an event. */
+@Tag(name = "events")
+@RestController
+@RequestMapping("/events/{eventId}/attachments")
+class AttachmentController {
+
+  record AttachmentList(List<AttachmentView> attachments) {}
+
+  /** Read part by part, so that a slow client holds little memory and no database connection. */
+  private static final int PART_BYTES = 512 * 1024;
+
+  private final Permits downloads = new Permits(4, "downloads");
+  private final Attachments attachments;
+
+  AttachmentController(Attachments attachments) {
+    this.attachments = attachments;
+  }
+
+  @Operation(summary = "List the attachments of an event")
+  @ApiResponse(responseCode = "200", description = "The files, in the order of the request")
+  @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+  AttachmentList listAttachments(@PathVariable UUID eventId) {
+    return new AttachmentList(attachments.of(eventId));
+  }
+
+  @Operation(summary = "Download an attachment")
+  @ApiResponse(
+      responseCode = "200",
+      description = "The file",
+      content =
+          @Content(
+              mediaType = MediaType.APPLICATION_OCTET_STREAM_VALUE,
+              schema = @Schema(type = "string", format = "binary")))
+  @ApiResponse(responseCode = "404", description = "Attachment not found")
+  @ApiResponse(responseCode = "410", description = "The file has expired or was erased")
+  @GetMapping("/{index}")
+  void downloadAttachment(
+      @PathVariable UUID eventId,
+      @Parameter(description = "The position in the list, from 0") @PathVariable int index,
+      HttpServletResponse response)
+      throws IOException {
+    downloads.acquire();
+    try {
+      int size = find(eventId, index).size();
+      for (int offset = 0; offset < size; offset += PART_BYTES) {
+        byte[] part =
+            attachments
+                .read(eventId, index, offset, PART_BYTES)
+                .orElseThrow(() -> gone(find(eventId, index)));
+        if (offset == 0) {
+          response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
+          response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
+          response.setContentLength(size);
+        }
+        response.getOutputStream().write(part);
+      }
+    } finally {
+      downloads.release();
+    }
+  }
+
+  private AttachmentView find(UUID eventId, int index) {
+    List<AttachmentView> files = attachments.of(eventId);
+    if (index < 0 || index >= files.size()) {
+      throw Problem.NOT_FOUND.exception("Event " + eventId + " has no attachment " + index + ".");
+    }
+    return files.get(index);
+  }
+
+  private static ErrorResponseException gone(AttachmentView file) {
+    return file.erased()
+        ? Problem.CUSTOMER_ERASED.exception(
+            HttpStatus.GONE, "The file was erased with its recipient.")
+        : Problem.ATTACHMENT_EXPIRED.exception(
+            "The file is older than orders.attachments.retention. Send it again with POST /emails.");
+  }
+}

@@ -1,0 +1,160 @@
+package id.kabar.orders.attachment;
+
+import id.kabar.orders.outbox.Outbox;
+import java.io.ByteArrayInputStream;
+import java.sql.Types;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.support.SqlBinaryValue;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The stored files, by event. They are committed with their event, or not at all. */
+@Component
+public class Attachments {
+
+  private static final Logger log = LoggerFactory.getLogger(Attachments.class);
+  private static final int EXPIRY_BATCH = 20;
+
+  private final JdbcClient jdbc;
+  private final AttachmentSettings settings;
+
+  Attachments(JdbcClient jdbc, AttachmentSettings settings) {
+    this.jdbc = jdbc;
+    this.settings = settings;
+  }
+
+  /**
+   * Stores the files of an event, and returns the event with their summary. Without files, it runs
+   * no statement.
+   */
+  @Transactional(propagation = Propagation.MANDATORY)
+  public Outbox.Event store(Outbox.Event event, @Nullable NewAttachments attachments) {
+    if (attachments == null) {
+      return event;
+    }
+    int position = 0;
+    for (NewAttachment file : attachments.files()) {
+      int size = file.content().length;
+      jdbc.sql(AttachmentSql.STORE)
+          .param("eventId", event.id())
+          .param("position", position++)
+          .param("aggregateId", event.aggregateId())
+          .param("name", file.name())
+          .param("contentType", file.contentType())
+          .param("size", size)
+          .param("sha256", file.sha256())
+          // As a stream, because the driver copies an array.
+          .param(
+              "content",
+              new SqlBinaryValue(new ByteArrayInputStream(file.content()), size),
+              Types.BINARY)
+          .update();
+    }
+    return withSummary(event);
+  }
+
+  /** Adds attachmentCount and attachmentBytes if the event has files, even expired ones. */
+  public Outbox.Event withSummary(Outbox.Event event) {
+    JsonNode summary = withSummary(event.id(), JsonNodeFactory.instance.objectNode());
+    if (summary.isEmpty()) {
+      return event;
+    }
+    // Joined as text: parsing the payload again could change the form of its numbers.
+    String payload = event.payload();
+    return new Outbox.Event(
+        event.id(),
+        event.aggregateType(),
+        event.aggregateId(),
+        event.type(),
+        payload.substring(0, payload.lastIndexOf('}')) + "," + summary.toString().substring(1),
+        event.headers());
+  }
+
+  /** The same for a payload, which is changed and returned. */
+  public JsonNode withSummary(UUID eventId, ObjectNode payload) {
+    List<AttachmentView> files = of(eventId);
+    return files.isEmpty()
+        ? payload
+        : payload
+            .put("attachmentCount", files.size())
+            .put("attachmentBytes", files.stream().mapToInt(AttachmentView::size).sum());
+  }
+
+  /** The files of an event, in the order of its request. */
+  public List<AttachmentView> of(UUID eventId) {
+    return jdbc.sql(AttachmentSql.OF_EVENT)
+        .param("eventId", eventId)
+        .query(AttachmentView.class)
+        .list();
+  }
+
+  /**
+   * Returns a warning if a request's files are not those of its email. A repeated request is never
+   * rejected for them, because a shop may generate its invoice again, with other bytes.
+   *
+   * @param eventId null if the request has no event
+   * @param created false if an earlier request had already recorded it
+   */
+  public @Nullable String warningUnlessStored(
+      @Nullable UUID eventId, @Nullable NewAttachments attachments, boolean created) {
+    if (attachments == null) {
+      return null;
+    }
+    List<AttachmentView> stored = eventId == null ? List.of() : of(eventId);
+    if (created) {
+      return stored.isEmpty()
+          ? "were dropped: this request causes no email, because the email is turned off or the customer was erased"
+          : null;
+    }
+    List<String> given = attachments.files().stream().map(NewAttachment::sha256).toList();
+    return given.equals(stored.stream().map(AttachmentView::sha256).toList())
+        ? null
+        : "were dropped: an earlier request recorded this with other files or none; send new files with POST /emails";
+  }
+
+  /** Removes the names and contents of the files of these aggregates or events. */
+  public void erase(Collection<UUID> ids) {
+    jdbc.sql(AttachmentSql.ERASE).param("ids", ids.toArray(UUID[]::new)).query().singleRow();
+  }
+
+  /** Returns nothing once the file has expired or was erased. */
+  Optional<byte[]> read(UUID eventId, int position, int offset, int length) {
+    return jdbc.sql(AttachmentSql.PART)
+        .param("eventId", eventId)
+        .param("position", position)
+        .param("offset", offset)
+        .param("length", length)
+        .query((row, _) -> row.getBytes(1))
+        .optional();
+  }
+
+  @Scheduled(initialDelay = 1, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
+  void expire() {
+    int total = 0;
+    int expired;
+    do {
+      expired =
+          jdbc.sql(AttachmentSql.EXPIRE)
+              .param("retention", settings.retention().toString())
+              .param("limit", EXPIRY_BATCH)
+              .update();
+      total += expired;
+    } while (expired == EXPIRY_BATCH);
+    if (total > 0) {
+      log.info("Removed the content of {} expired attachments", total);
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package id.kabar.orders.attachment;
+
+import id.kabar.orders.api.FieldReader;
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.security.Caller;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/** Reads the field {@code attachments}, also with the field names of common mail APIs. */
+@Component
+class AttachmentsReader implements FieldReader<NewAttachments> {
+
+  static final int MAX_FILES = 20;
+  static final int MAX_BYTES = 5 * 1024 * 1024;
+
+  private enum Part {
+    NAME,
+    TYPE,
+    CONTENT
+  }
+
+  /** A field under the name that the client used. */
+  private record Given(String path, String text) {
+
+    <T> @Nullable T read(Fields fields, Function<String, T> parser) {
+      return fields.read(path, text, parser::apply);
+    }
+  }
+
+  private final Caller caller;
+
+  AttachmentsReader(Caller caller) {
+    this.caller = caller;
+  }
+
+  @Override
+  public Class<NewAttachments> type() {
+    return NewAttachments.class;
+  }
+
+  @Override
+  public @Nullable NewAttachments read(JsonNode value, String path, Fields fields) {
+    if (value.isContainer() && value.isEmpty()) {
+      return null;
+    }
+    if (!caller.isShop()) {
+      throw Problem.NOT_ALLOWED.exception(
+          "A customer's token cannot attach files. Use the shop's token, with the scope orders:all.");
+    }
+    if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isObject)) {
+      throw new InvalidValue("must be an array of objects with name and content (Base64)");
+    }
+    if (value.size() > MAX_FILES) {
+      throw new InvalidValue("must have at most " + MAX_FILES + " files");
+    }
+    List<NewAttachment> files = new ArrayList<>();
+    int room = MAX_BYTES;
+    for (int i = 0; i < value.size(); i++) {
+      NewAttachment file = file(value.get(i), path + "[" + i + "].", room, fields);
+      if (file != null) {
+        files.add(file);
+        room -= file.content().length;
+      }
+    }
+    return files.size() == value.size() ? new NewAttachments(files) : null;
+  }
+
+  private static @Nullable NewAttachment file(
+      JsonNode object, String prefix, int room, Fields fields) {
+    Map<Part, Given> parts = parts(object, prefix, fields);
+    Given givenName = parts.getOrDefault(Part.NAME, new Given(prefix + "name", ""));
+    String name =
+        givenName.read(
+            fields, text -> FileName.of(text, warning -> fields.warn(givenName.path(), warning)));
+    Given givenContent = parts.getOrDefault(Part.CONTENT, new Given(prefix + "content", ""));
+    Base64Text content = givenContent.read(fields, Base64Text::new);
+    if (content != null && content.size() > room) {
+      throw Problem.BODY_TOO_LARGE.exception(
+          "The attachments exceed the limit of "
+              + MAX_BYTES
+              + " bytes (5 MiB) per email. Send smaller files, or a link in data.");
+    }
+    Given givenType = parts.get(Part.TYPE);
+    if (givenType == null && content != null && content.mediaType() != null) {
+      givenType = new Given(givenContent.path(), content.mediaType());
+    }
+    String type =
+        givenType == null
+            ? FileType.byExtension(String.valueOf(name))
+            : givenType.read(fields, text -> FileType.of(text.strip()));
+    return name == null || type == null || content == null
+        ? null
+        : new NewAttachment(name, type, content.decode());
+  }
+
+  private static Map<Part, Given> parts(JsonNode object, String prefix, Fields fields) {
+    Map<Part, Given> parts = new EnumMap<>(Part.class);
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      String path = prefix + field.getKey();
+      JsonNode value = field.getValue();
+      if (value.isNull() || (value.isString() && value.stringValue().isBlank())) {
+        continue;
+      }
+      Part part = fields.read(path, field.getKey(), name -> partOf(name, value));
+      if (part != null && !value.isString()) {
+        fields.reject(path, "must be a string");
+      } else if (part != null
+          && parts.putIfAbsent(part, new Given(path, value.stringValue())) != null) {
+        fields.reject(path, "repeats another field; send only name, contentType and content");
+      }
+    }
+    return parts;
+  }
+
+  /** Returns null for a field that only states what Kabar does anyway. */
+  private static @Nullable Part partOf(String name, JsonNode value) {
+    return switch (name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "")) {
+      case "name", "filename" -> Part.NAME;
+      case "contenttype", "mediatype", "mimetype", "type" -> Part.TYPE;
+      case "content", "contentbase64", "base64content", "base64", "data" -> Part.CONTENT;
+      case "url", "uri", "href", "path" ->
+          throw new InvalidValue("is not supported: " + Base64Text.NEVER_FETCHED);
+      case "encoding" -> only("base64", value);
+      case "disposition", "contentdisposition" -> only("attachment", value);
+      default -> throw new InvalidValue("is not a known field; use name, contentType and content");
+    };
+  }
+
+  private static @Nullable Part only(String supported, JsonNode value) {
+    if (!value.isString() || !value.stringValue().equalsIgnoreCase(supported)) {
+      throw new InvalidValue("must be " + supported + ", or be omitted");
+    }
+    return null;
+  }
+}

@@ -1,0 +1,118 @@
+package id.kabar.orders.attachment;
+
+import id.kabar.orders.api.InvalidValue;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Valid Base64: standard or URL-safe, with or without padding and line breaks, or as a data URI.
+ * The JDK's decoders either reject line breaks or skip every invalid character, which would turn
+ * any text into a corrupt file.
+ */
+final class Base64Text {
+
+  static final String NEVER_FETCHED =
+      "Kabar never fetches a URL or reads a path, so send the file itself as Base64 in content";
+
+  private static final Pattern DATA_URI = Pattern.compile("(?i)data:([^,]{0,255});base64,");
+  private static final Pattern LOCATION = Pattern.compile("(?i)[a-z][a-z0-9]{0,9}:[/\\\\]|\\.*/");
+  private static final int[] VALUES = values();
+
+  private final String text;
+  private final int start;
+  private final @Nullable String mediaType;
+  private final int size;
+
+  /**
+   * @throws InvalidValue if the text is not Base64, or is empty
+   */
+  Base64Text(String text) {
+    Matcher uri = DATA_URI.matcher(text);
+    boolean isUri = uri.lookingAt();
+    this.text = text;
+    this.start = isUri ? uri.end() : 0;
+    this.mediaType = isUri && uri.group(1).contains("/") ? uri.group(1) : null;
+    int symbols = countSymbols();
+    if (symbols == 0) {
+      throw new InvalidValue("is empty; send the file as Base64, or omit the attachment");
+    }
+    if (symbols % 4 == 1) {
+      throw new InvalidValue("is not complete Base64; it may have been truncated");
+    }
+    this.size = (int) (symbols * 3L / 4);
+  }
+
+  /** The number of decoded bytes. */
+  int size() {
+    return size;
+  }
+
+  /** The type that a data URI names. */
+  @Nullable String mediaType() {
+    return mediaType;
+  }
+
+  byte[] decode() {
+    byte[] bytes = new byte[size];
+    int bits = 0;
+    int available = 0;
+    for (int i = start, written = 0; written < size; i++) {
+      int value = valueOf(text.charAt(i));
+      if (value >= 0) {
+        bits = bits << 6 | value;
+        available += 6;
+        if (available >= 8) {
+          available -= 8;
+          bytes[written++] = (byte) (bits >> available);
+        }
+      }
+    }
+    return bytes;
+  }
+
+  /** A space within a line is rejected: it means plain text, or a plus sign that was lost. */
+  private int countSymbols() {
+    int symbols = 0;
+    boolean padded = false;
+    boolean inLine = false;
+    boolean afterSpace = false;
+    for (int i = start; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (valueOf(c) >= 0 && !padded && !afterSpace) {
+        symbols++;
+        inLine = true;
+      } else if (c == '=') {
+        padded = true;
+      } else if (c == '\r' || c == '\n') {
+        inLine = false;
+        afterSpace = false;
+      } else if (c == ' ' || c == '\t') {
+        afterSpace = inLine;
+      } else {
+        throw new InvalidValue(
+            LOCATION.matcher(text).lookingAt() && text.length() < 2000
+                ? "is not Base64; " + NEVER_FETCHED
+                : "is not Base64 at character " + (i + 1) + "; encode the whole file as Base64");
+      }
+    }
+    return symbols;
+  }
+
+  private static int valueOf(char c) {
+    return c < VALUES.length ? VALUES[c] : -1;
+  }
+
+  private static int[] values() {
+    String alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    int[] values = new int[128];
+    Arrays.fill(values, -1);
+    for (int i = 0; i < alphabet.length(); i++) {
+      values[alphabet.charAt(i)] = i;
+    }
+    values['-'] = values['+'];
+    values['_'] = values['/'];
+    return values;
+  }
+}

@@ -1,0 +1,32 @@
+package id.kabar.orders.attachment;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** A valid file of a request. */
+@Schema(requiredProperties = {"name", "content"})
+@SuppressWarnings("ArrayRecordComponent") // compared by its digest
+record NewAttachment(
+    @Schema(description = "The file name that the recipient sees", example = "invoice.pdf")
+        String name,
+    @Schema(description = "Derived from the name if omitted", example = "application/pdf")
+        String contentType,
+    @Schema(type = "string", format = "byte", description = "Base64", example = "JVBERi0xLjcK")
+        byte[] content) {
+
+  String sha256() {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+    } catch (NoSuchAlgorithmException everyJdkHasIt) {
+      throw new IllegalStateException(everyJdkHasIt);
+    }
+  }
+
+  /** Without the name, which may be personal. */
+  @Override
+  public String toString() {
+    return "NewAttachment[" + content.length + " bytes]";
+  }
+}
