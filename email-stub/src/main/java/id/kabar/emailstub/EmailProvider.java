@@ -1,5 +1,6 @@
 package id.kabar.emailstub;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.http.Fault.EMPTY_RESPONSE;
 
 import com.github.tomakehurst.wiremock.admin.Router;
@@ -22,7 +23,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
 
   static final String NAME = "email-provider";
 
-  private static final int MAX_BODY_BYTES = 5 * 1024 * 1024;
+  private static final int MAX_CHARACTERS = 5 * 1024 * 1024;
   private static final int MAX_KEY_LENGTH = 255;
   private static final int KEYS_AT_ONCE = 100_000;
 
@@ -64,11 +65,14 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
   }
 
   private Response receive(Request request, Response response) throws InterruptedException {
-    if (request.getBody().length > MAX_BODY_BYTES) {
-      throw new Rejection(413, "too-large", "Too large", "An email must not exceed 5 MB.");
+    if (request.getBody().length > LargeEmails.MAX_BYTES) {
+      throw LargeEmails.tooLarge();
     }
     String key = key(request);
-    Email email = Email.read(request.getBodyAsString()).tracedBy(traceparent(request));
+    Email email = Email.read(request.getBody(), inbox.attachments()).tracedBy(traceparent(request));
+    if (email.length() > MAX_CHARACTERS) {
+      throw LargeEmails.tooLarge();
+    }
     Sha256 body = Sha256.of(request.getBody());
     Optional<Fault> fault = faults.striking(email.to());
     if (fault.isPresent() && fault.get().preventsDelivery()) {
@@ -119,6 +123,10 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
     router.add(RequestMethod.GET, "/inbox", (admin, call, path) -> respond(call, this::inbox));
     router.add(RequestMethod.GET, "/inbox/keys", (admin, call, path) -> respond(call, this::keys));
     router.add(
+        RequestMethod.GET,
+        "/inbox/attachments/{sha256}",
+        (admin, call, path) -> download(path.getOrDefault("sha256", "")));
+    router.add(
         RequestMethod.DELETE, "/inbox", (admin, call, path) -> respond(call, this::clearInbox));
     router.add(RequestMethod.GET, "/faults", (admin, call, path) -> respond(call, this::faults));
     router.add(
@@ -148,6 +156,29 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
             // A + that is not encoded arrives as a space, and no address has one.
             parameter(request, "address").map(address -> address.replace(' ', '+')).orElse(null),
             countsOnly ? 0 : limit));
+  }
+
+  /** Never with the file's own media type, so that a browser does not render it. */
+  private ResponseDefinition download(String sha256) {
+    return inbox
+        .attachments()
+        .find(sha256)
+        .map(
+            content ->
+                aResponse()
+                    .withHeader("Content-Type", "application/octet-stream")
+                    .withHeader("Content-Disposition", "attachment")
+                    .withHeader("X-Content-Type-Options", "nosniff")
+                    .withBody(content)
+                    .build())
+        .orElseGet(
+            () ->
+                StubResponse.problem(
+                        404,
+                        "not-found",
+                        "Not found",
+                        "No attachment has this SHA-256. Only the latest 16 MB are kept.")
+                    .asDefinition());
   }
 
   private StubResponse keys(Request request) {

@@ -7,13 +7,20 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.common.ConsoleNotifier;
 import com.github.tomakehurst.wiremock.common.FatalStartupException;
 import com.github.tomakehurst.wiremock.core.Options;
+import com.github.tomakehurst.wiremock.http.HttpServerFactory;
+import com.github.tomakehurst.wiremock.jetty11.Jetty11HttpServer;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import wiremock.jakarta.servlet.DispatcherType;
+import wiremock.jakarta.servlet.Filter;
+import wiremock.org.eclipse.jetty.servlet.FilterHolder;
+import wiremock.org.eclipse.jetty.servlet.ServletContextHandler;
 
 /** A running stub: WireMock with the provider's API, its inbox and its faults. */
 public final class EmailStub implements AutoCloseable {
@@ -81,8 +88,9 @@ public final class EmailStub implements AutoCloseable {
         settings.webhookUrl == null
             ? null
             : new Webhooks(settings.webhookUrl, settings.webhookSecret);
+    LargeEmails large = new LargeEmails();
     WireMockServer server =
-        new WireMockServer(options(settings, new EmailProvider(inbox, faults, webhooks)));
+        new WireMockServer(options(settings, new EmailProvider(inbox, faults, webhooks), large));
     try {
       server.start();
     } catch (FatalStartupException e) {
@@ -99,14 +107,15 @@ public final class EmailStub implements AutoCloseable {
         server,
         settings.smtpPort == null
             ? null
-            : SmtpEndpoint.open(settings.smtpPort, settings.address, inbox, faults),
+            : SmtpEndpoint.open(settings.smtpPort, settings.address, inbox, faults, large),
         webhooks);
   }
 
-  private static Options options(StubSettings settings, EmailProvider provider) {
+  private static Options options(StubSettings settings, EmailProvider provider, LargeEmails large) {
     return wireMockConfig()
         .bindAddress(settings.address)
         .port(settings.port)
+        .httpServerFactory(serverWith(large))
         .extensions(provider)
         .mappingSource(new ProviderRoutes())
         // Its journal would keep every request for ever; the inbox keeps what is asked for.
@@ -119,6 +128,16 @@ public final class EmailStub implements AutoCloseable {
         .useChunkedTransferEncoding(NEVER)
         .containerThreads(THREADS)
         .jettyStopTimeout(STOP_MILLIS);
+  }
+
+  private static HttpServerFactory serverWith(Filter filter) {
+    return (options, admin, stubs) ->
+        new Jetty11HttpServer(options, admin, stubs) {
+          @Override
+          protected void decorateMockServiceContextBeforeConfig(ServletContextHandler context) {
+            context.addFilter(new FilterHolder(filter), "/*", EnumSet.of(DispatcherType.REQUEST));
+          }
+        };
   }
 
   int port() {

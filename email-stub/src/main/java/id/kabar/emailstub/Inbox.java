@@ -31,6 +31,7 @@ class Inbox {
   private final SequencedMap<String, KeyHistory> histories = new LinkedHashMap<>();
   private final SequencedMap<Long, Message> messages = new LinkedHashMap<>();
   private final Set<String> inFlight = new HashSet<>();
+  private final Attachments attachments = new Attachments();
   private int charactersKept;
   private long messageNumber;
   private long accepted;
@@ -92,6 +93,10 @@ class Inbox {
     return deliver(key, email, body);
   }
 
+  Attachments attachments() {
+    return attachments;
+  }
+
   /** A call was answered with an error, by a fault or by a rule. */
   synchronized void countRejection() {
     refused++;
@@ -100,6 +105,7 @@ class Inbox {
   synchronized void clear() {
     histories.clear();
     messages.clear();
+    attachments.clear();
     charactersKept = 0;
     accepted = 0;
     repeated = 0;

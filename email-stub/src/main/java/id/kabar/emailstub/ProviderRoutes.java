@@ -4,6 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.options;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -32,6 +33,10 @@ class ProviderRoutes extends NotImplementedMappingsSaver implements MappingsSour
     mappings.addMapping(
         post(urlPathEqualTo("/v1/messages"))
             .willReturn(aResponse().withTransformers(EmailProvider.NAME))
+            .build());
+    mappings.addMapping(
+        options(urlPathEqualTo("/v1/messages"))
+            .willReturn(aResponse().withStatus(204).withHeader("Accept-Attachments", "true"))
             .build());
     mappings.addMapping(get(urlPathEqualTo("/")).willReturn(page()).build());
     mappings.addMapping(

@@ -1,20 +1,27 @@
 package id.kabar.emailstub;
 
-import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
 import jakarta.mail.Session;
+import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.subethamail.smtp.DropConnectionException;
+import org.subethamail.smtp.MessageHandler;
 import org.subethamail.smtp.RejectException;
 import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.server.SMTPServer;
@@ -26,16 +33,18 @@ import org.subethamail.smtp.server.SMTPServer;
  */
 final class SmtpEndpoint implements AutoCloseable {
 
-  private static final int MAX_MESSAGE_BYTES = 5 * 1024 * 1024;
   private static final List<Integer> TEMPORARY = List.of(408, 425, 429);
 
   private final SMTPServer server;
   private final Inbox inbox;
   private final Faults faults;
+  private final LargeEmails large;
 
-  private SmtpEndpoint(int port, String address, Inbox inbox, Faults faults) throws IOException {
+  private SmtpEndpoint(int port, String address, Inbox inbox, Faults faults, LargeEmails large)
+      throws IOException {
     this.inbox = inbox;
     this.faults = faults;
+    this.large = large;
     this.server =
         SMTPServer.port(port)
             .bindAddress(InetAddress.getByName(address))
@@ -43,14 +52,15 @@ final class SmtpEndpoint implements AutoCloseable {
             .requireTLS()
             .authenticationHandlerFactory(
                 new EasyAuthenticationHandlerFactory((user, password, context) -> {}))
-            .maxMessageSize(MAX_MESSAGE_BYTES)
-            .messageHandler((context, from, to, data) -> receive(to, data))
+            .maxMessageSize(LargeEmails.MAX_BYTES)
+            .messageHandlerFactory(_ -> new Transaction())
             .build();
   }
 
-  static SmtpEndpoint open(int port, String address, Inbox inbox, Faults faults) {
+  static SmtpEndpoint open(
+      int port, String address, Inbox inbox, Faults faults, LargeEmails large) {
     try {
-      SmtpEndpoint endpoint = new SmtpEndpoint(port, address, inbox, faults);
+      SmtpEndpoint endpoint = new SmtpEndpoint(port, address, inbox, faults, large);
       endpoint.server.start();
       return endpoint;
     } catch (IOException | RuntimeException e) { // the server wraps its socket's error
@@ -66,14 +76,17 @@ final class SmtpEndpoint implements AutoCloseable {
     }
     try {
       MimeMessage message =
-          new MimeMessage(Session.getInstance(new Properties()), new ByteArrayInputStream(data));
+          new MimeMessage(
+              Session.getInstance(new Properties()), new SharedByteArrayInputStream(data));
+      List<Part> parts = leaves(message);
       Email email =
           new Email(
               message.getHeader("From", null),
               to,
               message.getSubject(),
-              text(message, "text/plain"),
-              text(message, "text/html"),
+              text(parts, "text/plain"),
+              text(parts, "text/html"),
+              attachments(parts),
               null);
       Duration processing = fault.map(Fault::processing).orElse(Duration.ZERO);
       inbox.deliver(key(message), email, Sha256.of(data), processing);
@@ -103,21 +116,81 @@ final class SmtpEndpoint implements AutoCloseable {
     return id == null ? null : id.replaceFirst("^<", "").replaceFirst("@.*$", "");
   }
 
-  private static @Nullable String text(Part part, String type)
-      throws MessagingException, IOException {
-    if (part.isMimeType(type)) {
-      return String.valueOf(part.getContent());
+  /** The parts that have content of their own, in order. */
+  private static List<Part> leaves(Part part) throws MessagingException, IOException {
+    if (isAttachment(part) || !part.isMimeType("multipart/*")) {
+      return List.of(part);
     }
-    if (part.getContent() instanceof Multipart parts) {
-      for (int i = 0; i < parts.getCount(); i++) {
-        BodyPart each = parts.getBodyPart(i);
-        String found = text(each, type);
-        if (found != null) {
-          return found;
-        }
+    List<Part> leaves = new ArrayList<>();
+    Multipart parts = (Multipart) part.getContent();
+    for (int i = 0; i < parts.getCount(); i++) {
+      leaves.addAll(leaves(parts.getBodyPart(i)));
+    }
+    return leaves;
+  }
+
+  private static boolean isAttachment(Part part) throws MessagingException {
+    return Part.ATTACHMENT.equalsIgnoreCase(part.getDisposition());
+  }
+
+  private static @Nullable String text(List<Part> parts, String type)
+      throws MessagingException, IOException {
+    for (Part part : parts) {
+      if (!isAttachment(part) && part.isMimeType(type)) {
+        return String.valueOf(part.getContent());
       }
     }
     return null;
+  }
+
+  private List<Attachments.Summary> attachments(List<Part> parts)
+      throws MessagingException, IOException {
+    List<Attachments.Summary> files = new ArrayList<>();
+    for (Part part : parts) {
+      if (isAttachment(part)) {
+        ContentType type = new ContentType(part.getContentType());
+        if (type.getParameter("name") != null) {
+          type.getParameterList().remove("name");
+        }
+        String name = Objects.toString(part.getFileName(), "");
+        try (InputStream content = part.getInputStream()) {
+          files.add(inbox.attachments().add(name, type.toString(), content.readAllBytes()));
+        }
+      }
+    }
+    return files;
+  }
+
+  /** One SMTP transaction. A message's size is unknown in advance, so large ones take turns. */
+  private final class Transaction implements MessageHandler {
+
+    private String to = "";
+
+    @Override
+    public void from(String sender) {}
+
+    @Override
+    public void recipient(String recipient) {
+      to = recipient;
+    }
+
+    @Override
+    public @Nullable String data(InputStream data) throws RejectException, IOException {
+      byte[] start = data.readNBytes(LargeEmails.SMALL_BYTES + 1);
+      int size = start.length > LargeEmails.SMALL_BYTES ? LargeEmails.MAX_BYTES : start.length;
+      try (LargeEmails.Permit _ = large.admit(size)) {
+        byte[] message =
+            new SequenceInputStream(new ByteArrayInputStream(start), data).readNBytes(size);
+        if (data.transferTo(OutputStream.nullOutputStream()) > 0) {
+          throw new RejectException(552, "5.3.4 An email must not exceed 16 MB");
+        }
+        receive(to, message);
+      }
+      return null;
+    }
+
+    @Override
+    public void done() {}
   }
 
   @Override

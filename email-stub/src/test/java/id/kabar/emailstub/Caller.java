@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -53,6 +54,13 @@ class Caller implements AutoCloseable {
     {"from": "Kabar <shop@example.com>", "to": "%s", "subject": "%s", "text": "Thank you", "html": "<p>Thank you"}\
     """
         .formatted(to, subject);
+  }
+
+  static String emailWith(byte[] file) {
+    return """
+    {"to": "ann@example.com", "attachments": [{"name": "счёт.html", "contentType": "text/html", "content": "%s"}]}\
+    """
+        .formatted(Base64.getEncoder().encodeToString(file));
   }
 
   static JsonNode json(String text) {

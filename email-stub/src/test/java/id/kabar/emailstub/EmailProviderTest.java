@@ -53,7 +53,7 @@ class EmailProviderTest {
                 """
                 {"key": "k", "id": "%s", "from": "Kabar <shop@example.com>", "to": "ann@example.com",
                  "subject": "Hé <b>you</b>", "text": "Thank you", "html": "<p>Thank you",
-                 "acceptedAt": "2026-11-30T10:00:00Z", "repeats": 0}
+                 "attachments": [], "acceptedAt": "2026-11-30T10:00:00Z", "repeats": 0}
                 """
                     .formatted(Caller.json(answer.body()).path("id").textValue())));
   }
@@ -155,6 +155,40 @@ class EmailProviderTest {
     assertProblem(caller.send("k", email("ann@example.com", "x".repeat(5 * 1024 * 1024))), 413);
     assertProblem(caller.send("k", "[".repeat(100_000)), 400);
     assertProblem(caller.send("k".repeat(256), email("ann@example.com")), 400);
+  }
+
+  @Test
+  void listsAttachmentsAndOffersThemOnlyAsDownloads() throws Exception {
+    String sha256 = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+    String path = "/__admin/inbox/attachments/" + sha256;
+    assertThat(caller.call("OPTIONS", "/v1/messages", "").headers().map())
+        .containsEntry("accept-attachments", List.of("true"));
+
+    caller.send("k", Caller.emailWith(new byte[] {'a', 'b', 'c'}));
+
+    assertThat(caller.inbox().at("/messages/0/attachments"))
+        .isEqualTo(
+            Caller.json(
+                """
+                [{"name": "счёт.html", "contentType": "text/html", "size": 3, "sha256": "%s"}]
+                """
+                    .formatted(sha256)));
+    var download = caller.call("GET", path, "");
+    assertThat(download.body()).isEqualTo("abc");
+    assertThat(download.headers().map())
+        .containsEntry("content-type", List.of("application/octet-stream"))
+        .containsEntry("content-disposition", List.of("attachment"));
+    caller.emptyInbox();
+    assertProblem(caller.call("GET", path, ""), 404);
+  }
+
+  @Test
+  void rejectsMalformedAndOversizedAttachments() throws Exception {
+    String email = Caller.emailWith(new byte[3]);
+
+    assertProblem(caller.send("k", email.replace("AAAA", "%%%%")), 400);
+    assertProblem(caller.send("k", email.replace("name", "title")), 400);
+    assertProblem(caller.send("k", email.replace("AAAA", "A".repeat(LargeEmails.MAX_BYTES))), 413);
   }
 
   @Test

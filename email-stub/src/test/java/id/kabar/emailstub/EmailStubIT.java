@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -75,6 +76,28 @@ class EmailStubIT {
   }
 
   @Test
+  void concurrentEmailsOfFiveMegabytesFitTheHeapOfTheContainer() throws Exception {
+    int emails = PROVE ? 200 : 24;
+    Process stub = start("-Xmx115m", "--port", "0"); // 45 % of 256 MB
+    try (Caller caller = new Caller(port(stub));
+        ExecutorService callers = Executors.newFixedThreadPool(12)) {
+      List<Callable<Integer>> calls = new ArrayList<>();
+      for (int i = 0; i < emails; i++) {
+        int size = 5 * 1024 * 1024 - i;
+        calls.add(() -> caller.send(null, Caller.emailWith(new byte[size])).statusCode());
+      }
+      for (Future<Integer> status : callers.invokeAll(calls)) {
+        assertThat(status.get()).isEqualTo(202);
+      }
+
+      assertThat(caller.inbox().findValuesAsText("sha256")).hasSize(emails).doesNotHaveDuplicates();
+    } finally {
+      stub.destroy();
+      stub.waitFor();
+    }
+  }
+
+  @Test
   void termSignalStopsItSoonEvenInTheMiddleOfACall() throws Exception {
     Process stub = start("-Xmx64m", "--port", "0");
     try (Caller caller = new Caller(port(stub))) {
@@ -130,6 +153,7 @@ class EmailStubIT {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 heap,
+                "-XX:+UseSerialGC",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-jar",
                 Path.of("target", "email-stub.jar").toString()));

@@ -59,7 +59,7 @@ class InboxTest {
     Inbox inbox = inbox(100);
     for (int i = 0; i < 20; i++) {
       String text = "x".repeat(1_000_000);
-      Email email = new Email(null, "ann@example.com", null, text, null, null);
+      Email email = new Email(null, "ann@example.com", null, text, null, List.of(), null);
       inbox.receive("k" + i, email, Sha256.of(text.getBytes(UTF_8)), AT_ONCE);
     }
 
@@ -177,7 +177,11 @@ class InboxTest {
   private static Receipt receive(Inbox inbox, String key, String to, Duration processing)
       throws InterruptedException {
     String body = Caller.email(to);
-    return inbox.receive(key, Email.read(body), Sha256.of(body.getBytes(UTF_8)), processing);
+    return inbox.receive(
+        key,
+        Email.read(body.getBytes(UTF_8), inbox.attachments()),
+        Sha256.of(body.getBytes(UTF_8)),
+        processing);
   }
 
   private static long usedBytes() {

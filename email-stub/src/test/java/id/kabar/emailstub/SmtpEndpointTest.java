@@ -7,7 +7,9 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -40,7 +42,29 @@ class SmtpEndpointTest {
     }
   }
 
-  private static void send(int port) throws MessagingException {
+  @Test
+  void listsAttachmentsAndDoesNotTakeThemForTheText() throws Exception {
+    int port = free();
+    String content = "a\nb".repeat(LargeEmails.SMALL_BYTES);
+    MimeBodyPart file = new MimeBodyPart();
+    file.setText(content);
+    file.setFileName("請求書.txt");
+    file.setHeader("Content-Transfer-Encoding", "base64");
+    try (Caller caller =
+        Caller.ofNewStub(InstantSource.system(), "--smtp-port", Integer.toString(port))) {
+      send(port, file);
+
+      var message = caller.inbox().at("/messages/0");
+      assertThat(message.get("text").asText()).isEqualTo("Terima kasih");
+      assertThat(message.at("/attachments/0/name").asText()).isEqualTo("請求書.txt");
+      assertThat(message.at("/attachments/0/contentType").asText())
+          .isEqualTo("text/plain; charset=us-ascii");
+      String path = "/__admin/inbox/attachments/" + message.at("/attachments/0/sha256").asText();
+      assertThat(caller.call("GET", path, "").body()).isEqualTo(content);
+    }
+  }
+
+  private static void send(int port, MimeBodyPart... files) throws MessagingException {
     Properties properties = new Properties();
     properties.setProperty("mail.smtp.starttls.required", "true");
     properties.setProperty("mail.smtp.ssl.trust", "localhost");
@@ -56,6 +80,14 @@ class SmtpEndpointTest {
     message.setFrom("toko@kabar.example");
     message.setSubject("Lunas ✓", "UTF-8");
     message.setText("Terima kasih", "UTF-8");
+    if (files.length > 0) {
+      MimeBodyPart text = new MimeBodyPart();
+      text.setText("Terima kasih");
+      MimeMultipart parts = new MimeMultipart(files);
+      parts.addBodyPart(text);
+      message.setContent(parts);
+      message.removeHeader("Content-Type");
+    }
     message.saveChanges();
     try (Transport transport = session.getTransport("smtp")) {
       transport.connect("localhost", port, "anybody", "anything");

@@ -1,14 +1,33 @@
 package id.kabar.notification.provider;
 
+import java.util.regex.Pattern;
+
 /**
- * A file of an email.
+ * A file of an email. Its name and media type are safe to pass to any provider.
  *
- * @param name in any script, without control characters or path separators
- * @param contentType a media type, such as {@code application/pdf}
+ * @param name in any script; control characters and line separators are replaced by {@code _}
+ * @param contentType a media type, such as {@code application/pdf}; one that is malformed, or that
+ *     MIME does not allow to be Base64-encoded, is replaced by {@code application/octet-stream}
  * @param content shared between emails, so it must not be modified
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Attachment(String name, String contentType, byte[] content) {
+
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]");
+  private static final String TOKEN = "[\\w!#$&^.+-]{1,127}";
+
+  /** Mail servers and clients parse and rewrite message and multipart parts (RFC 2045, 6.4). */
+  private static final Pattern OPAQUE_TYPE =
+      Pattern.compile(
+          "(?i)(?!message/|multipart/)T/T( ?; ?T=(T|\"[ -~&&[^\"\\\\]]{0,127}\")){0,10}"
+              .replace("T", TOKEN));
+
+  public Attachment {
+    name = CONTROL.matcher(name).replaceAll("_");
+    if (!OPAQUE_TYPE.matcher(contentType).matches()) {
+      contentType = "application/octet-stream";
+    }
+  }
 
   /** Omits the name, because this text may be logged. */
   @Override

@@ -54,7 +54,10 @@ public interface EmailProvider {
     return Integer.MAX_VALUE;
   }
 
-  /** When a call is interrupted; empty for {@code email.timeout}. Read once at startup. */
+  /**
+   * When a call is interrupted; empty for {@code email.timeout}. Read once at startup. Attachments
+   * extend it.
+   */
   default Optional<Duration> maxCallTime() {
     return Optional.empty();
   }

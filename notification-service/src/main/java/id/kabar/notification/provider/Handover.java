@@ -9,7 +9,7 @@ public interface Handover {
 
   /**
    * Call on the sending thread at the last moment before the email may be accepted: before the
-   * final dot in SMTP, before the request is written in HTTP. Further calls have no effect.
+   * final dot in SMTP, before the request is complete in HTTP. Further calls have no effect.
    *
    * @throws HandoverDenied if the email must not be sent; close the connection without completing
    *     the email, and let the exception propagate

@@ -5,23 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.cert.CertificateException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
-import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.client5.http.classic.ExecChainHandler;
+import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
@@ -100,13 +98,35 @@ public final class HttpApi {
             pool -> pool.setMaxConnTotal(maxConnections).setMaxConnPerRoute(maxConnections))
         .withDefaultRequestConfigCustomizer(config -> config.setConnectionKeepAlive(MAX_IDLE_TIME))
         .withHttpClientCustomizer(
-            client -> client.disableAutomaticRetries().disableContentCompression())
+            client ->
+                client
+                    .disableAutomaticRetries()
+                    .disableContentCompression()
+                    .addExecInterceptorFirst("large-body", forLargeBodies(readTimeout)))
         .build(
             HttpClientSettings.defaults()
                 .withTimeouts(connectTimeout, readTimeout)
                 .withSslBundle(ssl)
                 .withCookieHandling(HttpCookieHandling.DISABLE)
                 .withRedirects(HttpRedirects.DONT_FOLLOW));
+  }
+
+  /**
+   * A server that rejects a body by its length may close the connection during the upload, and its
+   * response would be lost; {@code Expect: 100-continue} lets it respond first.
+   */
+  private static ExecChainHandler forLargeBodies(Duration readTimeout) {
+    return (request, scope, chain) -> {
+      HttpEntity body = request.getEntity();
+      if (body != null && RequestBody.isLarge(body.getContentLength())) {
+        scope.clientContext.setRequestConfig(
+            RequestConfig.copy(scope.clientContext.getRequestConfigOrDefault())
+                .setExpectContinueEnabled(true)
+                .setResponseTimeout(Timeout.of(readTimeout.plus(SelectedProvider.MAX_UPLOAD_TIME)))
+                .build());
+      }
+      return chain.proceed(request, scope);
+    };
   }
 
   /** Appends a path to a base URL, with exactly one slash between them. */
@@ -117,30 +137,35 @@ public final class HttpApi {
   /**
    * Posts an email and returns the response, whatever its status.
    *
-   * @param body a {@link MultiValueMap} is sent as {@code multipart/form-data}, a byte array
-   *     unchanged, and anything else as JSON
-   * @param handover begins once the connection is established, before the body is written
+   * @param body a {@link MultiValueMap} is sent as {@code multipart/form-data}, with each {@link
+   *     Attachment} as a file; a byte array unchanged; and anything else as JSON, with byte arrays
+   *     in Base64
+   * @param handover begins once the connection is established, before the body is complete
    * @throws EmailNotSent if there is no response, or a 2xx response is incomplete
    */
   public ApiResponse submit(
       URI url, Consumer<HttpHeaders> headers, Object body, Handover handover) {
-    Content content = encode(body);
-    AtomicBoolean written = new AtomicBoolean();
+    RequestBody content = RequestBody.of(body, json);
+    var progress = new AtomicReference<>(Stage.CONNECT);
     return exchange(
         url,
         http.post()
             .uri(url.toString())
-            .contentType(content.type)
+            .contentType(content.type())
             .accept(MediaType.APPLICATION_JSON)
             .headers(headers)
-            .contentLength(content.bytes.length)
+            .contentLength(content.length())
             .body(
                 out -> {
-                  handover.begin();
-                  written.set(true);
-                  out.write(content.bytes);
+                  progress.set(Stage.DATA);
+                  content.writeTo(
+                      out,
+                      () -> {
+                        handover.begin();
+                        progress.set(Stage.HTTP_REQUEST);
+                      });
                 }),
-        written::get);
+        progress::get);
   }
 
   /**
@@ -150,7 +175,12 @@ public final class HttpApi {
    * @throws EmailNotSent if there is no response
    */
   public ApiResponse get(URI url, Consumer<HttpHeaders> headers) {
-    return exchange(url, http.get().uri(url).headers(headers), () -> false);
+    return exchange(url, http.get().uri(url).headers(headers), () -> Stage.CONNECT);
+  }
+
+  /** As {@link #get}, with the method OPTIONS. */
+  public ApiResponse options(URI url, Consumer<HttpHeaders> headers) {
+    return exchange(url, http.options().uri(url).headers(headers), () -> Stage.CONNECT);
   }
 
   /** Classifies errors whose name is more specific than their status. */
@@ -210,42 +240,19 @@ public final class HttpApi {
     };
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared or shared
-  private record Content(MediaType type, byte[] bytes) {}
-
-  private Content encode(Object body) {
-    return switch (body) {
-      case byte[] bytes -> new Content(MediaType.APPLICATION_JSON, bytes);
-      case MultiValueMap<?, ?> fields -> multipart(fields);
-      default -> new Content(MediaType.APPLICATION_JSON, json.writeValueAsBytes(body));
-    };
-  }
-
-  private static Content multipart(MultiValueMap<?, ?> fields) {
-    // A random boundary: customers' text must not be able to contain it.
-    var form = MultipartEntityBuilder.create().setBoundary(UUID.randomUUID().toString());
-    ContentType text = ContentType.TEXT_PLAIN.withCharset(UTF_8);
-    fields.forEach(
-        (name, values) ->
-            values.forEach(value -> form.addTextBody(name.toString(), value.toString(), text)));
-    try (HttpEntity entity = form.build()) {
-      var bytes = new ByteArrayOutputStream();
-      entity.writeTo(bytes);
-      return new Content(MediaType.parseMediaType(entity.getContentType()), bytes.toByteArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private ApiResponse exchange(
-      URI url, RestClient.RequestHeadersSpec<?> request, BooleanSupplier written) {
+      URI url, RestClient.RequestHeadersSpec<?> request, Supplier<Stage> progress) {
     try {
       return request.exchangeForRequiredValue((_, response) -> read(response));
     } catch (ResourceAccessException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       String text =
           url.getHost() + ": " + cause.getClass().getSimpleName() + ": " + cause.getMessage();
-      if (written.getAsBoolean()) {
+      if (progress.get() == Stage.DATA) {
+        throw new EmailNotSent(
+            FailureReport.noResponse(Stage.DATA, "Failed to upload the email to " + text));
+      }
+      if (progress.get() == Stage.HTTP_REQUEST) {
         throw new EmailNotSent(
             FailureReport.noResponse(Stage.HTTP_REQUEST, "No complete response from " + text));
       }

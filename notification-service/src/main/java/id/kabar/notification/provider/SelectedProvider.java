@@ -1,11 +1,19 @@
 package id.kabar.notification.provider;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /** A provider in use, with its name and the settings applied. Every call has a deadline. */
 public final class SelectedProvider {
+
+  /** Attachments extend a call's time limit at most to this, so that claims can cover it. */
+  public static final Duration MAX_UPLOAD_TIME = Duration.ofSeconds(45);
+
+  /** With Base64, this needs an uplink of 1.4 Mbit/s. */
+  private static final long UPLOAD_BYTES_PER_SECOND = 128 * 1024;
 
   private final String name;
   private final EmailProvider provider;
@@ -42,6 +50,18 @@ public final class SelectedProvider {
     return maxCallTime;
   }
 
+  /** The time limit for sending this email, which attachments extend by 8 s per MB. */
+  public Duration maxCallTime(Email email) {
+    long bytes = email.attachments().stream().mapToLong(file -> file.content().length).sum();
+    Duration extended = maxCallTime.plusMillis(bytes * 1000 / UPLOAD_BYTES_PER_SECOND);
+    return Collections.max(
+        List.of(maxCallTime, Collections.min(List.of(extended, MAX_UPLOAD_TIME))));
+  }
+
+  public boolean supportsAttachments() {
+    return provider.supportsAttachments();
+  }
+
   /** How long an idempotency key stays valid; zero if keys are not supported. */
   public Duration keyWindow() {
     return keyWindow;
@@ -57,7 +77,7 @@ public final class SelectedProvider {
 
   /** See {@link EmailProvider#send(UUID, Email, Handover)}. */
   public String send(UUID key, Email email, Handover handover) {
-    return Deadline.within(maxCallTime, () -> provider.send(key, email, handover));
+    return Deadline.within(maxCallTime(email), () -> provider.send(key, email, handover));
   }
 
   /** See {@link EmailProvider#checkLogin()}. */

@@ -14,7 +14,7 @@ public enum Stage {
   SENDER,
   /** SMTP RCPT TO. */
   RECIPIENT,
-  /** SMTP DATA, up to but excluding the final dot. */
+  /** SMTP DATA up to but excluding the final dot, or an HTTP body without its last bytes. */
   DATA,
   /** The final dot of SMTP DATA was written. Without a reply, the outcome is unknown. */
   END_OF_DATA,

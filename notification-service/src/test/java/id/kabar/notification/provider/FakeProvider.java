@@ -2,6 +2,7 @@ package id.kabar.notification.provider;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.options;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
@@ -27,7 +28,7 @@ public final class FakeProvider {
 
   public FakeProvider() {
     server.start();
-    accepts();
+    reset();
   }
 
   public String url() {
@@ -41,6 +42,8 @@ public final class FakeProvider {
   /** Forgets all calls and accepts everything from here on. */
   public void reset() {
     server.resetAll();
+    server.stubFor(
+        options(urlEqualTo(PATH)).willReturn(aResponse().withHeader("Accept-Attachments", "true")));
     accepts();
   }
 

@@ -1,13 +1,17 @@
 package id.kabar.notification.provider.http;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.options;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Deadline;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -56,6 +60,39 @@ class HttpProviderTest extends ProviderContract {
             {"from":"no-reply@kabar.id","to":"budi@example.com","subject":"Paid",\
             "text":"text","html":"<p>html</p>"}\
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "200, RECIPIENT",
+    "403, RECIPIENT",
+    "404, RECIPIENT",
+    "500, RECIPIENT",
+    "501, RECIPIENT",
+    "401, ACCOUNT",
+    "429, RATE_LIMIT",
+    "502, UNAVAILABLE"
+  })
+  void postsNoAttachmentsToAnEndpointThatDoesNotDeclareThem(int status, FailureKind kind) {
+    server.stubFor(options(anyUrl()).atPriority(1).willReturn(aResponse().withStatus(status)));
+    Email email = EMAIL.withAttachments(List.of(new Attachment("a", "text/csv", new byte[1])));
+
+    var notSent = catchThrowableOfType(EmailNotSent.class, () -> provider.send(KEY, email));
+
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(kind);
+    assertThat(notSent).hasMessageContaining("HTTP " + status);
+    assertThat(server.findAll(postRequestedFor(anyUrl()))).isEmpty();
+  }
+
+  @Test
+  void postsAttachmentsInBase64() {
+    server.stubFor(options(anyUrl()).willReturn(ok().withHeader("Accept-Attachments", "true")));
+
+    provider.send(
+        KEY, EMAIL.withAttachments(List.of(new Attachment("a", "text/csv", new byte[2_000_000]))));
+
+    assertThat(server.findAll(postRequestedFor(anyUrl())).getFirst().getBodyAsString())
+        .endsWith("AAA=\"}]}");
   }
 
   @Test
