@@ -23,7 +23,7 @@ class ApiDescription {
     return api -> {
       api.getInfo()
           .description(
-              "Records payments, refunds and shipments. The customer gets one email for each.");
+              "Records payments, refunds and shipments. The customer gets one email for each. Also accepts requests for other emails.");
       api.schemaRequirement(
           "token",
           new SecurityScheme()
@@ -31,7 +31,7 @@ class ApiDescription {
               .scheme("bearer")
               .bearerFormat("JWT")
               .description(
-                  "Required if an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all."));
+                  "Required if an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all, emails:send."));
       api.getPaths()
           .forEach(
               (path, item) -> {

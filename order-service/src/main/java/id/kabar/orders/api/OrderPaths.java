@@ -6,7 +6,7 @@ import java.util.List;
 public final class OrderPaths {
 
   private static final List<String> PREFIXES =
-      List.of("/orders", "/payments", "/refunds", "/shipments", "/corrections");
+      List.of("/orders", "/payments", "/refunds", "/shipments", "/corrections", "/emails");
 
   private OrderPaths() {}
 

@@ -30,6 +30,7 @@ public enum Problem {
   CUSTOMER_MISMATCH(HttpStatus.CONFLICT, "The order belongs to another customer"),
   CUSTOMER_ERASED(HttpStatus.CONFLICT, "The order's customer was erased"),
   REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
+  EMAIL_KEY_REUSED(HttpStatus.CONFLICT, "The kind and key belong to a different email"),
   REFUND_EXCEEDS_PAYMENT(HttpStatus.CONFLICT, "The refunds would exceed the payment"),
   REQUEST_IN_PROGRESS(HttpStatus.CONFLICT, "A request with this key is in progress"),
   ATTACHMENT_EXPIRED(HttpStatus.GONE, "The attachment has expired"),

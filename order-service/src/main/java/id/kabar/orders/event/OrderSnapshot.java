@@ -20,4 +20,32 @@ public record OrderSnapshot(
     @Nullable String customerLocale,
     @Nullable CustomerName customerName,
     @Nullable String orderNumber,
-    @JsonUnwrapped Receipt receipt) {}
+    @JsonUnwrapped Receipt receipt)
+    implements Addressee {
+
+  public OrderSnapshot withoutPersonalFields() {
+    return new OrderSnapshot(
+        orderId,
+        EmailAddress.ERASED,
+        totalAmount,
+        currency,
+        paidAt,
+        customerLocale,
+        null,
+        orderNumber,
+        Receipt.EMPTY);
+  }
+
+  public OrderSnapshot addressedTo(EmailAddress recipient, @Nullable String locale) {
+    return new OrderSnapshot(
+        orderId,
+        recipient,
+        totalAmount,
+        currency,
+        paidAt,
+        locale,
+        customerName,
+        orderNumber,
+        receipt);
+  }
+}

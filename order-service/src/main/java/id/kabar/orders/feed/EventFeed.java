@@ -1,5 +1,7 @@
 package id.kabar.orders.feed;
 
+import id.kabar.orders.email.RecordedEmails;
+import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.order.OrderEvents;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,7 +17,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Lists every committed order event at least once to a reader that follows the cursor. */
+/** Lists every committed event at least once to a reader that follows the cursor. */
 @Component
 class EventFeed {
 
@@ -27,16 +29,19 @@ class EventFeed {
   private final JdbcClient jdbc;
   private final TransactionTemplate transaction;
   private final OrderEvents orderEvents;
+  private final RecordedEmails emails;
   private final FeedSettings settings;
 
   EventFeed(
       JdbcClient jdbc,
       TransactionTemplate transaction,
       OrderEvents orderEvents,
+      RecordedEmails emails,
       FeedSettings settings) {
     this.jdbc = jdbc;
     this.transaction = transaction;
     this.orderEvents = orderEvents;
+    this.emails = emails;
     this.settings = settings;
   }
 
@@ -82,13 +87,18 @@ class EventFeed {
   }
 
   /**
-   * Rebuilds the record from the order, so it needs no archived payload and reflects an erasure.
+   * Rebuilds the record from the order or email, so it needs no archived payload and reflects an
+   * erasure.
    */
   Optional<FeedRecord> record(UUID id) {
     record Source(UUID orderId, String eventType) {}
     return usingIndexes(
             () -> jdbc.sql(FeedSql.SOURCE).param("id", id).query(Source.class).optional())
-        .flatMap(source -> orderEvents.rebuild(source.orderId(), id, source.eventType()))
+        .flatMap(
+            source ->
+                source.eventType().equals(EmailRequested.TYPE)
+                    ? emails.event(id).map(orderEvents::rebuild)
+                    : orderEvents.rebuild(source.orderId(), id, source.eventType()))
         .map(event -> new FeedRecord(event.payload(), event.headers()));
   }
 

@@ -9,8 +9,8 @@ import jakarta.persistence.Entity;
 import org.hibernate.annotations.Immutable;
 
 /**
- * The confirmation, payment or cancellation of an order that is paid later. Its reference is the
- * event's type.
+ * The confirmation, payment or cancellation of an order that is paid later or has requested emails.
+ * Its reference is the event's type.
  */
 @Entity
 @Immutable

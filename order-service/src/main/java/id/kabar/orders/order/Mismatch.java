@@ -12,7 +12,8 @@ public final class Mismatch extends OrderRejection {
     ORDER_NUMBER,
     PAYMENT,
     CUSTOMER,
-    REFERENCE
+    REFERENCE,
+    EMAIL_KEY
   }
 
   /** The message completes a sentence that starts with the field. */
@@ -40,7 +41,7 @@ public final class Mismatch extends OrderRejection {
   }
 
   /** Throws unless the list is empty. */
-  static void requireNone(Subject subject, String summary, List<Difference> differences) {
+  public static void requireNone(Subject subject, String summary, List<Difference> differences) {
     if (!differences.isEmpty()) {
       String list =
           differences.stream().map(it -> it.field() + " " + it.message()).collect(joining("; "));

@@ -41,8 +41,8 @@ import org.springframework.data.domain.Persistable;
  * that is paid later can be shipped while it is pending. Each transition checks its rules before it
  * changes anything, and throws an {@link OrderRejection}. The caller holds the row lock.
  *
- * <p>The payment or cancellation of an ordinary order is its first event, and is stored in this
- * row. Every other event is a {@link FollowUp}.
+ * <p>The payment or cancellation of an ordinary order is stored in this row, unless a requested
+ * email precedes it. Every other event is a {@link FollowUp}, or has an {@link OrderEventSource}.
  */
 @Entity(name = "ShopOrder")
 @Table(name = "orders")
@@ -114,7 +114,7 @@ public class Order implements Persistable<UUID> {
     Instant now = now(clock);
     UUID eventId = eventId(namespace, "payment");
     EventPosition position =
-        isPaidLater() && !payment.silent() ? advance(eventId, now) : EventPosition.FIRST;
+        payment.silent() ? EventPosition.FIRST : positionOfPayment(eventId, now);
     status = OrderStatus.PAID;
     paidAt = requireNonNullElse(payment.paidAt(), now);
     paymentRecordedAt = payment.paidAt() == null ? null : now;
@@ -123,6 +123,23 @@ public class Order implements Persistable<UUID> {
     return paymentSilent
         ? Optional.empty()
         : Optional.of(new OrderPaid(eventId, snapshot(), now, position));
+  }
+
+  /**
+   * The payment of an ordinary order is not counted as a follow-up, even after a requested email,
+   * so that version 0.2.0 continues the sequence correctly.
+   */
+  private EventPosition positionOfPayment(UUID eventId, Instant now) {
+    if (isPaidLater()) {
+      return advance(eventId, now);
+    }
+    if (!hasFollowUps()) {
+      return EventPosition.FIRST;
+    }
+    var position = new EventPosition(followUps + 1, null, lastEventId, lastEventAt);
+    lastEventId = eventId;
+    lastEventAt = now;
+    return position;
   }
 
   /** Cancels the order. Returns the event, unless the cancellation is silent. */
@@ -200,7 +217,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Whether this is or was the order's mailbox. True for every address once it is erased. */
-  boolean hasHad(EmailAddress address) {
+  public boolean hasHad(EmailAddress address) {
     return recipient.matches(address);
   }
 
@@ -278,12 +295,12 @@ public class Order implements Persistable<UUID> {
         requireNonNullElse(confirmationEventId, requireNonNullElse(paymentEventId, id)), names);
   }
 
-  private EventPosition advance(UUID eventId, Instant now) {
-    boolean afterPayment = startsWithPayment() && followUps == 0;
+  EventPosition advance(UUID eventId, Instant now) {
+    boolean afterPayment = hasOrdinaryPayment() && followUps == 0;
     followUps++;
     var position =
         new EventPosition(
-            startsWithPayment() ? followUps + 1 : followUps,
+            hasOrdinaryPayment() ? followUps + 1 : followUps,
             paymentEventIdAt(now),
             afterPayment ? paymentEventId : lastEventId,
             afterPayment ? paymentRecordedAt() : lastEventAt);
@@ -292,13 +309,16 @@ public class Order implements Persistable<UUID> {
     return position;
   }
 
-  private boolean startsWithPayment() {
+  private boolean hasOrdinaryPayment() {
     return hasReceipt() && !isPaidLater();
   }
 
-  /** The event that this row stores. A payment whose id was not stored takes the given one. */
+  /**
+   * The event that this row stores, unless a follow-up has its id. A payment whose id was not
+   * stored takes the given one.
+   */
   Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
-    if (startsWithPayment()) {
+    if (hasOrdinaryPayment()) {
       UUID eventId = requireNonNullElse(paymentEventId, defaultPaymentId);
       return Optional.of(
           new OrderPaid(
@@ -319,17 +339,22 @@ public class Order implements Persistable<UUID> {
   }
 
   public OrderSnapshot snapshot() {
-    return snapshotAt(Instant.MAX);
+    return snapshot(true);
   }
 
   /** The order for an event of that time: without a payment that was recorded after it. */
   OrderSnapshot snapshotAt(Instant time) {
+    return snapshot(wasPaidAt(time));
+  }
+
+  /** The order for an event after its payment, or for one before it. */
+  public OrderSnapshot snapshot(boolean withPayment) {
     return new OrderSnapshot(
         id,
         customerEmail().forMailServers(),
         totalAmount,
         currency,
-        wasPaidAt(time) ? paidAt : null,
+        withPayment ? paidAt : null,
         customerLocale,
         customerName == null ? null : new CustomerName(customerName),
         orderNumber,
@@ -341,7 +366,8 @@ public class Order implements Persistable<UUID> {
   }
 
   /**
-   * An ordinary order has no event before its payment, even if the clocks of two instances differ.
+   * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
+   * instances differ.
    */
   private boolean wasPaidAt(Instant time) {
     Instant recorded = paymentRecordedAt();
@@ -357,7 +383,7 @@ public class Order implements Persistable<UUID> {
     return requireNonNullElse(receipt, Receipt.EMPTY);
   }
 
-  boolean isErased() {
+  public boolean isErased() {
     return recipient.isErased();
   }
 

@@ -2,7 +2,9 @@ package id.kabar.orders.order;
 
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.event.Event;
 import id.kabar.orders.event.EventIds;
+import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
@@ -12,6 +14,7 @@ import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.OrderTrackingAdded;
 import id.kabar.orders.outbox.Outbox;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +41,7 @@ public class OrderEvents {
   private final TrackingUpdates updates;
   private final Milestones milestones;
   private final Attachments attachments;
+  private final List<OrderEventSource> sources;
   private final Outbox outbox;
   private final JsonMapper json;
   private final EventSettings settings;
@@ -49,6 +53,7 @@ public class OrderEvents {
       TrackingUpdates updates,
       Milestones milestones,
       Attachments attachments,
+      List<OrderEventSource> sources,
       Outbox outbox,
       JsonMapper json,
       EventSettings settings,
@@ -59,11 +64,12 @@ public class OrderEvents {
     this.updates = updates;
     this.milestones = milestones;
     this.attachments = attachments;
+    this.sources = sources;
     this.outbox = outbox;
     this.json = json;
     this.settings = settings;
     // Reported as 0 until the first event
-    OrderEvent.types().forEach(type -> meters.counter("outbox.appended", "type", type));
+    Event.types().forEach(type -> meters.counter("outbox.appended", "type", type));
   }
 
   /** An erased order takes no files, because a second erasure could not find them. */
@@ -73,14 +79,12 @@ public class OrderEvents {
       case OrderShipped it -> shipments.save(new Shipment(it));
       case OrderTrackingAdded it -> updates.save(new TrackingUpdate(it));
       case OrderConfirmed _, OrderPaid _, OrderCancelled _ -> {
-        if (order.isPaidLater()) {
+        if (order.isPaidLater() || event.position().sequence() > 1) {
           milestones.save(new Milestone(event));
         }
       }
     }
-    outbox.append(
-        attachments.store(
-            event.toOutboxEvent(json, settings.addresses()), order.isErased() ? null : files));
+    append(event, order.isErased() ? null : files);
   }
 
   /** The result of a request, with a warning if its files do not go with that event's email. */
@@ -88,6 +92,27 @@ public class OrderEvents {
       T value, boolean created, @Nullable UUID eventId, @Nullable NewAttachments files) {
     return new Recorded<>(value, created)
         .withAttachmentWarning(attachments.warningUnlessStored(eventId, files, created));
+  }
+
+  /** Gives the next position of a locked order to an event of an {@link OrderEventSource}. */
+  public EventPosition advance(Order order, UUID eventId, Instant now) {
+    if (order.status() == OrderStatus.CANCELLED && !order.isPaidLater()) {
+      // The order's row holds its cancellation only as long as that is its last event.
+      ownEvent(order, order.id(), followUpsOf(order))
+          .map(Milestone::new)
+          .ifPresent(milestones::save);
+    }
+    return order.advance(eventId, now);
+  }
+
+  /** Publishes an event that the caller has stored, and stores its files. */
+  public void append(Event event, @Nullable NewAttachments files) {
+    outbox.append(attachments.store(event.toOutboxEvent(json, settings.addresses()), files));
+  }
+
+  /** A stored event as it would be published now. */
+  public Outbox.Event rebuild(Event event) {
+    return attachments.withSummary(event.toOutboxEvent(json, settings.addresses()));
   }
 
   /** Rejects an order now if a later event of it could exceed the outbox's limit. */
@@ -110,24 +135,37 @@ public class OrderEvents {
         .flatMap(order -> of(order, eventId).stream())
         .filter(event -> event.type().equals(eventType) && event.eventId().equals(eventId))
         .findFirst()
-        .map(event -> attachments.withSummary(event.toOutboxEvent(json, settings.addresses())));
+        .map(this::rebuild);
   }
 
   /** All events of an order, oldest first. A payment whose id was not stored gets a substitute. */
-  public List<OrderEvent> of(Order order) {
+  public List<Event> of(Order order) {
     return of(order, EventIds.ofOrder(order.id(), "payment"));
   }
 
-  private List<OrderEvent> of(Order order, UUID defaultPaymentId) {
-    List<OrderEvent> events = new ArrayList<>();
-    order.ownEvent(defaultPaymentId).ifPresent(events::add);
+  private List<Event> of(Order order, UUID defaultPaymentId) {
+    List<Event> events = followUpsOf(order);
+    ownEvent(order, defaultPaymentId, events).ifPresent(events::addFirst);
+    return events;
+  }
+
+  private static Optional<OrderEvent> ownEvent(
+      Order order, UUID defaultPaymentId, List<Event> followUps) {
+    return order
+        .ownEvent(defaultPaymentId)
+        .filter(own -> followUps.stream().noneMatch(it -> it.eventId().equals(own.eventId())));
+  }
+
+  private List<Event> followUpsOf(Order order) {
+    List<Event> events = new ArrayList<>();
     if (order.hasFollowUps()) {
       List<FollowUp> followUps = new ArrayList<>(refunds.findByOrderId(order.id()));
       followUps.addAll(shipments.findByOrderId(order.id()));
       followUps.addAll(updates.findByOrderId(order.id()));
       followUps.addAll(milestones.findByOrderId(order.id()));
-      followUps.sort(Comparator.comparingInt(followUp -> followUp.sequence));
       followUps.forEach(followUp -> events.add(followUp.toEvent(order)));
+      sources.forEach(source -> events.addAll(source.eventsOf(order)));
+      events.sort(Comparator.comparingInt(event -> event.position().sequence()));
     }
     return events;
   }

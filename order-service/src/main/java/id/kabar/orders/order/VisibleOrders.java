@@ -41,7 +41,7 @@ public class VisibleOrders {
   }
 
   /** Locks the selected order. */
-  Order lock(OrderSelector selector) {
+  public Order lock(OrderSelector selector) {
     Order order = lock(selector.id(), selector.number());
     order.requireCustomer(selector.customer());
     return order;

@@ -8,7 +8,6 @@ import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -50,13 +49,6 @@ abstract class JsonColumn<T> implements AttributeConverter<T, String> {
   @Immutable
   static class ItemList extends JsonColumn<List<Item>> {
     ItemList() {
-      super(new TypeReference<>() {});
-    }
-  }
-
-  @Immutable
-  static class Data extends JsonColumn<JsonNode> {
-    Data() {
       super(new TypeReference<>() {});
     }
   }

@@ -31,7 +31,7 @@ public record Receipt(
         @ColumnTransformer(write = "cast(? as json)")
         @Nullable List<Adjustment> adjustments,
     @Nullable Long roundingAmount,
-    @Convert(converter = JsonColumn.Data.class) @ColumnTransformer(write = "cast(? as json)")
+    @Convert(converter = DataColumn.class) @ColumnTransformer(write = "cast(? as json)")
         @Nullable JsonNode data) {
 
   /** Beyond this, a reader that parses numbers as doubles would see another amount. */

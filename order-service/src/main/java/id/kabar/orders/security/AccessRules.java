@@ -50,7 +50,9 @@ class AccessRules {
           .requestMatchers(read, "/orders", "/orders/*", "/orders/*/customer")
           .access(anyCaller(Scope.READ));
       routes.requestMatchers(read, API).access(shopOnly(Scope.READ));
+      routes.requestMatchers(read, "/emails/**").access(shopOnly(Scope.SEND_EMAILS, Scope.READ));
     }
+    routes.requestMatchers("/emails/**").access(shopOnly(Scope.SEND_EMAILS));
     routes
         .requestMatchers("/orders", "/orders/*/cancel")
         .access(anyCaller(Scope.PLACE, Scope.WRITE));

@@ -8,7 +8,7 @@ import org.springframework.security.core.authority.SimpleGrantedAuthority;
 /** The OAuth 2.0 scopes of the orders API. */
 enum Scope {
   READ,
-  /** Every change; includes {@link #PLACE}, {@link #PAY} and {@link #CORRECT}. */
+  /** Every change to orders; includes {@link #PLACE}, {@link #PAY} and {@link #CORRECT}. */
   WRITE,
   /** Place and cancel orders. */
   PLACE,
@@ -17,9 +17,22 @@ enum Scope {
   /** Correct addresses. */
   CORRECT,
   /** Extends the token's other scopes to the orders of all customers. */
-  ALL;
+  ALL,
 
-  private final String value = "orders:" + name().toLowerCase(Locale.ROOT);
+  /**
+   * Request and read emails. {@link #WRITE} does not include it, because it reaches any address.
+   */
+  SEND_EMAILS("emails:send");
+
+  private final String value;
+
+  Scope() {
+    this.value = "orders:" + name().toLowerCase(Locale.ROOT);
+  }
+
+  Scope(String value) {
+    this.value = value;
+  }
 
   String value() {
     return value;

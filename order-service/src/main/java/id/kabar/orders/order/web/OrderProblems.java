@@ -88,6 +88,7 @@ class OrderProblems implements ProblemMapper, Ordered {
       case PAYMENT -> Problem.PAYMENT_MISMATCH;
       case CUSTOMER -> Problem.CUSTOMER_MISMATCH;
       case REFERENCE -> Problem.REFERENCE_REUSED;
+      case EMAIL_KEY -> Problem.EMAIL_KEY_REUSED;
     };
   }
 

@@ -1,0 +1,138 @@
+package id.kabar.orders.email;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.api.TypedText;
+import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.web.Customer;
+import id.kabar.orders.order.web.EventViews;
+import id.kabar.orders.order.web.RecordedResponse;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.net.URI;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Accepts requested emails, and shows what was recorded. */
+@Tag(name = "emails", description = "Emails of the shop's own kinds, with or without an order.")
+@RestController
+@RequestMapping(path = "/emails", produces = MediaType.APPLICATION_JSON_VALUE)
+class EmailController {
+
+  @Schema(name = "EmailList")
+  record EmailList(List<EmailView> emails) {}
+
+  private final RequestedEmails requested;
+  private final RecordedEmails recorded;
+  private final EventViews views;
+
+  EmailController(RequestedEmails requested, RecordedEmails recorded, EventViews views) {
+    this.requested = requested;
+    this.recorded = recorded;
+    this.views = views;
+  }
+
+  @Operation(summary = "Request an email")
+  @ApiResponse(responseCode = "201", description = "Recorded; the recipient gets one email")
+  @ApiResponse(responseCode = "200", description = "This kind and key were already recorded")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @ApiResponse(
+      responseCode = "409",
+      description = "This kind and key were used for another recipient or order")
+  @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<AcceptedEmail> requestEmail(
+      @RequestBody(required = true) @ValidBody SendEmail request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    Recorded<AcceptedEmail> email =
+        requested.request(request, requireNonNullElse(warnings, List.of()));
+    return RecordedResponse.of(email)
+        .location(URI.create("/emails/" + email.value().id()))
+        .body(email.value());
+  }
+
+  @Operation(summary = "Find emails by key or recipient")
+  @ApiResponse(
+      responseCode = "200",
+      description = "The newest " + RecordedEmails.MAX_LISTED + " emails, newest first")
+  @ApiResponse(responseCode = "400", description = "Invalid parameter")
+  @GetMapping
+  EmailList listEmails(
+      @RequestParam(required = false) @Nullable String key,
+      @RequestParam(required = false) @Nullable String kind,
+      @RequestParam(required = false) @Nullable String to) {
+    Fields fields = new Fields();
+    String wantedKey = fields.read("key", key, EmailController::key);
+    String wantedKind = fields.read("kind", kind, text -> EmailKind.read(text).value());
+    EmailAddress recipient = fields.read("to", to, EmailAddress::readStored);
+    if (key == null && to == null) {
+      fields.reject("key", "is required unless to is given");
+    }
+    fields.requireValid();
+    return new EmailList(recorded.list(recipient, wantedKind, wantedKey));
+  }
+
+  private static String key(String text) {
+    String key = TypedText.trimmed(text);
+    if (key.isEmpty() || key.indexOf(0) >= 0) {
+      throw new InvalidValue("must be the key of an email, such as INV/2026/0042");
+    }
+    return key;
+  }
+
+  @Operation(summary = "Get an email by its id or its event's id")
+  @ApiResponse(responseCode = "200", description = "What was recorded")
+  @ApiResponse(responseCode = "404", description = "Email not found")
+  @GetMapping("/{id}")
+  EmailView getEmail(@PathVariable UUID id) {
+    return recorded.find(id).orElseThrow(() -> notFound(id));
+  }
+
+  @Operation(summary = "Get an email's event with its publication state")
+  @ApiResponse(responseCode = "200", description = "A list of one event, in the form of an order's")
+  @ApiResponse(responseCode = "404", description = "Email not found")
+  @GetMapping("/{id}/events")
+  EventViews.EventList listEmailEvents(@PathVariable UUID id) {
+    return views.listOf(event(id));
+  }
+
+  @Operation(summary = "Get the personal fields of an email's event")
+  @ApiResponse(
+      responseCode = "200",
+      description = "The fields that orders.events.addresses=false omits from events")
+  @ApiResponse(responseCode = "404", description = "Email not found")
+  @GetMapping("/{id}/customer")
+  Customer getEmailRecipient(@PathVariable UUID id) {
+    return Customer.of(event(id));
+  }
+
+  private EmailRequested event(UUID id) {
+    return recorded.event(id).orElseThrow(() -> notFound(id));
+  }
+
+  private static ErrorResponseException notFound(UUID id) {
+    return Problem.NOT_FOUND.exception(
+        "There is no email " + id + ". Find it with GET /emails?key= or GET /emails?to=.");
+  }
+}

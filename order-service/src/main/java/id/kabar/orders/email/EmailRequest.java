@@ -1,0 +1,191 @@
+package id.kabar.orders.email;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.Addressee;
+import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.event.EventIds;
+import id.kabar.orders.event.EventPosition;
+import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.order.Mismatch;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderStatus;
+import id.kabar.orders.receipt.DataColumn;
+import id.kabar.orders.receipt.Details;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.Immutable;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Persistable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A requested email. It detects repeated requests, and its event can be rebuilt from it. Only
+ * expiry and erasure change the row. A method that takes an order expects this email's, or null for
+ * a standalone email.
+ */
+@Entity
+@Immutable
+class EmailRequest implements Persistable<UUID> {
+
+  /** 1.5 equals 1.50, because the column does not keep every number's spelling. */
+  private static final Comparator<JsonNode> BY_VALUE =
+      (a, b) ->
+          a.isNumber() && b.isNumber()
+              ? a.decimalValue().compareTo(b.decimalValue())
+              : a.equals(b) ? 0 : 1;
+
+  @Id UUID id;
+  UUID eventId;
+  String kind;
+  String key;
+  @Nullable UUID orderId;
+  private @Nullable String recipient; // null: the order's customer, so that corrections apply
+  @Nullable String locale;
+
+  @Convert(converter = DataColumn.class)
+  @ColumnTransformer(write = "cast(? as json)")
+  @Nullable JsonNode data;
+
+  boolean dataExpired;
+  private boolean orderPaid; // not derived from times, because the clocks of instances differ
+  private int sequence = 1;
+  private @Nullable UUID previousEventId;
+  private @Nullable Instant previousEventAt;
+  Instant createdAt;
+
+  @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
+  protected EmailRequest() {}
+
+  /**
+   * A request that a failover lost gets the same ids when the shop repeats it.
+   *
+   * @param namespace distinguishes this installation's ids
+   */
+  EmailRequest(SendEmail request, UUID namespace, Instant now) {
+    this.kind = request.kind().value();
+    this.key = request.key();
+    this.id = EventIds.named(namespace, "email", kind, key);
+    this.eventId = EventIds.named(namespace, "email event", kind, key);
+    this.recipient = request.to() == null ? null : request.to().value();
+    this.locale = request.language();
+    this.data = request.data();
+    this.createdAt = now;
+  }
+
+  /**
+   * Makes a new email part of an order. An address that the order had before a correction stands
+   * for its customer, because the shop may not know the new one.
+   */
+  void joinOrder(Order order, EventPosition position) {
+    orderId = order.id();
+    orderPaid = order.status() == OrderStatus.PAID;
+    sequence = position.sequence();
+    previousEventId = position.previousEventId();
+    previousEventAt = position.previousEventAt();
+    if (recipient != null && order.hasHad(new EmailAddress(recipient))) {
+      recipient = null;
+    }
+    if (order.isErased()) {
+      data = null; // a second erasure could not find it
+    }
+  }
+
+  /** Rejects a request that has this email's kind and key but another order or recipient. */
+  void requireSameAs(SendEmail request, @Nullable Order order) {
+    List<Mismatch.Difference> differences = new ArrayList<>();
+    if (!Objects.equals(request.orderNumber(), order == null ? null : order.orderNumber())) {
+      differences.add(new Mismatch.Difference("orderNumber", "differs from the recorded one"));
+    } else if (!isErased(order) && !goesTo(request.to(), order)) {
+      differences.add(new Mismatch.Difference("to", "differs from the recorded recipient"));
+    }
+    Mismatch.requireNone(
+        Mismatch.Subject.EMAIL_KEY,
+        "Email " + id + " already has this kind and key, and another email needs a key of its own",
+        differences);
+  }
+
+  private boolean goesTo(@Nullable EmailAddress requested, @Nullable Order order) {
+    if (recipient == null) {
+      return requested == null || requireNonNull(order).hasHad(requested);
+    }
+    var recorded = new EmailAddress(recipient);
+    return requested == null
+        ? requireNonNull(order).hasHad(recorded)
+        : requested.isSameMailbox(recorded);
+  }
+
+  /** The fields of a repeated request that differ from what is still known of the first one. */
+  List<String> differencesFrom(SendEmail request) {
+    List<String> fields = new ArrayList<>();
+    if (!Objects.equals(locale, request.language())) {
+      fields.add("locale");
+    }
+    JsonNode given = request.data();
+    if (!dataExpired
+        && !(data == null || given == null
+            ? Objects.equals(data, given)
+            : data.equals(BY_VALUE, given))) {
+      fields.add("data");
+    }
+    return fields;
+  }
+
+  EmailAddress recipient(@Nullable Order order) {
+    return recipient == null ? requireNonNull(order).customerEmail() : new EmailAddress(recipient);
+  }
+
+  boolean isErased(@Nullable Order order) {
+    return recipient(order).equals(EmailAddress.ERASED);
+  }
+
+  EmailRequested toEvent(@Nullable Order order) {
+    EmailAddress to = recipient(order).forMailServers();
+    boolean otherRecipient = order != null && !order.isErased() && recipient != null;
+    Addressee addressee;
+    if (order == null) {
+      addressee = new Addressee.Standalone(to, locale);
+    } else {
+      OrderSnapshot snapshot =
+          isErased(order)
+              ? order.snapshot(orderPaid).withoutPersonalFields()
+              : order.snapshot(orderPaid);
+      addressee =
+          snapshot.addressedTo(
+              to, locale != null || otherRecipient ? locale : snapshot.customerLocale());
+    }
+    UUID paymentEventId =
+        order != null && orderPaid && order.hasReceipt() ? order.paymentEventId() : null;
+    return new EmailRequested(
+        eventId,
+        id,
+        kind,
+        key,
+        addressee,
+        createdAt,
+        new EventPosition(sequence, paymentEventId, previousEventId, previousEventAt),
+        otherRecipient,
+        data == null ? null : new Details(null, data),
+        dataExpired);
+  }
+
+  @Override
+  public UUID getId() {
+    return id;
+  }
+
+  /** Rows are only inserted, so saving needs no select. */
+  @Override
+  public boolean isNew() {
+    return true;
+  }
+}

@@ -1,0 +1,54 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderEventSource;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.NativeQuery;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The stored emails. */
+interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource {
+
+  EmailRequest save(EmailRequest email);
+
+  /** Serializes the transactions that may create this email, and returns the namespace of ids. */
+  @NativeQuery(EmailSql.LOCK_KEY)
+  UUID lockKey(String kind, String key);
+
+  Optional<EmailRequest> findByKindAndKey(String kind, String key);
+
+  @Query("from EmailRequest e where e.id = :id or e.eventId = :id")
+  Optional<EmailRequest> findByIdOrEventId(UUID id);
+
+  List<EmailRequest> findByOrderId(UUID orderId);
+
+  List<EmailRequest> findByKeyOrderByCreatedAtDesc(String key, Limit limit);
+
+  @NativeQuery(EmailSql.NEWEST_TO)
+  List<EmailRequest> findByRecipient(
+      Collection<String> spellings,
+      String pattern,
+      @Nullable String kind,
+      @Nullable String key,
+      int limit);
+
+  @Modifying
+  @Transactional
+  @NativeQuery(EmailSql.EXPIRE_DATA)
+  int expireData(Instant before, int limit);
+
+  @Override
+  default List<EmailRequested> eventsOf(Order order) {
+    return findByOrderId(order.id()).stream().map(email -> email.toEvent(order)).toList();
+  }
+}

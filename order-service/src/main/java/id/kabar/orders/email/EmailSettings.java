@@ -1,0 +1,21 @@
+package id.kabar.orders.email;
+
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Settings of the emails that a shop requests with POST /emails.
+ *
+ * @param retention How long an email's template data is kept. Afterwards the email cannot be
+ *     previewed, resent or recovered by reconciliation. Its kind and key stay. At least one day.
+ */
+@ConfigurationProperties("orders.emails")
+record EmailSettings(@DefaultValue("45d") Duration retention) {
+
+  EmailSettings {
+    if (retention.toDays() < 1) {
+      throw new IllegalArgumentException("orders.emails.retention must be at least 1d");
+    }
+  }
+}

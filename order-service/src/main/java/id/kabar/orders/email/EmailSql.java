@@ -1,0 +1,48 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.customer.CustomerSql;
+
+/** The native queries of {@link EmailRequests}. */
+final class EmailSql {
+
+  // A unique violation would abort the transaction, which may still have to store its response.
+  static final String LOCK_KEY =
+      """
+      select id
+      from event_id_namespace, pg_advisory_xact_lock(hashtextextended('email ' || :kind || ' ' || :key, 0))
+      """;
+
+  static final String NEWEST_TO =
+      """
+      with to_recipient as materialized (
+        select id
+        from (select id, recipient as customer_email from email_request
+              union all
+              select e.id, o.customer_email from email_request e join orders o on o.id = e.order_id where e.recipient is null) addressed
+        where
+      """
+          + CustomerSql.HAS_ADDRESS
+          + """
+      )
+      select email_request.*
+      from to_recipient join email_request using (id)
+      where kind = coalesce(cast(:kind as text), kind) and key = coalesce(cast(:key as text), key)
+      order by created_at desc
+      limit :limit
+      """;
+
+  /** Skips rows that an erasure or another instance has locked. */
+  static final String EXPIRE_DATA =
+      """
+      update email_request
+      set data = null, data_expired = true
+      where id = any (array(
+        select id from email_request
+        where data is not null and created_at < :before
+        order by created_at
+        limit :limit
+        for no key update skip locked))
+      """;
+
+  private EmailSql() {}
+}

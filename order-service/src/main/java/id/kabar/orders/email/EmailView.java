@@ -1,0 +1,44 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.attachment.AttachmentView;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.order.Order;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** What Kabar has recorded of an email. */
+record EmailView(
+    UUID id,
+    UUID eventId,
+    String kind,
+    String key,
+    @Schema(type = "string", example = "ani@example.com") EmailAddress to,
+    @Nullable UUID orderId,
+    @Nullable String orderNumber,
+    @Schema(description = "The request's language; null if it had none") @Nullable String locale,
+    @Nullable JsonNode data,
+    @Schema(description = "Whether the data was removed after orders.emails.retention")
+        boolean dataExpired,
+    List<AttachmentView> attachments,
+    Instant createdAt) {
+
+  static EmailView of(EmailRequest email, @Nullable Order order, List<AttachmentView> files) {
+    return new EmailView(
+        email.id,
+        email.eventId,
+        email.kind,
+        email.key,
+        email.recipient(order),
+        email.orderId,
+        order == null ? null : order.orderNumber(),
+        email.locale,
+        email.data,
+        email.dataExpired,
+        files,
+        email.createdAt);
+  }
+}

@@ -1,0 +1,64 @@
+package id.kabar.orders.email;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.VisibleOrders;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Finds requested emails, and rebuilds their events as they would be published now. */
+@Component
+@Transactional(readOnly = true)
+public class RecordedEmails {
+
+  static final int MAX_LISTED = 100;
+
+  private final EmailRequests emails;
+  private final VisibleOrders orders;
+  private final Attachments attachments;
+
+  RecordedEmails(EmailRequests emails, VisibleOrders orders, Attachments attachments) {
+    this.emails = emails;
+    this.orders = orders;
+    this.attachments = attachments;
+  }
+
+  /** The event of the email that has this id, or whose event has it. */
+  public Optional<EmailRequested> event(UUID id) {
+    return emails.findByIdOrEventId(id).map(email -> email.toEvent(orderOf(email)));
+  }
+
+  Optional<EmailView> find(UUID id) {
+    return emails.findByIdOrEventId(id).map(this::view);
+  }
+
+  /** The newest emails that match every given value. It takes an address or a key. */
+  List<EmailView> list(@Nullable EmailAddress to, @Nullable String kind, @Nullable String key) {
+    List<EmailRequest> found;
+    if (to != null) {
+      found = emails.findByRecipient(to.spellings(), to.pattern(), kind, key, MAX_LISTED);
+    } else if (kind != null) {
+      found = emails.findByKindAndKey(kind, requireNonNull(key)).stream().toList();
+    } else {
+      found = emails.findByKeyOrderByCreatedAtDesc(requireNonNull(key), Limit.of(MAX_LISTED));
+    }
+    return found.stream().map(this::view).toList();
+  }
+
+  private EmailView view(EmailRequest email) {
+    return EmailView.of(email, orderOf(email), attachments.of(email.eventId));
+  }
+
+  private @Nullable Order orderOf(EmailRequest email) {
+    return email.orderId == null ? null : orders.find(email.orderId);
+  }
+}

@@ -1,0 +1,106 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderEvents;
+import id.kabar.orders.order.OrderRejection;
+import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.VisibleOrders;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.ErrorResponseException;
+
+/**
+ * Records an email, its files and its event once per kind and key, in one transaction.
+ *
+ * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
+ * surrounding transaction stores it as the response.
+ */
+@Service
+@Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
+class RequestedEmails {
+
+  private static final InvalidField ERASED =
+      new InvalidField("to", "was erased at the customer's request, so no email is sent");
+
+  private static final String UNCHANGED =
+      "must be the same as in the first request with this kind and key; nothing was changed or sent again, so use a new key for another email";
+
+  private final EmailRequests emails;
+  private final VisibleOrders orders;
+  private final OrderEvents events;
+  private final Attachments attachments;
+  private final Clock clock;
+
+  RequestedEmails(
+      EmailRequests emails,
+      VisibleOrders orders,
+      OrderEvents events,
+      Attachments attachments,
+      Clock clock) {
+    this.emails = emails;
+    this.orders = orders;
+    this.events = events;
+    this.attachments = attachments;
+    this.clock = clock;
+  }
+
+  Recorded<AcceptedEmail> request(SendEmail request) {
+    return request(request, List.of());
+  }
+
+  /** The response lists the given repairs before its own warnings. */
+  Recorded<AcceptedEmail> request(SendEmail request, List<InvalidField> repairs) {
+    UUID namespace = emails.lockKey(request.kind().value(), request.key());
+    List<InvalidField> warnings = new ArrayList<>(repairs);
+    return emails
+        .findByKindAndKey(request.kind().value(), request.key())
+        .map(earlier -> repeat(earlier, request, warnings))
+        .orElseGet(() -> new Recorded<>(create(request, namespace, warnings), true));
+  }
+
+  private AcceptedEmail create(SendEmail request, UUID namespace, List<InvalidField> warnings) {
+    Order order =
+        request.orderNumber() == null
+            ? null
+            : orders.lock(new OrderSelector(null, request.orderNumber(), null));
+    var email =
+        new EmailRequest(request, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
+    if (order != null) {
+      email.joinOrder(order, events.advance(order, email.eventId, email.createdAt));
+    }
+    if (email.isErased(order)) {
+      warnings.add(ERASED);
+    }
+    emails.save(email);
+    events.append(email.toEvent(order), email.isErased(order) ? null : request.attachments());
+    return AcceptedEmail.of(email, order, warnings);
+  }
+
+  private Recorded<AcceptedEmail> repeat(
+      EmailRequest email, SendEmail request, List<InvalidField> warnings) {
+    Order order = email.orderId == null ? null : orders.find(email.orderId);
+    email.requireSameAs(request, order);
+    if (email.isErased(order)) {
+      warnings.add(ERASED);
+      return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
+    }
+    email
+        .differencesFrom(request)
+        .forEach(field -> warnings.add(new InvalidField(field, UNCHANGED)));
+    boolean otherFiles =
+        attachments.warningUnlessStored(email.eventId, request.attachments(), false) != null;
+    if (otherFiles) {
+      warnings.add(new InvalidField("attachments", UNCHANGED));
+    }
+    return new Recorded<>(
+        AcceptedEmail.of(email, order, warnings), false, otherFiles ? UNCHANGED : null);
+  }
+}

@@ -1,0 +1,71 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.api.Cosmetic;
+import id.kabar.orders.api.CrossChecked;
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.PlainText;
+import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.customer.CustomerLocale;
+import id.kabar.orders.customer.EmailAddress;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.NotNull;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The body of {@code POST /emails}. */
+record SendEmail(
+    @Schema(
+            type = "string",
+            description = "The name of a folder of templates",
+            example = "ready-for-pickup",
+            maxLength = 64)
+        @NotNull
+        EmailKind kind,
+    @Schema(
+            description =
+                "The shop's id for this email, unique within the kind and case-sensitive. It is kept permanently, so it must not contain personal data",
+            example = "INV/2026/0042",
+            maxLength = 200)
+        @NotNull
+        @PlainText(max = 200)
+        String key,
+    @Schema(
+            type = "string",
+            description = "The recipient; the order's customer if omitted",
+            example = "ani@example.com",
+            maxLength = 254)
+        @Nullable EmailAddress to,
+    @Schema(
+            description = "The order whose variables and history the email shares",
+            example = "INV/2026/0042",
+            maxLength = 100)
+        @PlainText(max = 100)
+        @Nullable String orderNumber,
+    @Schema(
+            type = "string",
+            description = "The language (BCP 47); the customer's if omitted or not recognized",
+            example = "id")
+        @Cosmetic
+        @Nullable CustomerLocale locale,
+    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+        @Nullable JsonNode data,
+    @Nullable NewAttachments attachments)
+    implements CrossChecked {
+
+  @Override
+  public void crossCheck(Fields fields) {
+    fields.read("to", to, EmailAddress::asRecipient);
+    if (to == null && orderNumber == null && fields.areValid("orderNumber")) {
+      fields.reject("to", "is required unless orderNumber names the customer's order");
+    }
+  }
+
+  @Nullable String language() {
+    return locale == null ? null : locale.value();
+  }
+
+  @Override
+  public String toString() {
+    return "SendEmail[kind=" + kind + "]";
+  }
+}

@@ -1,0 +1,43 @@
+package id.kabar.orders.event;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.orders.receipt.Details;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shop requested an email of one of its kinds.
+ *
+ * @param addressee has the email's recipient and language, also if they are not the order's
+ * @param otherRecipient whether it has an order, but does not go to that order's customer
+ * @param dataExpired whether it had data that is no longer stored, and so cannot be rendered
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record EmailRequested(
+    UUID eventId,
+    UUID emailId,
+    String kind,
+    String key,
+    @JsonUnwrapped Addressee addressee,
+    Instant occurredAt,
+    @JsonUnwrapped EventPosition position,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean otherRecipient,
+    @Nullable Details details,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean dataExpired)
+    implements Event {
+
+  public static final String TYPE = "EmailRequested";
+
+  @Override
+  public UUID aggregateId() {
+    return addressee instanceof OrderSnapshot order ? order.orderId() : emailId;
+  }
+
+  /** Without the key, which is the shop's text. */
+  @Override
+  public String toString() {
+    return TYPE + " " + eventId;
+  }
+}

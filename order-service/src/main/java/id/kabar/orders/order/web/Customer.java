@@ -1,0 +1,67 @@
+package id.kabar.orders.order.web;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.orders.customer.CustomerName;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.Addressee;
+import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.event.Event;
+import id.kabar.orders.event.OrderRefunded;
+import id.kabar.orders.event.OrderSnapshot;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.event.ParcelEvent;
+import id.kabar.orders.receipt.Adjustment;
+import id.kabar.orders.receipt.Details;
+import id.kabar.orders.receipt.Item;
+import id.kabar.orders.receipt.Receipt;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The personal fields of an event. The address is in the form that mail servers accept. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@Schema(name = "Customer")
+public record Customer(
+    @Schema(type = "string", example = "ani@example.com") EmailAddress customerEmail,
+    @Schema(type = "string", example = "Ani Wijaya") @JsonInclude
+        @Nullable CustomerName customerName,
+    @Nullable List<Item> items,
+    @Nullable JsonNode data,
+    @Nullable String reason,
+    @Nullable String carrier,
+    @Nullable String trackingNumber,
+    @Nullable String trackingUrl,
+    @Nullable List<Adjustment> adjustments,
+    @Nullable Details details,
+    @Schema(description = "True if the data of a requested email is no longer stored")
+        @Nullable Boolean dataExpired) {
+
+  public static Customer of(Event event) {
+    return of(event.addressee(), event);
+  }
+
+  static Customer of(Addressee addressee, @Nullable Event event) {
+    OrderSnapshot order = addressee instanceof OrderSnapshot it ? it : null;
+    Receipt receipt = order == null ? Receipt.EMPTY : order.receipt();
+    Parcel parcel = event instanceof ParcelEvent it ? it.parcel() : null;
+    OrderRefunded refund = event instanceof OrderRefunded it ? it : null;
+    return new Customer(
+        addressee.customerEmail(),
+        order == null ? null : order.customerName(),
+        receipt.items(),
+        receipt.data(),
+        refund == null ? null : refund.reason(),
+        parcel == null ? null : parcel.carrier(),
+        parcel == null ? null : parcel.trackingNumber(),
+        parcel == null ? null : parcel.trackingUrl(),
+        receipt.adjustments(),
+        switch (event) {
+          case ParcelEvent it -> it.parcel().details();
+          case OrderRefunded it -> it.details();
+          case EmailRequested it -> it.details();
+          case null, default -> null;
+        },
+        event instanceof EmailRequested email && email.dataExpired() ? true : null);
+  }
+}

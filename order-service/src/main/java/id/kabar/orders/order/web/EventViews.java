@@ -1,0 +1,147 @@
+package id.kabar.orders.order.web;
+
+import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.event.Event;
+import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.order.AddressCorrection;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderCorrections;
+import id.kabar.orders.order.OrderEvents;
+import id.kabar.orders.outbox.WaitingEvents;
+import id.kabar.orders.rejection.RejectedReport;
+import id.kabar.orders.rejection.RejectedReports;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Shows events with their publication state. */
+@Component
+public class EventViews {
+
+  enum State {
+    NONE,
+    WAITING,
+    PUBLISHED,
+    DISCARDED
+  }
+
+  @Schema(name = "EventView")
+  record EventView(
+      @Schema(description = "Null for a payment recorded by version 0.1.0") @Nullable UUID eventId,
+      @Schema(example = "id.kabar.OrderPaid.v1") String type,
+      Instant occurredAt,
+      State state,
+      @Nullable String waitsFor,
+      @Nullable Instant until,
+      @Schema(description = "The event, including its personal fields") JsonNode data) {}
+
+  /**
+   * A correction in an order's history.
+   *
+   * @param caller the subject of the request's token, or shop-outbox; null if the API is open
+   */
+  @Schema(name = "CorrectionView")
+  record CorrectionView(
+      Instant correctedAt,
+      @Nullable String caller,
+      @Nullable String requestedBy,
+      @Nullable String reason) {
+
+    static CorrectionView of(AddressCorrection correction) {
+      return new CorrectionView(
+          correction.correctedAt(),
+          correction.caller(),
+          correction.requestedBy(),
+          correction.reason());
+    }
+  }
+
+  @Schema(name = "EventList")
+  public record EventList(
+      List<EventView> events,
+      List<CorrectionView> corrections,
+      List<RejectedReport> rejectedReports) {}
+
+  private final OrderEvents events;
+  private final WaitingEvents waiting;
+  private final OrderCorrections corrections;
+  private final RejectedReports rejected;
+  private final Attachments attachments;
+  private final JsonMapper json;
+
+  EventViews(
+      OrderEvents events,
+      WaitingEvents waiting,
+      OrderCorrections corrections,
+      RejectedReports rejected,
+      Attachments attachments,
+      JsonMapper json) {
+    this.events = events;
+    this.waiting = waiting;
+    this.corrections = corrections;
+    this.rejected = rejected;
+    this.attachments = attachments;
+    this.json = json;
+  }
+
+  EventList listOf(Order order) {
+    return new EventList(
+        views(order.id(), events.of(order), order.paymentEventId()),
+        corrections.of(order.id()).stream().map(CorrectionView::of).toList(),
+        rejected.ofOrder(order.id(), order.orderNumber()));
+  }
+
+  public EventList listOf(EmailRequested email) {
+    return new EventList(views(email.aggregateId(), List.of(email), null), List.of(), List.of());
+  }
+
+  private List<EventView> views(UUID aggregateId, List<Event> all, @Nullable UUID paymentEventId) {
+    // Read after the events: otherwise one committed in between would appear as published.
+    List<WaitingEvents.Event> unpublished = waiting.find(aggregateId.toString());
+    List<WaitingEvents.Discarded> discarded = waiting.discarded(aggregateId);
+    return all.stream()
+        .map(
+            event ->
+                view(
+                    event instanceof OrderPaid ? paymentEventId : event.eventId(),
+                    event,
+                    unpublished,
+                    discarded))
+        .toList();
+  }
+
+  private EventView view(
+      @Nullable UUID eventId,
+      Event event,
+      List<WaitingEvents.Event> unpublished,
+      List<WaitingEvents.Discarded> discarded) {
+
+    Optional<WaitingEvents.Event> row =
+        unpublished.stream()
+            .filter(
+                it -> eventId == null ? it.type().equals(event.type()) : it.id().equals(eventId))
+            .findFirst();
+    State finalState =
+        discarded.stream()
+                .anyMatch(
+                    it ->
+                        eventId == null ? it.type().equals(event.type()) : it.id().equals(eventId))
+            ? State.DISCARDED
+            : State.PUBLISHED;
+    return new EventView(
+        eventId,
+        event.cloudEventType(),
+        event.occurredAt(),
+        row.isPresent() ? State.WAITING : finalState,
+        row.map(WaitingEvents.Event::waitsFor).orElse(null),
+        row.map(WaitingEvents.Event::until).orElse(null),
+        attachments.withSummary(event.eventId(), json.valueToTree(event)));
+  }
+}

@@ -1,0 +1,330 @@
+package id.kabar.orders.email;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.Shop.Response;
+import id.kabar.orders.WholeService;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+
+@WholeService
+class RequestedEmailsIT {
+
+  private final String key = UUID.randomUUID().toString();
+  private final String number = "INV/" + key;
+  private final String customer = key + "@example.com";
+
+  @Autowired Shop shop;
+  @Autowired DataExpiry expiry;
+
+  @Test
+  void standaloneEmailIsRecordedPublishedAndRebuilt() {
+    Response email =
+        send("'to': '%s', 'locale': 'id_ID', 'data': {'left': 1.50}".formatted(customer));
+    String id = email.text("id");
+
+    assertThat(email.status()).isEqualTo(201);
+    assertThat(email.header("Location")).contains("/emails/" + id);
+    assertThat(email.body()).doesNotContain(customer);
+    assertThat(shop.payloadOf(id))
+        .contains(
+            "\"customerEmail\":\"" + customer,
+            "\"customerLocale\":\"id-ID\"",
+            "\"details\":{\"data\":{\"left\":1.50}}")
+        .doesNotContain("orderId", "totalAmount", "otherRecipient", "dataExpired");
+    assertThat(shop.get("/emails/" + email.text("eventId")).text("to")).isEqualTo(customer);
+    assertThat(shop.get("/emails/" + id + "/events").text("events/0/state")).isEqualTo("WAITING");
+    assertThat(shop.get("/emails/" + id + "/customer?eventId=" + email.text("eventId")).body())
+        .contains(customer, "left");
+    assertRebuiltAsPublished(id);
+    assertThat(shop.get("/events/states?ids=" + email.text("eventId")).text("events/0/orderId"))
+        .isEqualTo(id);
+  }
+
+  @Test
+  void discardedStandaloneEmailIsShownAsDiscarded() {
+    Response email = send("'to': 'ani@example.com'");
+    String id = email.text("id");
+
+    shop.sql()
+        .update(
+            "update outbox_event set attempts = 1, parked_at = now() where aggregate_id = ?", id);
+    shop.sql().update("delete from outbox_event where aggregate_id = ?", id);
+
+    assertThat(shop.get("/emails/" + id + "/events").text("events/0/state")).isEqualTo("DISCARDED");
+  }
+
+  @Test
+  void concurrentRequestsAreOneEmail() throws Exception {
+    List<Response> responses = Shop.atOnce(8, () -> send("'to': 'ani@example.com'"));
+
+    assertThat(responses).extracting(Response::status).containsOnly(200, 201).containsOnlyOnce(201);
+    assertThat(responses).extracting(Response::body).containsOnly(responses.getFirst().body());
+    assertThat(shop.eventsOf(responses.getFirst().text("id"))).isOne();
+  }
+
+  @Test
+  void repeatWarnsOfOtherContentAndRejectsAnotherRecipientOrOrder() {
+    String id = send("'to': 'ani@example.com', 'data': {'a': 1.50, 'b': 1e2}").text("id");
+
+    assertThat(warningsOf(send("'to': 'Ani@Example.com', 'data': {'b': 100, 'a': 1.5}"))).isEmpty();
+    assertThat(warningsOf(send("'to': 'ani@example.com', 'locale': 'de', 'data': {'a': 2}")))
+        .containsExactly("locale", "data");
+    Response other = send("'to': 'budi@example.com'");
+    assertThat(other.status()).isEqualTo(409);
+    assertThat(other.type()).isEqualTo("email-key-reused");
+    assertThat(other.fieldsAtFault()).containsExactly("to");
+    assertThat(other.body()).doesNotContain("example.com");
+    assertThat(send("'orderNumber': 'unknown'").fieldsAtFault()).containsExactly("orderNumber");
+    assertThat(shop.eventsOf(id)).isOne();
+    assertThat(shop.get("/emails/" + id).json().at("/data/a").asDouble()).isEqualTo(1.5);
+  }
+
+  @Test
+  void filesAreStoredOnceWithTheEmail() {
+    String fields =
+        "'to': 'ani@example.com', 'attachments': [{'name': 'a.txt', 'contentType': 'text/plain', 'content': '%s'}]";
+    Response email = send(fields.replace("%s", "aGFsbw=="));
+    String id = email.text("id");
+
+    assertThat(warningsOf(send(fields.replace("%s", "aGFsbw==")))).isEmpty();
+    assertThat(warningsOf(send(fields.replace("%s", "bGFpbg==")))).containsExactly("attachments");
+    assertThat(shop.get("/emails/" + id).text("attachments/0/name")).isEqualTo("a.txt");
+    assertThat(shop.get("/events/" + email.text("eventId") + "/attachments/0").body())
+        .isEqualTo("halo");
+    assertThat(shop.inOutbox(id, "attachmentBytes")).containsExactly("4");
+    assertRebuiltAsPublished(id);
+  }
+
+  @Test
+  void idempotencyKeyRepeatsTheResponse() {
+    String body =
+        "{\"kind\": \"note\", \"key\": \"%s\", \"to\": \"ani@example.com\"}".formatted(key);
+    Response first = shop.post("/emails", body, "Idempotency-Key", key);
+    Response second = shop.post("/emails", body, "Idempotency-Key", key);
+
+    assertThat(second.status()).isEqualTo(201);
+    assertThat(second.body()).isEqualTo(first.body());
+    assertThat(second.header("Location")).isEqualTo(first.header("Location"));
+    assertThat(
+            shop.post("/emails", body.replace("ani", "budi"), "Idempotency-Key", key + "2").type())
+        .isEqualTo("email-key-reused");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          pay email refund,                OrderPaid EmailRequested OrderRefunded
+          place email pay refund email,    EmailRequested OrderPaid OrderRefunded EmailRequested
+          place email email paySilently refund, EmailRequested EmailRequested OrderRefunded
+          paySilently email refund,        EmailRequested OrderRefunded
+          place email confirm email pay,   EmailRequested OrderConfirmed EmailRequested OrderPaid
+          place email cancel email,        EmailRequested EmailRequested
+          """)
+  void takesItsPlaceInTheOrdersSequence(String steps, String types) {
+    for (String step : steps.split(" ", -1)) {
+      Response response =
+          switch (step) {
+            case "place" -> order("/orders", "");
+            case "confirm" -> order("/orders", ", 'payLater': true");
+            case "pay" -> order("/payments", "");
+            case "paySilently" -> order("/payments", ", 'notify': false");
+            case "cancel" -> shop.cancel(orderId());
+            case "refund" ->
+                shop.report(
+                    "/refunds", "{'orderNumber': '%s', 'reference': 1, 'amount': 1}", number);
+            default ->
+                shop.report(
+                    "/emails",
+                    "{'kind': 'note', 'key': '%s', 'orderNumber': '%s'}",
+                    UUID.randomUUID(),
+                    number);
+          };
+      assertThat(response.status()).as(response.body()).isBetween(200, 201);
+    }
+
+    String id = orderId();
+    List<JsonNode> events =
+        shop.get("/orders/" + id + "/events").json().get("events").valueStream().toList();
+    assertThat(events)
+        .extracting(event -> event.get("type").asString().replaceAll("^id.kabar.|.v1$", ""))
+        .containsExactly(types.split(" ", -1));
+    for (int i = 1; i < events.size(); i++) {
+      assertThat(events.get(i).at("/data/sequence").asInt()).isEqualTo(i + 1);
+      assertThat(events.get(i).at("/data/previousEventId"))
+          .isEqualTo(events.get(i - 1).get("eventId"));
+    }
+    assertRebuiltAsPublished(id);
+  }
+
+  @Test
+  void followsACorrectionUnlessItGoesToAnotherRecipient() {
+    String id = order("/payments", ", 'customerLocale': 'id'").text("id");
+    String toCustomer = "'orderNumber': '%s', 'to': '%s'".formatted(number, customer);
+    Response own = send(toCustomer);
+    Response other =
+        shop.report(
+            "/emails",
+            "{'kind': 'pick', 'key': '%s', 'orderNumber': '%s', 'to': 'gudang@example.com'}",
+            key,
+            number);
+    shop.report(
+        "/corrections", "{'orderNumber': '%s', 'customerEmail': 'new-%s'}", number, customer);
+
+    assertThat(shop.inOutbox(id, "otherRecipient")).containsExactly(null, null, "true");
+    assertThat(shop.inOutbox(id, "customerLocale")).containsExactly("id", "id", null);
+    assertThat(recipientOf(id, own)).isEqualTo("new-" + customer);
+    assertThat(recipientOf(id, other)).isEqualTo("gudang@example.com");
+    assertThat(send(toCustomer).status()).isEqualTo(200);
+    assertThat(send("'orderNumber': '%s'".formatted(number)).status()).isEqualTo(200);
+    assertThat(send(toCustomer.replace(customer, "gudang@example.com")).status()).isEqualTo(409);
+    assertThat(found("to", "NEW-" + customer)).containsExactly(own.text("id"));
+    assertThat(found("key", key)).containsExactly(other.text("id"), own.text("id"));
+  }
+
+  @Test
+  void erasedOrderTakesNoPersonalData() {
+    String id = order("/payments", "").text("id");
+    shop.sql()
+        .update("update orders set customer_email = 'erased@kabar.invalid' where id = ?::uuid", id);
+    String fields =
+        "'orderNumber': '%s', 'to': '%s', 'data': {'a': 'private'}".formatted(number, customer);
+
+    Response email = send(fields);
+
+    assertThat(email.status()).isEqualTo(201);
+    assertThat(email.text("warnings/0/message")).contains("no email is sent");
+    assertThat(shop.get("/emails/" + email.text("id")).body()).doesNotContain(customer, "private");
+    assertThat(shop.inOutbox(id, "customerEmail")).last().isEqualTo("erased@kabar.invalid");
+    assertThat(warningsOf(send(fields))).containsExactly("to");
+    assertThat(shop.eventsOf(id)).isEqualTo(2);
+  }
+
+  @Test
+  void dataExpiresButTheKeyStays() {
+    String fields = "'to': 'ani@example.com', 'data': {'a': 'private'}";
+    String old = send(fields).text("id");
+    String recent =
+        shop.report("/emails", "{'kind': 'other', 'key': '%s', %s}", key, fields).text("id");
+    String age =
+        "update email_request set created_at = now() - ? * interval '1 day' where id = ?::uuid";
+    shop.sql().update(age, 46, old);
+    shop.sql().update(age, 44, recent);
+
+    expiry.prune();
+
+    assertThat(shop.get("/emails/" + recent).text("data/a")).isEqualTo("private");
+    for (String view : List.of("", "/events", "/customer")) {
+      assertThat(shop.get("/emails/" + old + view).body())
+          .contains("\"dataExpired\":true")
+          .doesNotContain("private");
+    }
+    assertThat(warningsOf(send(fields))).isEmpty();
+    assertThat(shop.eventsOf(old)).isOne();
+  }
+
+  @Test
+  void acceptsKeysAndKindsAsShopsWriteThem() {
+    String text = "請求書 / ٤٢ " + key;
+    Response named =
+        shop.report("/emails", "{'kind': ' Low-Stock', 'key': ' %s', 'to': '%s'}", text, customer);
+    Response numeric =
+        shop.report("/emails", "{'kind': '%s', 'key': 42, 'to': 'änne@büro.example'}", key);
+
+    assertThat(named.text("kind")).isEqualTo("low-stock");
+    assertThat(found("key", text)).containsExactly(named.text("id"));
+    assertThat(found("kind=other&key", text)).isEmpty();
+    assertThat(found("key=42&kind", key)).containsExactly(numeric.text("id"));
+    assertThat(found("kind=" + key + "&to", "Änne@büro.example"))
+        .containsExactly(numeric.text("id"));
+  }
+
+  @Test
+  void namesEveryFieldAtFault() {
+    Response spaced =
+        shop.report(
+            "/emails", "{'kind': 'Low Stock', 'key': ' ', 'customerEmail': 'ani@example.com'}");
+
+    assertThat(spaced.fieldsAtFault())
+        .containsExactlyInAnyOrder("kind", "key", "to", "customerEmail");
+    assertThat(spaced.body()).contains("such as low-stock");
+    assertThat(
+            shop.report(
+                    "/emails", "{'kind': 'partials', 'key': 'a\\nb', 'to': 'erased@kabar.invalid'}")
+                .fieldsAtFault())
+        .containsExactlyInAnyOrder("kind", "key", "to");
+    assertThat(send("'orderNumber': '%s', 'to': ''".formatted(number)).fieldsAtFault())
+        .containsExactly("to");
+    assertThat(send("'orderNumber': '%s'".formatted(number)).type()).isEqualTo("order-not-found");
+    assertThat(shop.get("/emails?kind=note").fieldsAtFault()).containsExactly("key");
+    assertThat(shop.get("/emails?key=%00&to=").fieldsAtFault()).containsExactly("key", "to");
+    assertThat(shop.get("/emails/" + key).status()).isEqualTo(404);
+  }
+
+  private Response send(String fields) {
+    return shop.report("/emails", "{'kind': 'note', 'key': '%s', %s}", key, fields);
+  }
+
+  private Response order(String path, String fields) {
+    return shop.report(
+        path,
+        "{'orderNumber': '%s', 'customerEmail': '%s', 'totalAmount': 500%s}",
+        number,
+        customer,
+        fields);
+  }
+
+  private String orderId() {
+    return shop.sql()
+        .queryForObject("select id::text from orders where order_number = ?", String.class, number);
+  }
+
+  private String recipientOf(String orderId, Response email) {
+    return shop.get("/orders/" + orderId + "/customer?eventId=" + email.text("eventId"))
+        .text("customerEmail");
+  }
+
+  private List<String> found(String parameter, String value) {
+    Response list = shop.get("/emails?" + parameter + "=" + URLEncoder.encode(value, UTF_8));
+    assertThat(list.status()).as(list.body()).isEqualTo(200);
+    return list.json()
+        .get("emails")
+        .valueStream()
+        .map(email -> email.get("id").asString())
+        .toList();
+  }
+
+  private static List<String> warningsOf(Response repeated) {
+    assertThat(repeated.status()).isEqualTo(200);
+    return repeated
+        .json()
+        .path("warnings")
+        .valueStream()
+        .map(it -> it.get("field").asString())
+        .toList();
+  }
+
+  private void assertRebuiltAsPublished(String aggregateId) {
+    // Reading the feed numbers its new events.
+    while (shop.get("/events?after=" + Long.MAX_VALUE).json().get("hasMore").asBoolean()) {}
+    assertThat(
+            shop.sql()
+                .queryForList(
+                    "select id, payload::text from outbox_event where aggregate_id = ?",
+                    aggregateId))
+        .isNotEmpty()
+        .allSatisfy(
+            row ->
+                assertThat(shop.get("/events/" + row.get("id")).text("value"))
+                    .isEqualTo(row.get("payload")));
+  }
+}
