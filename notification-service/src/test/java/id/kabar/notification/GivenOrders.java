@@ -13,6 +13,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import id.kabar.notification.attachment.GivenFiles;
 import id.kabar.notification.content.EmailKinds;
 import java.time.Instant;
 import java.util.List;
@@ -82,6 +83,10 @@ public final class GivenOrders {
         .stream()
         .map(LoggedRequest::getBodyAsString)
         .toList();
+  }
+
+  public GivenFiles files() {
+    return new GivenFiles(server);
   }
 
   public String url() {

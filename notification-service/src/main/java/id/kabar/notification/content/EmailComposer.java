@@ -6,6 +6,7 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -73,6 +74,11 @@ public class EmailComposer {
     return event.address("customerEmail").equals(OrderService.ERASED)
         ? Optional.empty()
         : Optional.of(renderer.render(kind, event));
+  }
+
+  /** The largest size of the fixed attachments in any language, by event type that has some. */
+  public Map<String, Long> fixedAttachmentBytes() {
+    return Map.of();
   }
 
   private ObjectNode personalFields(Envelope envelope, UUID original) {

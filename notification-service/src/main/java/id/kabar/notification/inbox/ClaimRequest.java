@@ -1,6 +1,7 @@
 package id.kabar.notification.inbox;
 
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,5 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param sendingThrough null if the caller uses {@link Claims#markMayBeSent} before it sends;
  *     otherwise the claim itself records that this provider may have the email, which saves a
  *     statement per email where idempotency keys make a repeat safe
+ * @param fixedBytes the size of the fixed attachments, by event type
  */
-public record ClaimRequest(int limit, Duration lifetime, @Nullable String sendingThrough) {}
+public record ClaimRequest(
+    Lane lane,
+    int limit,
+    Duration lifetime,
+    @Nullable String sendingThrough,
+    Map<String, Long> fixedBytes) {}

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param unknown earlier attempts that may have been accepted; null if there is none
  * @param probe whether it tests if the provider has recovered
  * @param shopCopy whether it is the shop's copy of a customer's email
+ * @param attachmentBytes an upper bound of its attachments' size; null if it has none
  * @param claimedAt by {@link System#nanoTime()}
  */
 public record ClaimedEmail(
@@ -24,6 +25,8 @@ public record ClaimedEmail(
     @Nullable UnknownAttempts unknown,
     boolean probe,
     boolean shopCopy,
+    Lane lane,
+    @Nullable Long attachmentBytes,
     long claimedAt) {
 
   public UUID eventId() {

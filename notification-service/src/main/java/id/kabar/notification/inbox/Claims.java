@@ -3,6 +3,7 @@ package id.kabar.notification.inbox;
 import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.ledger.KeyWindows;
@@ -65,12 +66,14 @@ public class Claims {
     }
   }
 
+  private record Fallback(String provider, boolean withAttachments) {}
+
   /**
    * A row of the claim statement.
    *
    * @param email null if it was not claimed
    */
-  private record Inspected(@Nullable ClaimedEmail email, boolean finished, boolean replayed) {}
+  private record Inspected(@Nullable ClaimedEmail email, String status, boolean replayed) {}
 
   private final QueueStatements statements;
   private final Results results;
@@ -98,13 +101,15 @@ public class Claims {
             KeyWindows.of(providers),
             "maxWait",
             ordering.maxWait().toString(),
+            "maxSmallBytes",
+            Lane.MAX_SMALL_BYTES,
             "maxRedrives",
             settings.redrive().allowedAttempts());
   }
 
   /** Claims the emails that have been due longest; none while sending is suspended. */
   public List<ClaimedEmail> claim(ClaimRequest request) {
-    return claimDue(request, Mode.ACTIVE, "", ANY_TIME);
+    return claimDue(request, Mode.ACTIVE, null, ANY_TIME);
   }
 
   /**
@@ -112,7 +117,7 @@ public class Claims {
    * otherwise the one that failed longest ago.
    */
   public List<ClaimedEmail> claimProbe(ClaimRequest request) {
-    return claimDue(request, Mode.PROBE, "", ANY_TIME);
+    return claimDue(request, Mode.PROBE, null, ANY_TIME);
   }
 
   /**
@@ -127,12 +132,17 @@ public class Claims {
             (row, _) -> row.getObject("due_at", OffsetDateTime.class));
     return dueAt.isEmpty()
         ? List.of()
-        : claimDue(request, Mode.UNTRIED_PROBE, "", dueAt.getFirst());
+        : claimDue(request, Mode.UNTRIED_PROBE, null, dueAt.getFirst());
   }
 
-  /** Claims emails that no other provider may have accepted, unless an operator paused sending. */
-  public List<ClaimedEmail> claimForFallback(ClaimRequest request, String provider) {
-    return claimDue(request, Mode.FALLBACK, provider, ANY_TIME);
+  /**
+   * Claims emails that no other provider may have accepted, unless an operator paused sending.
+   *
+   * @param withAttachments false leaves the emails with attachments to the primary provider
+   */
+  public List<ClaimedEmail> claimForFallback(
+      ClaimRequest request, String provider, boolean withAttachments) {
+    return claimDue(request, Mode.FALLBACK, new Fallback(provider, withAttachments), ANY_TIME);
   }
 
   /**
@@ -165,14 +175,17 @@ public class Claims {
   }
 
   private List<ClaimedEmail> claimDue(
-      ClaimRequest request, Mode mode, String fallback, OffsetDateTime dueFrom) {
+      ClaimRequest request, Mode mode, @Nullable Fallback fallback, OffsetDateTime dueFrom) {
     String token = INSTANCE + UUID.randomUUID();
     Map<String, Object> parameters = new HashMap<>(rules);
     parameters.put("claim", token);
     parameters.put("lifetime", request.lifetime().toString());
     parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
     parameters.put("mode", mode.name());
-    parameters.put("fallback", fallback);
+    parameters.put("fallback", fallback == null ? "" : fallback.provider());
+    parameters.put("withoutAttachments", fallback != null && !fallback.withAttachments());
+    parameters.put("large", request.lane() == Lane.LARGE);
+    parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
     parameters.put("dueFrom", dueFrom);
     parameters.put("seen", checkpoints.requiredPosition());
     long now = System.nanoTime();
@@ -188,15 +201,17 @@ public class Claims {
               (row, _) ->
                   new Inspected(
                       row.getString("status").equals("CLAIMED")
-                          ? email(row, token, mode, now)
+                          ? email(row, token, mode, request.lane(), now)
                           : null,
-                      row.getString("status").equals("FINISHED"),
+                      row.getString("status"),
                       row.getBoolean("reported")));
       claimed.addAll(sendable(rows));
       if (rows.size() < window) {
         break;
       }
-      window = Math.max(request.limit(), Math.min(4 * window, WIDE_WINDOW));
+      boolean onlyLarge = rows.stream().allMatch(row -> row.status().equals("LARGE"));
+      window =
+          Math.max(request.limit(), onlyLarge ? WIDE_WINDOW : Math.min(4 * window, WIDE_WINDOW));
     }
     if (request.sendingThrough() != null) {
       checkpoints.noteClaimed(claimed.size());
@@ -204,7 +219,7 @@ public class Claims {
     return claimed;
   }
 
-  private static ClaimedEmail email(ResultSet row, String token, Mode mode, long now)
+  private static ClaimedEmail email(ResultSet row, String token, Mode mode, Lane lane, long now)
       throws SQLException {
     Headers headers = StoredHeaders.read(row.getString("headers"));
     var envelope =
@@ -231,12 +246,14 @@ public class Claims {
         unknown,
         mode.isProbe(),
         row.getObject("copy_of") != null,
+        lane,
+        row.getObject("attachment_bytes", Long.class),
         now);
   }
 
   /** A dead letter taken from the topic may carry another event, which would then be sent twice. */
   private List<ClaimedEmail> sendable(List<Inspected> rows) {
-    metrics.duplicates(rows.stream().filter(Inspected::finished).count());
+    metrics.duplicates(rows.stream().filter(row -> row.status().equals("FINISHED")).count());
     List<ClaimedEmail> sendable = new ArrayList<>();
     for (Inspected row : rows) {
       ClaimedEmail email = row.email();

@@ -1,5 +1,6 @@
 package id.kabar.notification.orderservice;
 
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.oauth.ClientCredentials;
 import id.kabar.notification.oauth.OAuthClient;
 import id.kabar.notification.oauth.TokenUnavailable;
@@ -44,6 +45,7 @@ public class OrderServiceClient {
 
   private static final Duration ISSUER_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_CONNECTIONS = 64;
+  private static final int MAX_PROBLEM_BYTES = 8192;
 
   /** Templates show a decimal as the shop wrote it; as a double, 15000000.00 would be 1.5E7. */
   private static final JacksonJsonHttpMessageConverter JSON =
@@ -204,7 +206,15 @@ public class OrderServiceClient {
           case 403 -> "; the token needs the scopes orders:read and orders:all";
           default -> "";
         };
-    return new OrderServiceException(status, "order-service returned HTTP " + status + advice);
+    return new OrderServiceException(
+        status,
+        "order-service returned HTTP " + status + advice,
+        status == 410 ? problem(response) : null);
+  }
+
+  private static @Nullable String problem(ClientHttpResponse response) throws IOException {
+    String type = StoredEvent.of(response.getBody().readNBytes(MAX_PROBLEM_BYTES)).text("type");
+    return type == null ? null : type.substring(type.lastIndexOf('/') + 1);
   }
 
   private String adviceOnToken() {

@@ -1,15 +1,20 @@
 package id.kabar.notification.sending;
 
+import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
@@ -24,18 +29,22 @@ class Claimer {
 
   private final Claims claims;
   private final Dispatcher dispatcher;
+  private final Lanes lanes;
+  private final EmailComposer composer;
   private final SendingState sending;
   private final Routes routes;
   private final RateLimit rateLimit;
   private final TransactionTemplate transaction;
   private final Duration claimLifetime;
 
-  /** Whether the inbox may hold due emails that are not claimed. */
-  private volatile boolean backlog;
+  /** The lanes that may hold due emails that are not claimed. */
+  private final Set<Lane> backlog = ConcurrentHashMap.newKeySet();
 
   Claimer(
       Claims claims,
       Dispatcher dispatcher,
+      Lanes lanes,
+      EmailComposer composer,
       SendingState sending,
       Routes routes,
       RateLimit rateLimit,
@@ -43,6 +52,8 @@ class Claimer {
       EmailProviders providers) {
     this.claims = claims;
     this.dispatcher = dispatcher;
+    this.lanes = lanes;
+    this.composer = composer;
     this.sending = sending;
     this.routes = routes;
     this.rateLimit = rateLimit;
@@ -50,86 +61,104 @@ class Claimer {
     this.claimLifetime = providers.claimLifetime();
   }
 
+  /** New emails are in the small lane. The next poll finds those that a claim has moved. */
   void onEnqueued() {
-    backlog = true;
+    backlog.add(Lane.SMALL);
   }
 
   /** Picks up what time and other instances have changed. */
   void poll() {
     sending.refresh();
-    backlog = true;
+    backlog.addAll(EnumSet.allOf(Lane.class));
   }
 
   /** Returns whether any email was claimed. */
   boolean claimDue() {
-    if (!backlog) {
-      return false;
+    boolean claimed = false;
+    for (Lane lane : lanes.inTurn()) {
+      if (backlog.remove(lane)) {
+        claimed |= claimDue(lane);
+      }
     }
-    backlog = false;
+    return claimed;
+  }
+
+  private boolean claimDue(Lane lane) {
     return switch (sending.status().mode()) {
-      case ACTIVE -> withCapacity(routes.primary(), limit -> claimForPrimary(limit, claims::claim));
-      case PROBING -> claimProbe(claims::claimProbe) || claimForFallback();
+      case ACTIVE ->
+          withCapacity(
+              lane, routes.primary(), limit -> claimForPrimary(lane, limit, claims::claim));
+      case PROBING -> claimProbe(lane, claims::claimProbe) || claimForFallback(lane);
       case SUSPENDED -> {
         if (!dispatcher.isIdle()) {
-          backlog = true; // the result of a probe may allow the next one
+          backlog.add(lane); // the result of a probe may allow the next one
         }
-        yield claimProbe(claims::claimUntriedProbe) || claimForFallback();
+        yield claimProbe(lane, claims::claimUntriedProbe) || claimForFallback(lane);
       }
     };
   }
 
-  private boolean claimProbe(Function<ClaimRequest, List<ClaimedEmail>> claim) {
-    if (!claimForPrimary(1, claim)) {
+  private boolean claimProbe(Lane lane, Function<ClaimRequest, List<ClaimedEmail>> claim) {
+    // Without a limit by permits, so that the fallback's emails do not keep a probe from starting.
+    if (lanes.room(lane, Integer.MAX_VALUE) == 0 || !claimForPrimary(lane, 1, claim)) {
       return false;
     }
     sending.refresh(); // the probe's lease has suspended sending again
     return true;
   }
 
-  private boolean claimForPrimary(int limit, Function<ClaimRequest, List<ClaimedEmail>> claim) {
+  private boolean claimForPrimary(
+      Lane lane, int limit, Function<ClaimRequest, List<ClaimedEmail>> claim) {
     return rateLimit.isEnabled()
-        ? claimWithinRate(limit, claim)
-        : dispatch(claim.apply(request(limit)), limit);
+        ? claimWithinRate(lane, limit, claim)
+        : dispatch(lane, claim.apply(request(lane, limit)), limit);
   }
 
-  private boolean claimForFallback() {
+  private boolean claimForFallback(Lane lane) {
     Route fallback = routes.activeFallback().orElse(null);
     return fallback != null
         && withCapacity(
+            lane,
             fallback,
             limit ->
                 dispatch(
-                    claims.claimForFallback(request(limit), fallback.provider().identity()),
+                    lane,
+                    claims.claimForFallback(
+                        request(lane, limit),
+                        fallback.provider().identity(),
+                        routes.fallbackTakesAttachments()),
                     limit));
   }
 
-  private boolean withCapacity(Route route, Predicate<Integer> claim) {
-    int capacity = dispatcher.freeCapacity(route);
+  private boolean withCapacity(Lane lane, Route route, Predicate<Integer> claim) {
+    int capacity = Math.min(dispatcher.freeCapacity(route), lanes.room(lane, route.limit()));
     if (capacity == 0) {
-      backlog = true; // the next result frees capacity
+      backlog.add(lane); // the next result frees capacity
       return false;
     }
     return claim.test(capacity);
   }
 
-  private boolean dispatch(List<ClaimedEmail> emails, int limit) {
+  private boolean dispatch(Lane lane, List<ClaimedEmail> emails, int limit) {
     dispatcher.dispatch(emails);
     if (emails.size() == limit) {
-      backlog = true;
+      backlog.add(lane);
     }
     return !emails.isEmpty();
   }
 
   /** Claims and reserves slots in one transaction, so that no slot is reserved and left unused. */
-  private boolean claimWithinRate(int limit, Function<ClaimRequest, List<ClaimedEmail>> claim) {
+  private boolean claimWithinRate(
+      Lane lane, int limit, Function<ClaimRequest, List<ClaimedEmail>> claim) {
     record Scheduled(List<ClaimedEmail> emails, Duration delay) {}
     Scheduled scheduled =
         transaction.execute(
             _ -> {
               int slots = Math.min(limit, rateLimit.slotsWithin(MAX_SLOT_WAIT));
-              List<ClaimedEmail> emails = slots == 0 ? List.of() : claim.apply(request(slots));
+              List<ClaimedEmail> emails =
+                  slots == 0 ? List.of() : claim.apply(request(lane, slots));
               if (emails.size() == slots) {
-                backlog = true;
+                backlog.add(lane);
               }
               return new Scheduled(emails, rateLimit.reserve(emails.size()));
             });
@@ -137,7 +166,12 @@ class Claimer {
     return !scheduled.emails().isEmpty();
   }
 
-  private ClaimRequest request(int limit) {
-    return new ClaimRequest(limit, claimLifetime, routes.markedAtClaim());
+  ClaimRequest request(Lane lane, int limit) {
+    return new ClaimRequest(
+        lane,
+        limit,
+        Lanes.claimLifetime(lane, claimLifetime),
+        routes.markedAtClaim(),
+        composer.fixedAttachmentBytes());
   }
 }

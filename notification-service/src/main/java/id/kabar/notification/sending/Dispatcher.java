@@ -23,6 +23,7 @@ class Dispatcher {
   private final EmailSender sender;
   private final Routes routes;
   private final ResultWriter writer;
+  private final Lanes lanes;
 
   /** Emails that are claimed and whose results are not written. */
   private final AtomicInteger held = new AtomicInteger();
@@ -30,10 +31,11 @@ class Dispatcher {
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean running;
 
-  Dispatcher(EmailSender sender, Routes routes, ResultWriter writer) {
+  Dispatcher(EmailSender sender, Routes routes, ResultWriter writer, Lanes lanes) {
     this.sender = sender;
     this.routes = routes;
     this.writer = writer;
+    this.lanes = lanes;
   }
 
   /** How many more emails this instance may claim for a route. */
@@ -54,6 +56,7 @@ class Dispatcher {
     held.addAndGet(emails.size());
     for (int i = 0; i < emails.size(); i++) {
       ClaimedEmail email = emails.get(i);
+      lanes.onClaimed(email);
       Duration wait = delay.plus(interval.multipliedBy(i));
       Thread.ofVirtual().name("email").start(() -> send(email, wait));
     }
@@ -70,6 +73,7 @@ class Dispatcher {
       // As after a crash, the ledger knows whether the email may have been sent.
       log.error("Abandoned event {} until its claim expires", email.eventId(), e);
     } finally {
+      lanes.onFinished(email);
       if (!queued) {
         release(1);
       }

@@ -1,5 +1,8 @@
 package id.kabar.notification.sending;
 
+import id.kabar.notification.attachment.Download;
+import id.kabar.notification.attachment.Downloads;
+import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.event.UnreadableRecord;
@@ -11,6 +14,7 @@ import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.failure.Failure;
@@ -25,8 +29,10 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.ReceiverContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -52,6 +58,7 @@ class EmailSender {
   private record Outcome(String tag, Result result, boolean called) {}
 
   private final EmailComposer composer;
+  private final Downloads downloads;
   private final ProviderCalls calls;
   private final RepeatPolicy repeats;
   private final RetryPolicy retries;
@@ -62,6 +69,7 @@ class EmailSender {
 
   EmailSender(
       EmailComposer composer,
+      Downloads downloads,
       ProviderCalls calls,
       RepeatPolicy repeats,
       RetryPolicy retries,
@@ -69,6 +77,7 @@ class EmailSender {
       ObservationRegistry observations,
       MeterRegistry meters) {
     this.composer = composer;
+    this.downloads = downloads;
     this.calls = calls;
     this.repeats = repeats;
     this.retries = retries;
@@ -113,11 +122,55 @@ class EmailSender {
     } catch (RuntimeException e) {
       return notComposed(email, route, e);
     }
-    if (content.isEmpty()) {
-      log.info("Skipped the email of event {}: the customer was erased", email.eventId());
-      return new Outcome("erased", new Erased(email), false);
+    return content.isEmpty() ? erased(email) : attachAndCall(email, content.get(), route);
+  }
+
+  private static Outcome erased(ClaimedEmail email) {
+    log.info("Skipped the email of event {}: the customer was erased", email.eventId());
+    return new Outcome("erased", new Erased(email), false);
+  }
+
+  private Outcome attachAndCall(ClaimedEmail email, Email content, Route route) {
+    RequestAttachments requested = RequestAttachments.of(email.envelope());
+    if (requested.isEmpty() && content.attachments().isEmpty()) {
+      return call(email, content, route);
     }
-    return call(email, content.get(), route);
+    if (!route.provider().supportsAttachments()) {
+      return withoutAttachments(
+          email,
+          "The provider "
+              + route.provider().name()
+              + " cannot send attachments; implement EmailProvider.supportsAttachments or change"
+              + " email.provider, then replay");
+    }
+    if (!calls.isOpen(route, email)) {
+      return notCalled(email);
+    }
+    Download download;
+    try {
+      download = downloads.download(requested, Lanes.downloadTimeout(email.lane()));
+    } catch (RuntimeException e) {
+      return unexpected(email, route, e, false);
+    }
+    return switch (download) {
+      case Download.Complete(List<Attachment> files) ->
+          call(
+              email,
+              content.withAttachments(
+                  Stream.concat(content.attachments().stream(), files.stream()).toList()),
+              route);
+      case Download.CustomerErased() -> erased(email);
+      case Download.Unavailable(String detail) -> {
+        var attempt = new FailedAttempt(Cause.UNEXPECTED, detail, null, null, false);
+        yield new Outcome(
+            "unattached", new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY), false);
+      }
+      case Download.Impossible(String detail) -> withoutAttachments(email, detail);
+    };
+  }
+
+  private static Outcome withoutAttachments(ClaimedEmail email, String detail) {
+    return new Outcome("unattached", RepeatPolicy.deadLetterWithoutCall(email, detail), false);
   }
 
   private Outcome notComposed(ClaimedEmail email, Route route, RuntimeException thrown) {

@@ -66,6 +66,11 @@ class ProviderCalls {
                 thrown -> thrown instanceof CallFailed failed && failed.retryable));
   }
 
+  /** Whether the route would take the email now. {@link Attempt#mayCall} decides finally. */
+  boolean isOpen(Route route, ClaimedEmail claimed) {
+    return routes.mayCall(route, claimed);
+  }
+
   Attempt newAttempt(ClaimedEmail claimed, Email email, Route route) {
     return new Attempt(claimed, email, route);
   }
@@ -89,9 +94,10 @@ class ProviderCalls {
     boolean mayCall() {
       Duration needed =
           Duration.ofNanos(System.nanoTime() - claimed.claimedAt())
-              .plus(route.provider().maxCallTime())
+              .plus(route.provider().maxCallTime(email))
               .plus(WRITE_MARGIN);
-      return needed.compareTo(claimLifetime) <= 0 && routes.mayCall(route, claimed);
+      return needed.compareTo(Lanes.claimLifetime(claimed.lane(), claimLifetime)) <= 0
+          && routes.mayCall(route, claimed);
     }
 
     /**

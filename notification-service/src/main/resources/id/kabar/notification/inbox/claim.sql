@@ -1,8 +1,12 @@
--- Locks the emails that have been due longest, decides the status of each, and claims those that are ready.
+-- Locks the emails of one lane that have been due longest, decides the status of each, and claims those that are ready.
 with due as materialized (
-    select *
+    select *,
+           case when :fixedBytes <> '{}' or position('"attachmentBytes"' in payload) > 0 -- saves the call
+                then attachment_bytes(payload, type, cast(:fixedBytes as jsonb))
+           end as attachment_bytes
     from inbox
     where due_at between cast(:dueFrom as timestamptz) and now()
+      and large = :large
       and (select case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
            from provider_permission)
       and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
@@ -13,6 +17,8 @@ with due as materialized (
     select i.*, p.claim_expires_at, p.last_failed_at,
            case when p.state in ('SENT', 'ERASED') then 'FINISHED'
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
+                when not i.large and i.attachment_bytes > :maxSmallBytes then 'LARGE'
+                when :withoutAttachments and i.attachment_bytes is not null then 'BLOCKED'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
                      and p.unknown_provider is distinct from :fallback then 'BLOCKED'
                 when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
@@ -42,11 +48,15 @@ with due as materialized (
                          end
                   from inspected where event_id = i.event_id)
     where event_id = any(array(select event_id from inspected where status in ('HELD', 'BLOCKED')))
+), moved as (
+    update inbox
+    set large = true
+    where event_id = any(array(select event_id from inspected where status = 'LARGE'))
 ), removed as (
     delete from inbox
     where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
 )
-(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of,
+(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, attachment_bytes,
         unknown_since, unknown_provider, unknown_attempts,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
@@ -55,6 +65,6 @@ with due as materialized (
    on c.event = event_id
  order by last_failed_at nulls first, due_at)
 union all
-select status, event_id, null, null, null, null, null, null, null, null, null, null, null
+select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected
 where status <> 'READY'

@@ -1,10 +1,11 @@
 -- Adds the emails that are not waiting, sent, dead-lettered or discarded. The shop's copy follows its original.
 with arrived as materialized (
     select n.*, p.state,
-           p.state is not null and exists ( -- order-service had lost the order, and the shop has reported it again
+           p.state is not null and exists ( -- order-service had lost the request, and the shop has repeated it
                select from dead_letter
-               where event_id = n.event_id and state = 'OPEN' and cause = 'UNEXPECTED' and order_id <> n.order_id
-               offset 0) as order_was_lost
+               where event_id = n.event_id and state = 'OPEN'
+                 and (cause = 'UNEXPECTED' and order_id <> n.order_id or detail like 'order-service has no such %')
+               offset 0) as request_was_lost
     from json_to_recordset(cast(:emails as json)) as n (
         place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz,
         sequence integer, follows uuid, copy_of uuid, replayed boolean,
@@ -15,7 +16,7 @@ with arrived as materialized (
 ), fresh as materialized (
     select *
     from arrived n
-    where case when state is null or order_was_lost then true
+    where case when state is null or request_was_lost then true
                when copy_of is not null then false
                when state = 'UNSENT' then replayed or not exists (
                    select from dead_letter
@@ -23,14 +24,14 @@ with arrived as materialized (
                    offset 0)
                else state = 'SENDING'
           end
-), replayed as ( -- the dead letter of an event or order that order-service had lost
+), replayed as ( -- the dead letter of an event or request that order-service had lost
     update dead_letter d
     set state = 'REPLAYED', replayed_at = now(), settled_at = null,
         (order_id, payload, headers) = (
             select order_id, decode(payload, 'base64'), cast(headers as json)
             from fresh where event_id = d.event_id limit 1)
     where event_id = any(array(select event_id from fresh where state = 'UNSENT'))
-      and (payload = '' or event_id = any(array(select event_id from fresh where order_was_lost)))
+      and (payload = '' or event_id = any(array(select event_id from fresh where request_was_lost)))
 ), added as (
     insert into inbox
         (event_id, order_id, since, due_at, type, occurred_at, sequence, follows, copy_of,

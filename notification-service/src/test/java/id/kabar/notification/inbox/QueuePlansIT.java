@@ -73,6 +73,18 @@ class QueuePlansIT {
   }
 
   @Test
+  void claimSkipsTheOtherLaneWithoutReadingItsRows() {
+    fill(20_000);
+    store.run("update inbox set large = true");
+    store.run("vacuum inbox");
+    store.enqueue(GivenStore.receipt());
+
+    measure("claim", () -> assertThat(store.claims.claim(upTo(BATCH))).hasSize(1));
+
+    assertThat(buffers.get("claim")).isBetween(1L, 300L);
+  }
+
+  @Test
   void timeoutAppliesToTheStatementAndNotToTheConnection() {
     assertThat(
             store.statements.query(

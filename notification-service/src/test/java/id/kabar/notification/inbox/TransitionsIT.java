@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -146,7 +147,7 @@ class TransitionsIT {
     for (NewEmail expected : List.of(untried, email, untried)) {
       store.run("update provider set shut_until = now() - interval '1 s'");
       assertThat(store.claim()).isEmpty();
-      var request = new ClaimRequest(1, Duration.ofMinutes(5), null);
+      var request = new ClaimRequest(Lane.SMALL, 1, Duration.ofMinutes(5), null, Map.of());
       ClaimedEmail probe = store.claims.claimProbe(request).getFirst();
       assertThat(probe.eventId()).isEqualTo(id(expected));
       assertThat(store.claims.claimProbe(request)).as("a second probe").isEmpty();
@@ -160,7 +161,7 @@ class TransitionsIT {
     NewEmail unsent = receipt();
     store.enqueue(unsent);
 
-    assertThat(store.claims.claimForFallback(upTo(1), "ses"))
+    assertThat(store.claims.claimForFallback(upTo(1), "ses", true))
         .extracting(ClaimedEmail::eventId)
         .containsExactly(id(unsent));
   }

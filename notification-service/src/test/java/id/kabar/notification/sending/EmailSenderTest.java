@@ -8,12 +8,20 @@ import static org.mockito.Mockito.reset;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.attachment.Download;
+import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.Erased;
 import id.kabar.notification.inbox.Failed;
+import id.kabar.notification.inbox.FailedAttempt;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.inbox.UnknownAttempts;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
@@ -29,25 +37,42 @@ import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessResourceFailureException;
 
-/** When an email counts as "may be sent" with a provider that has no idempotency keys. */
+/** When an email is sent, and when it counts as "may be sent" without idempotency keys. */
 class EmailSenderTest {
 
   private final Claims claims = mock();
   @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims);
   private final EmailComposer composer = mock();
+  private final Downloads downloads = mock();
   private final EmailProviders providers = mock();
   private final GivenRoutes given = new GivenRoutes();
   private final AtomicInteger calls = new AtomicInteger();
   private final EmailProvider accepting = (_, _) -> "id-" + calls.incrementAndGet();
+  private final List<Email> received = new ArrayList<>();
+  private final EmailProvider withAttachments =
+      new EmailProvider() {
+        @Override
+        public String send(UUID key, Email email) {
+          received.add(email);
+          return "id";
+        }
+
+        @Override
+        public boolean supportsAttachments() {
+          return true;
+        }
+      };
 
   @BeforeEach
   void everythingWorks() {
@@ -116,12 +141,102 @@ class EmailSenderTest {
     assertThat(calls).hasValue(3);
   }
 
+  @Test
+  void requestAttachmentsFollowTheFixedOnes() {
+    givenFixedAttachment();
+    when(downloads.download(any(), any()))
+        .thenReturn(new Download.Complete(List.of(file("invoice.pdf"))));
+
+    assertThat(send(withAttachments, withFile(null))).isInstanceOf(Sent.class);
+    assertThat(received.getFirst().attachments())
+        .extracting(Attachment::name)
+        .containsExactly("terms.pdf", "invoice.pdf");
+  }
+
+  @Test
+  void waitsForItsFilesWithoutSpendingAnAttempt() {
+    when(downloads.download(any(), any())).thenReturn(new Download.Unavailable("down"));
+
+    var retry = (Retry) send(withAttachments, withFile(null));
+
+    assertThat(retry.failures()).isZero();
+    assertThat(retry.attempt())
+        .isEqualTo(new FailedAttempt(Cause.UNEXPECTED, "down", null, null, false));
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void erasedFilesEraseTheEmail() {
+    when(downloads.download(any(), any())).thenReturn(new Download.CustomerErased());
+
+    assertThat(send(withAttachments, withFile(null))).isInstanceOf(Erased.class);
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void missingFilesAreADeadLetterThatShowsAnEarlierUnknownOutcome() {
+    when(downloads.download(any(), any())).thenReturn(new Download.Impossible("expired"));
+    UnknownAttempts earlier = GivenEmails.unknown("ses", 1, Duration.ofMinutes(1), true);
+
+    assertThat(((Failed) send(withAttachments, withFile(null))).attempt())
+        .isEqualTo(new FailedAttempt(Cause.UNEXPECTED, "expired", null, null, false));
+    FailedAttempt inDoubt = ((Failed) send(withAttachments, withFile(earlier))).attempt();
+    assertThat(inDoubt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+    assertThat(inDoubt.detail()).startsWith("expired").endsWith("may have been accepted");
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void providerWithoutAttachmentsGetsNoEmailWithFiles() {
+    Result withRequestFile = send(accepting, withFile(null));
+    givenFixedAttachment();
+    Result withFixedFile = send(accepting);
+
+    assertThat(List.of(withRequestFile, withFixedFile))
+        .extracting(result -> ((Failed) result).attempt().detail())
+        .allMatch(detail -> detail.contains("ses cannot send attachments"));
+    assertThat(calls).hasValue(0);
+  }
+
+  @Test
+  void fallbackIsChosenOnlyIfItCanSendTheFiles() {
+    when(providers.primary()).thenReturn(GivenEmails.provider("ses", withAttachments));
+
+    when(providers.fallback()).thenReturn(Optional.of(GivenEmails.provider("old", accepting)));
+    Routes routes = given.duringOutage(providers);
+    assertThat(routes.choose(withFile(null)).provider().name()).isEqualTo("ses");
+    assertThat(routes.choose(GivenEmails.claimed(0, null)).provider().name()).isEqualTo("old");
+
+    when(providers.fallback())
+        .thenReturn(Optional.of(GivenEmails.provider("new", withAttachments)));
+    assertThat(given.duringOutage(providers).choose(withFile(null)).provider().name())
+        .isEqualTo("new");
+  }
+
+  private void givenFixedAttachment() {
+    var email = new Email("a@example.com", "b@example.com", "s", "t", "h");
+    when(composer.compose(any()))
+        .thenReturn(Optional.of(email.withAttachments(List.of(file("terms.pdf")))));
+  }
+
+  private static Attachment file(String name) {
+    return new Attachment(name, "application/pdf", new byte[1]);
+  }
+
+  private static ClaimedEmail withFile(UnknownAttempts unknown) {
+    return GivenEmails.withFile(Lane.SMALL, 1, unknown);
+  }
+
   private Routes routes(String name, EmailProvider provider) {
     when(providers.primary()).thenReturn(GivenEmails.provider(name, provider));
     return given.to(providers);
   }
 
   private Result send(EmailProvider provider) {
+    return send(provider, GivenEmails.claimed(0, null));
+  }
+
+  private Result send(EmailProvider provider, ClaimedEmail email) {
     Routes routes = routes("ses", provider);
     var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
     ProviderCalls.emailRetry().customize(retry);
@@ -129,12 +244,13 @@ class EmailSenderTest {
         new ProviderCalls(routes, mayBeSent, mock(), RetryRegistry.of(retry.build()), providers);
     return new EmailSender(
             composer,
+            downloads,
             providerCalls,
             GivenPolicies.repeats(),
             GivenPolicies.retries(),
             given.sending(),
             ObservationRegistry.NOOP,
             new SimpleMeterRegistry())
-        .send(GivenEmails.claimed(0, null), routes.primary());
+        .send(email, routes.primary());
   }
 }

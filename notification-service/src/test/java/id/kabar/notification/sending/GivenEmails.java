@@ -1,7 +1,10 @@
 package id.kabar.notification.sending;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.UnknownAttempts;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.SelectedProvider;
@@ -19,7 +22,24 @@ public final class GivenEmails {
   public static ClaimedEmail claimed(int failures, UnknownAttempts unknown) {
     var envelope = new Envelope(UUID.randomUUID(), UUID.randomUUID(), "any", new byte[0]);
     return new ClaimedEmail(
-        envelope, "claim", Map.of(), failures, unknown, false, false, System.nanoTime());
+        envelope,
+        "claim",
+        Map.of(),
+        failures,
+        unknown,
+        false,
+        false,
+        Lane.SMALL,
+        null,
+        System.nanoTime());
+  }
+
+  /** An email whose event announces one file. */
+  public static ClaimedEmail withFile(Lane lane, long bytes, UnknownAttempts unknown) {
+    byte[] data = ("{\"attachmentCount\":1,\"attachmentBytes\":" + bytes + "}").getBytes(UTF_8);
+    var envelope = new Envelope(UUID.randomUUID(), UUID.randomUUID(), "any", data);
+    return new ClaimedEmail(
+        envelope, "claim", Map.of(), 0, unknown, false, false, lane, bytes, System.nanoTime());
   }
 
   public static UnknownAttempts unknown(

@@ -1,15 +1,15 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.Result;
-import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 
 /** The steps of the send loop, which a test takes one at a time on its own thread. */
@@ -29,7 +29,10 @@ public final class GivenSending {
 
   public List<ClaimedEmail> claim() {
     service.getBean(SendingState.class).refresh();
-    return service.getBean(Claims.class).claim(request());
+    return Stream.of(Lane.values())
+        .map(lane -> service.getBean(Claimer.class).request(lane, LIMIT))
+        .flatMap(request -> service.getBean(Claims.class).claim(request).stream())
+        .toList();
   }
 
   public void send(ClaimedEmail email) {
@@ -39,12 +42,5 @@ public final class GivenSending {
     if (!service.getBean(ResultWriter.class).writeNow(result)) {
       throw new IllegalStateException("Failed to record " + result);
     }
-  }
-
-  private ClaimRequest request() {
-    return new ClaimRequest(
-        LIMIT,
-        service.getBean(EmailProviders.class).claimLifetime(),
-        service.getBean(Routes.class).markedAtClaim());
   }
 }

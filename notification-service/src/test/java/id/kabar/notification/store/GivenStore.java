@@ -16,6 +16,7 @@ import id.kabar.notification.inbox.Expiry;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.OrderingSettings;
 import id.kabar.notification.inbox.Results;
 import id.kabar.notification.inbox.Retry;
@@ -34,6 +35,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -142,7 +144,7 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static ClaimRequest upTo(int limit) {
-    return new ClaimRequest(limit, LIFETIME, null);
+    return new ClaimRequest(Lane.SMALL, limit, LIFETIME, null, Map.of());
   }
 
   public static FailedAttempt failure(Cause cause) {

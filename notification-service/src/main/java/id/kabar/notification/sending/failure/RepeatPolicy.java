@@ -68,6 +68,18 @@ public class RepeatPolicy {
     return Optional.of(deadLetter(email, unknown, earlier, obstacle));
   }
 
+  /** Gives up on an email before a call. Its cause still shows an earlier unknown outcome. */
+  public static Failed deadLetterWithoutCall(ClaimedEmail email, String detail) {
+    UnknownAttempts unknown = email.unknown();
+    if (unknown == null) {
+      return new Failed(email, new FailedAttempt(Cause.UNEXPECTED, detail, null, null, false));
+    }
+    String doubt =
+        ". An earlier attempt, at or after " + unknown.since() + ", may have been accepted";
+    return new Failed(
+        email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail + doubt, null, null, false));
+  }
+
   /** Decides after a call that has just ended with an unknown outcome. */
   Repeat afterUnknownOutcome(ClaimedEmail email, SelectedProvider provider) {
     if (provider.supportsIdempotencyKeys()) {

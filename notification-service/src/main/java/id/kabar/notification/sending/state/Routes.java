@@ -102,6 +102,11 @@ public class Routes {
         : null;
   }
 
+  /** Whether the fallback takes emails with attachments; if not, they wait for the primary. */
+  public boolean fallbackTakesAttachments() {
+    return fallback != null && fallback.provider().supportsAttachments();
+  }
+
   /** An email that a provider may have accepted stays with that provider. */
   public Route choose(ClaimedEmail email) {
     if (fallback == null) {
@@ -109,6 +114,9 @@ public class Routes {
     }
     if (email.unknown() != null) {
       return fallback.provider().identity().equals(email.unknown().provider()) ? fallback : primary;
+    }
+    if (email.attachmentBytes() != null && !fallbackTakesAttachments()) {
+      return primary;
     }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.
     boolean unavailable =

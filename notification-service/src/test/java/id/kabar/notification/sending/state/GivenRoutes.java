@@ -1,6 +1,7 @@
 package id.kabar.notification.sending.state;
 
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.GivenSettings;
@@ -20,9 +21,19 @@ public final class GivenRoutes {
   }
 
   public Routes to(EmailProviders providers) {
+    return to(providers, sending);
+  }
+
+  public Routes duringOutage(EmailProviders providers) {
+    SendingState suspended = mock();
+    when(suspended.needsFallback()).thenReturn(true);
+    return to(providers, suspended);
+  }
+
+  private Routes to(EmailProviders providers, SendingState state) {
     return new Routes(
         providers,
-        sending,
+        state,
         breakers,
         GivenSettings.notification(),
         new MockEnvironment(),

@@ -1,0 +1,20 @@
+package id.kabar.notification.attachment;
+
+import id.kabar.notification.provider.Attachment;
+import java.util.List;
+
+/** The result of requesting an email's files. A detail names cause and fix, and no file name. */
+public sealed interface Download {
+
+  /** All files, verified, in the order of the request. */
+  record Complete(List<Attachment> files) implements Download {}
+
+  /** The files were erased with their customer. */
+  record CustomerErased() implements Download {}
+
+  /** A later request may succeed. */
+  record Unavailable(String detail) implements Download {}
+
+  /** The shop or an operator must act first. */
+  record Impossible(String detail) implements Download {}
+}

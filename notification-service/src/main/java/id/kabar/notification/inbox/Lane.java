@@ -1,0 +1,13 @@
+package id.kabar.notification.inbox;
+
+/**
+ * One of the inbox's two queues, so that a backlog of large emails does not delay the others. Every
+ * email enters the small lane; a claim moves a large one without claiming it.
+ */
+public enum Lane {
+  SMALL,
+  LARGE;
+
+  /** With more bytes of fixed and request attachments together, an email is large. */
+  static final long MAX_SMALL_BYTES = 200 * 1024;
+}

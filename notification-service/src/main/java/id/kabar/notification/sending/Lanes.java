@@ -1,0 +1,90 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.provider.SelectedProvider;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.stereotype.Component;
+
+/**
+ * Shares an instance between small and large emails. A large email is claimed only when there is
+ * room for it, so it waits in the inbox, without a claim, a permit or a rate limit slot.
+ */
+@Component
+class Lanes {
+
+  /** The last email may exceed it, so that no email is too large to be sent. */
+  private static final long MAX_LARGE_BYTES = 12 * 1024 * 1024;
+
+  /** Where permits or the rate limit are scarce, every tenth email is a large one. */
+  private static final int SMALL_PER_LARGE = 9;
+
+  /** Within the margin that every claim has. */
+  private static final Duration SMALL_DOWNLOAD = Duration.ofSeconds(3);
+
+  private static final Duration LARGE_DOWNLOAD = Duration.ofSeconds(15);
+
+  private static final Duration LARGE_CALL = SelectedProvider.MAX_UPLOAD_TIME.plusSeconds(10);
+
+  private int largeEmails;
+  private long largeBytes;
+  private int smallSinceLarge;
+
+  static Duration downloadTimeout(Lane lane) {
+    return lane == Lane.LARGE ? LARGE_DOWNLOAD : SMALL_DOWNLOAD;
+  }
+
+  /**
+   * Covers the download and the call. It stays below the length at which {@code claim_is_live}
+   * suspects the clock: two minutes, or twice the ordinary lifetime.
+   */
+  static Duration claimLifetime(Lane lane, Duration ordinary) {
+    if (lane == Lane.SMALL) {
+      return ordinary;
+    }
+    return (ordinary.compareTo(LARGE_CALL) > 0 ? ordinary : LARGE_CALL).plus(LARGE_DOWNLOAD);
+  }
+
+  /** The order in which the lanes get the free capacity. */
+  synchronized List<Lane> inTurn() {
+    return smallSinceLarge < SMALL_PER_LARGE
+        ? List.of(Lane.SMALL, Lane.LARGE)
+        : List.of(Lane.LARGE, Lane.SMALL);
+  }
+
+  /**
+   * How many emails of a lane one claim may take. Large emails get at most half of the permits, and
+   * are claimed one at a time, because their size is known only afterwards.
+   */
+  synchronized int room(Lane lane, int permits) {
+    if (lane == Lane.SMALL) {
+      return Integer.MAX_VALUE;
+    }
+    return largeBytes < MAX_LARGE_BYTES && largeEmails < Math.max(1, permits / 2) ? 1 : 0;
+  }
+
+  synchronized void onClaimed(ClaimedEmail email) {
+    if (email.lane() == Lane.LARGE) {
+      largeEmails++;
+      largeBytes += bytes(email);
+      smallSinceLarge = 0;
+    } else if (email.probe()) { // a small email that always fails must not be the only probe
+      smallSinceLarge = SMALL_PER_LARGE;
+    } else {
+      smallSinceLarge = Math.min(SMALL_PER_LARGE, smallSinceLarge + 1);
+    }
+  }
+
+  synchronized void onFinished(ClaimedEmail email) {
+    if (email.lane() == Lane.LARGE) {
+      largeEmails--;
+      largeBytes -= bytes(email);
+    }
+  }
+
+  private static long bytes(ClaimedEmail email) {
+    return Objects.requireNonNullElse(email.attachmentBytes(), 0L);
+  }
+}

@@ -1,0 +1,105 @@
+package id.kabar.notification.inbox;
+
+import static id.kabar.notification.store.GivenStore.LIFETIME;
+import static id.kabar.notification.store.GivenStore.id;
+import static id.kabar.notification.store.GivenStore.receipt;
+import static id.kabar.notification.store.GivenStore.refundAfter;
+import static id.kabar.notification.store.GivenStore.upTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.store.GivenStore;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LanesIT {
+
+  @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
+
+  private static final String LARGE_FILE = "{\"attachmentBytes\":5000000}";
+
+  @BeforeEach
+  void emptyInbox() {
+    store.empty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # payload                                                  | fixed  | lane  | bytes
+          {}                                                         |        | SMALL |
+          {"attachmentBytes": 204800}                                |        | SMALL | 204800
+          {"attachmentBytes": 204801}                                |        | LARGE | 204801
+          {}                                                         | 300000 | LARGE | 300000
+          {"attachmentBytes": 150000}                                | 150000 | LARGE | 300000
+          {"data":{"attachmentBytes":1},"attachmentBytes":300000}    |        | LARGE | 300000
+          é \\u0000 "attachmentBytes": x                             |        | SMALL |
+          """)
+  void allAttachmentsTogetherDecideTheLane(String payload, Long fixed, Lane lane, Long bytes) {
+    enqueue(payload, receipt());
+    Map<String, Long> fixedBytes =
+        fixed == null ? Map.of("other", 1L << 20) : Map.of(EmailKinds.RECEIPT_TYPE, fixed);
+
+    assertThat(Stream.of(Lane.values()).flatMap(each -> claim(each, fixedBytes).stream()))
+        .singleElement()
+        .returns(lane, ClaimedEmail::lane)
+        .returns(bytes, ClaimedEmail::attachmentBytes);
+  }
+
+  @Test
+  void smallEmailPassesABacklogOfLargeOnesWhichStayUnclaimed() {
+    enqueue(LARGE_FILE, Stream.generate(GivenStore::receipt).limit(600).toArray(NewEmail[]::new));
+    NewEmail small = receipt();
+    store.enqueue(small);
+
+    assertThat(claim(Lane.SMALL, Map.of()))
+        .extracting(ClaimedEmail::eventId)
+        .containsExactly(id(small));
+    assertThat(store.texts("select event_id from processed_event")).hasSize(1);
+    assertThat(claim(Lane.LARGE, Map.of())).hasSize(1);
+  }
+
+  @Test
+  void emailsOfAnOrderKeepTheirSequenceAcrossLanes() {
+    NewEmail receipt = receipt();
+    NewEmail refund = refundAfter(receipt);
+    enqueue(LARGE_FILE, receipt);
+    store.enqueue(refund);
+    assertThat(store.claim()).isEmpty();
+
+    store.markSent(claim(Lane.LARGE, Map.of()).getFirst());
+
+    store.claimOnly(refund);
+  }
+
+  @Test
+  void fallbackWithoutAttachmentsLeavesEmailsWithFilesToThePrimary() {
+    NewEmail withFile = receipt();
+    NewEmail without = receipt();
+    enqueue("{\"attachmentBytes\":1}", withFile);
+    store.enqueue(without);
+
+    assertThat(store.claims.claimForFallback(upTo(10), "custom", false))
+        .extracting(ClaimedEmail::eventId)
+        .containsExactly(id(without));
+    store.claimOnly(withFile);
+  }
+
+  private static void enqueue(String payload, NewEmail... emails) {
+    store.enqueue(emails);
+    store.run("update inbox set payload = convert_to(?, 'UTF8')", payload);
+  }
+
+  private static List<ClaimedEmail> claim(Lane lane, Map<String, Long> fixedBytes) {
+    return store.claims.claim(new ClaimRequest(lane, 1, LIFETIME, null, fixedBytes));
+  }
+}

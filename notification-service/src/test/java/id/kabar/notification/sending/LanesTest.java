@@ -1,0 +1,76 @@
+package id.kabar.notification.sending;
+
+import static id.kabar.notification.inbox.Lane.LARGE;
+import static id.kabar.notification.inbox.Lane.SMALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.SelectedProvider;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LanesTest {
+
+  private final Lanes lanes = new Lanes();
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # bytes, permits, at once
+          5242880,  64, 3
+          50000000, 64, 1
+          300000,   64, 32
+          5242880,  4,  2
+          5242880,  1,  1
+          """)
+  void memoryAndPermitsLimitOnlyLargeEmails(long bytes, int permits, int atOnce) {
+    ClaimedEmail email = GivenEmails.withFile(LARGE, bytes, null);
+    for (int i = 0; i < atOnce; i++) {
+      assertThat(lanes.room(LARGE, permits)).isOne();
+      lanes.onClaimed(email);
+    }
+    assertThat(lanes.room(LARGE, permits)).isZero();
+    assertThat(lanes.room(SMALL, permits)).isGreaterThan(permits);
+
+    lanes.onFinished(email);
+    assertThat(lanes.room(LARGE, permits)).isOne();
+  }
+
+  @Test
+  void largeEmailsGetEveryTenthOfScarceSlots() {
+    List<Lane> served = new ArrayList<>();
+    for (int slot = 0; slot < 100; slot++) {
+      served.add(lanes.inTurn().getFirst());
+      lanes.onClaimed(GivenEmails.withFile(served.getLast(), 1, null));
+    }
+
+    assertThat(served).startsWith(SMALL).filteredOn(LARGE::equals).hasSize(10);
+  }
+
+  /** Other instances take over a claim that is longer than {@code claim_is_live} allows. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 10, 45, 60, 300})
+  void largeClaimCoversDownloadAndCallAndCountsAsLive(int timeout) {
+    var provider =
+        new SelectedProvider("any", (_, _) -> "id", Duration.ofSeconds(timeout), Duration.ZERO);
+    Email email =
+        new Email("a@example.com", "b@example.com", "s", "t", "h")
+            .withAttachments(
+                List.of(new Attachment("a.pdf", "application/pdf", new byte[9 << 20])));
+    long ordinary = Math.max(15, timeout + 10);
+
+    assertThat(Lanes.claimLifetime(LARGE, Duration.ofSeconds(ordinary)))
+        .isGreaterThan(
+            Lanes.downloadTimeout(LARGE).plus(provider.maxCallTime(email)).plusSeconds(2))
+        .isLessThan(Duration.ofSeconds(Math.max(120, 2 * ordinary)));
+  }
+}
