@@ -78,6 +78,15 @@ class ApiDescriptionIT {
   }
 
   @Test
+  void attachmentsAreDescribedAsAnArrayOfFiles() {
+    JsonNode schemas = description().at("/components/schemas");
+
+    assertThat(schemas.at("/PayOrder/properties/attachments").toString())
+        .contains("array", "/NewAttachment\"");
+    assertThat(schemas.at("/NewAttachment/properties/content/type")).hasToString("\"string\"");
+  }
+
+  @Test
   void aPageShowsItToPeople() {
     Response page = shop.get("/swagger-ui/index.html", "Accept", "text/html");
 

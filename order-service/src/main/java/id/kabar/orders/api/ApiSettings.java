@@ -7,7 +7,7 @@ import org.springframework.util.unit.DataSize;
 /**
  * The limits of the API.
  *
- * @param maxBody Maximum size of a request body.
+ * @param maxBody Maximum size of a request body, without the files in its attachments.
  * @param maxRequests Maximum number of concurrent requests, including those waiting for the
  *     database. Further requests get HTTP 503.
  */

@@ -32,12 +32,15 @@ public class JsonBodies {
    */
   public <T> T read(
       byte[] body, Class<T> type, Consumer<List<InvalidField>> warnings, String... alsoRequired) {
-    if (body.length > maxBytes()) {
-      throw BodyLimit.tooLarge(maxBytes());
-    }
-    RequestReader.Result<T> result = reader.read(parse(body), type, alsoRequired);
+    BoundedBody bounded = BoundedBody.of(body, maxBytes(), json);
+    RequestReader.Result<T> result =
+        reader.read(bounded.withFiles(parse(bounded.json())), type, alsoRequired);
     warnings.accept(result.warnings());
     return result.request();
+  }
+
+  public int maxBytesWithFiles() {
+    return maxBytes() + BoundedBody.MAX_ENCODED_BYTES;
   }
 
   public int maxBytes() {

@@ -20,8 +20,10 @@ final class JsonFault {
     // The field of the document in which reading stopped, if it was in one.
     String name = fault.processor() instanceof JsonParser parser ? outermostName(parser) : null;
     if (name != null) {
+      String hint =
+          name.equals(BoundedBody.FIELD) ? "; escape or remove the line breaks of Base64" : "";
       problem.setProperty(
-          "errors", List.of(new InvalidField(name, "has malformed JSON in or after it")));
+          "errors", List.of(new InvalidField(name, "has malformed JSON in or after it" + hint)));
     }
     return problem;
   }

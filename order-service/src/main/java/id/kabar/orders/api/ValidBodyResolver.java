@@ -56,8 +56,8 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
     Class<?> type = parameter.getParameterType();
     RequestReader.Result<?> result =
         rules.optional()
-            ? reader.readValidFields(bodyIfJson(http), type)
-            : reader.read(wholeBody(http), type, rules.require());
+            ? reader.readValidFields(BodyLimit.withFiles(http, bodyIfJson(http)), type)
+            : reader.read(BodyLimit.withFiles(http, wholeBody(http)), type, rules.require());
     if (!result.warnings().isEmpty()) {
       http.setAttribute(ValidBody.WARNINGS, result.warnings());
     }
@@ -74,10 +74,15 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
     }
   }
 
-  private JsonNode bodyIfJson(HttpServletRequest http) {
+  /** A malformed body is ignored, unless its files would be lost. */
+  private JsonNode bodyIfJson(HttpServletRequest http) throws IOException {
+    byte[] body = BodyLimit.bodyOf(http);
     try {
-      return json.readTree(BodyLimit.bodyOf(http));
+      return json.readTree(body);
     } catch (JacksonException | NumberFormatException notJson) {
+      if (BoundedBody.mentionsFiles(body)) {
+        return wholeBody(http);
+      }
       return MissingNode.getInstance();
     }
   }

@@ -29,9 +29,6 @@ class AttachmentController {
 
   record AttachmentList(List<AttachmentView> attachments) {}
 
-  /** Read part by part, so that a slow client holds little memory and no database connection. */
-  private static final int PART_BYTES = 512 * 1024;
-
   private final Permits downloads = new Permits(4, "downloads");
   private final Attachments attachments;
 
@@ -64,19 +61,15 @@ class AttachmentController {
       throws IOException {
     downloads.acquire();
     try {
-      int size = find(eventId, index).size();
-      for (int offset = 0; offset < size; offset += PART_BYTES) {
-        byte[] part =
-            attachments
-                .read(eventId, index, offset, PART_BYTES)
-                .orElseThrow(() -> gone(find(eventId, index)));
-        if (offset == 0) {
-          response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
-          response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
-          response.setContentLength(size);
-        }
-        response.getOutputStream().write(part);
-      }
+      // Complete before the response starts, so that a failure cannot look like part of the file.
+      byte[] content =
+          attachments
+              .content(eventId, index, find(eventId, index).size())
+              .orElseThrow(() -> gone(find(eventId, index)));
+      response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
+      response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
+      response.setContentLength(content.length);
+      response.getOutputStream().write(content);
     } finally {
       downloads.release();
     }

@@ -2,6 +2,7 @@ package id.kabar.orders.attachment;
 
 import id.kabar.orders.outbox.Outbox;
 import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
 import java.sql.Types;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,9 @@ public class Attachments {
 
   private static final Logger log = LoggerFactory.getLogger(Attachments.class);
   private static final int EXPIRY_BATCH = 20;
+
+  /** A file is read in parts, because the driver needs three times the size of a value. */
+  private static final int PART_BYTES = 512 * 1024;
 
   private final JdbcClient jdbc;
   private final AttachmentSettings settings;
@@ -131,14 +135,23 @@ public class Attachments {
   }
 
   /** Returns nothing once the file has expired or was erased. */
-  Optional<byte[]> read(UUID eventId, int position, int offset, int length) {
-    return jdbc.sql(AttachmentSql.PART)
-        .param("eventId", eventId)
-        .param("position", position)
-        .param("offset", offset)
-        .param("length", length)
-        .query((row, _) -> row.getBytes(1))
-        .optional();
+  Optional<byte[]> content(UUID eventId, int position, int size) {
+    ByteBuffer content = ByteBuffer.allocate(size);
+    while (content.hasRemaining()) {
+      Optional<byte[]> part =
+          jdbc.sql(AttachmentSql.PART)
+              .param("eventId", eventId)
+              .param("position", position)
+              .param("offset", content.position())
+              .param("length", PART_BYTES)
+              .query((row, _) -> row.getBytes(1))
+              .optional();
+      if (part.isEmpty()) {
+        return Optional.empty();
+      }
+      content.put(part.get());
+    }
+    return Optional.of(content.array());
   }
 
   @Scheduled(initialDelay = 1, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)

@@ -1,5 +1,6 @@
 package id.kabar.orders.attachment;
 
+import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.api.FieldReader;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.InvalidValue;
@@ -17,10 +18,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads the field {@code attachments}, also with the field names of common mail APIs. */
 @Component
-class AttachmentsReader implements FieldReader<NewAttachments> {
+class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess {
 
-  static final int MAX_FILES = 20;
-  static final int MAX_BYTES = 5 * 1024 * 1024;
+  private static final int MAX_FILES = 20;
 
   private enum Part {
     NAME,
@@ -43,6 +43,11 @@ class AttachmentsReader implements FieldReader<NewAttachments> {
   }
 
   @Override
+  public boolean mayAttach() {
+    return caller.isShop();
+  }
+
+  @Override
   public Class<NewAttachments> type() {
     return NewAttachments.class;
   }
@@ -52,7 +57,7 @@ class AttachmentsReader implements FieldReader<NewAttachments> {
     if (value.isContainer() && value.isEmpty()) {
       return null;
     }
-    if (!caller.isShop()) {
+    if (!mayAttach()) {
       throw Problem.NOT_ALLOWED.exception(
           "A customer's token cannot attach files. Use the shop's token, with the scope orders:all.");
     }
@@ -63,7 +68,7 @@ class AttachmentsReader implements FieldReader<NewAttachments> {
       throw new InvalidValue("must have at most " + MAX_FILES + " files");
     }
     List<NewAttachment> files = new ArrayList<>();
-    int room = MAX_BYTES;
+    int room = MAX_FILE_BYTES;
     for (int i = 0; i < value.size(); i++) {
       NewAttachment file = file(value.get(i), path + "[" + i + "].", room, fields);
       if (file != null) {
@@ -86,7 +91,7 @@ class AttachmentsReader implements FieldReader<NewAttachments> {
     if (content != null && content.size() > room) {
       throw Problem.BODY_TOO_LARGE.exception(
           "The attachments exceed the limit of "
-              + MAX_BYTES
+              + MAX_FILE_BYTES
               + " bytes (5 MiB) per email. Send smaller files, or a link in data.");
     }
     Given givenType = parts.get(Part.TYPE);

@@ -94,6 +94,11 @@ public class Reports {
 
   /** A larger payload is rejected, so one more byte of it is enough to read. */
   public int maxPayloadBytes() {
+    return bodies.maxBytesWithFiles();
+  }
+
+  /** Only files can make a payload larger than this. */
+  public int maxBytesWithoutFiles() {
     return bodies.maxBytes();
   }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,13 +52,26 @@ final class BatchRun {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(workers, Thread.ofVirtual().factory())) {
       threads.invokeAll(
-          sequences.stream().map(sequence -> Executors.callable(() -> apply(sequence))).toList(),
+          tasks(sequences).map(Executors::callable).toList(),
           TIMEOUT.toMillis(),
           TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     return List.copyOf(marks.values());
+  }
+
+  /**
+   * The orders with large rows share one task, which bounds memory and leaves workers for the rest.
+   */
+  private Stream<Runnable> tasks(List<Claim.Sequence> sequences) {
+    Runnable large =
+        () -> sequences.stream().filter(Claim.Sequence::hasLargeRow).forEach(this::apply);
+    return Stream.concat(
+        Stream.of(large),
+        sequences.stream()
+            .filter(sequence -> !sequence.hasLargeRow())
+            .<Runnable>map(sequence -> () -> apply(sequence)));
   }
 
   /** The message of a database that failed during this batch. */

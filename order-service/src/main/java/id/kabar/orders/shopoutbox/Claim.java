@@ -24,7 +24,12 @@ final class Claim {
    *
    * @param complete false if the order has later rows that this transaction does not hold
    */
-  record Sequence(List<Row> rows, boolean complete) {}
+  record Sequence(List<Row> rows, boolean complete) {
+
+    boolean hasLargeRow() {
+      return rows.stream().anyMatch(Row::large);
+    }
+  }
 
   /**
    * @param backlog whether more new rows wait than a batch holds

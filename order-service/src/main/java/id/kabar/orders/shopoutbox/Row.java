@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderNumber as it is stored in the column {@code order_number}
  * @param postponedAt when Kabar last postponed it; 0 for a new or retried row
  * @param waited how much of the maximum wait was used by then
+ * @param large whether the payload exceeds the limit of a report without files
  * @param payload loads a large payload only when it is needed; null if the row cannot be read
  */
 record Row(
@@ -20,6 +21,7 @@ record Row(
     long dueAt,
     long postponedAt,
     long waited,
+    boolean large,
     @Nullable Supplier<byte @Nullable []> payload) {
 
   private static final int ORDER_NUMBER_LENGTH = 255;
@@ -42,6 +44,7 @@ record Row(
         dueAt,
         postponedAt,
         waited,
+        large,
         payload);
   }
 

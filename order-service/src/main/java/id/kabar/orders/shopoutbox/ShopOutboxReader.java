@@ -33,6 +33,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final ShopOutboxSettings settings;
   private final Reports reports;
   private final int workers;
+  private final LargeRows largeRows = new LargeRows();
   private final WaitClock clock;
   private final Incident reading = new Incident("Reading");
   private final Incident pruning = new Incident("Pruning");
@@ -79,12 +80,13 @@ class ShopOutboxReader implements SmartLifecycle {
   /** Returns how long to pause before the next poll. */
   Duration poll(ShopConnection shop) {
     try {
-      return poll(shop, new WaitingRows(shop, reports, false));
+      return poll(shop, new WaitingRows(shop, reports, largeRows, false));
     } catch (DataAccessException failure) {
       if (Fault.of(failure).kind() != Fault.Kind.FAILING) {
         throw failure;
       }
-      return poll(shop, new WaitingRows(shop, reports, true)); // a single row may be the cause
+      return poll(
+          shop, new WaitingRows(shop, reports, largeRows, true)); // a single row may be the cause
     }
   }
 

@@ -44,16 +44,24 @@ final class ShopOutboxSql {
   static final String LOCK =
       "select id from kabar_outbox where id in (:ids) for update skip locked";
 
-  static final String READ =
+  private static final String READ_WITHOUT_PAYLOAD =
       """
       select id, status, due_ms, waited_ms, order_number,
              EPOCH_MS[created_at] as created_ms,
              case when due_ms > 0 and error is not null then EPOCH_MS[processed_at] end as postponed_ms,
-             ASCII[left(type, 100)] as type,
-             substring(UTF8[left(payload, :bytes)] from 1 for :bytes) as payload
-      from kabar_outbox
-      where id in (:ids)
+             ASCII[left(type, 100)] as type
       """;
+
+  static final String READ =
+      READ_WITHOUT_PAYLOAD
+          + """
+          , octet_length(payload) as size, substring(UTF8[left(payload, :bytes)] from 1 for :bytes) as payload
+          from kabar_outbox
+          where id in (:ids)
+          """;
+
+  /** InnoDB reads the whole payload for any function of it. */
+  static final String READ_LARGE = READ_WITHOUT_PAYLOAD + "from kabar_outbox where id in (:ids)";
 
   static final String MARK =
       """

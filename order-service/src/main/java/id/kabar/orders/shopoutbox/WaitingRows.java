@@ -8,10 +8,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Reads and marks the rows of one transaction. */
@@ -24,20 +27,26 @@ final class WaitingRows {
 
   private final ShopConnection shop;
   private final Reports reports;
+  private final LargeRows largeRows;
   private final boolean oneByOne;
 
   /**
    * @param oneByOne whether each row gets its own statements, so that a failure affects no other
    */
-  WaitingRows(ShopConnection shop, Reports reports, boolean oneByOne) {
+  WaitingRows(ShopConnection shop, Reports reports, LargeRows largeRows, boolean oneByOne) {
     this.shop = shop;
     this.reports = reports;
+    this.largeRows = largeRows;
     this.oneByOne = oneByOne;
   }
 
   /** Those of the rows that still wait, with the order numbers that their payloads name. */
   List<Row> read(List<Long> ids) {
-    return read(ids, SMALL_PAYLOAD).stream()
+    List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
+    List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
+    return Stream.concat(
+            read(others, SMALL_PAYLOAD).stream(),
+            ShopConnection.inSlices(known, this::queryLarge).stream())
         .map(row -> row.withOrderNumber(orderNumberOf(row)))
         .toList();
   }
@@ -65,36 +74,61 @@ final class WaitingRows {
         throw failure;
       }
       return query(List.of(id), 0).stream()
-          .map(row -> new Row(id, row.createdAt(), row.type(), null, 0, 0, 0, null))
+          .map(row -> new Row(id, row.createdAt(), row.type(), null, 0, 0, 0, false, null))
           .toList();
     }
   }
 
   private List<Row> query(List<Long> ids, int bytes) {
+    return waiting(
+        statement(ids, bytes),
+        (result, _) -> {
+          long id = result.getLong("id");
+          byte[] start = result.getBytes("payload");
+          boolean large = result.getLong("size") > reports.maxBytesWithoutFiles();
+          Row row =
+              row(result, large, () -> start == null || start.length < bytes ? start : payload(id));
+          String orderNumber = large ? orderNumberIn(start, id) : null;
+          if (orderNumber != null) { // it precedes the files, so they need not be loaded for it
+            largeRows.add(row, orderNumber);
+          }
+          return row;
+        });
+  }
+
+  private List<Row> queryLarge(List<Long> ids) {
+    return waiting(
+        shop.sql(ShopOutboxSql.READ_LARGE).param("ids", ids),
+        (result, _) -> {
+          long id = result.getLong("id");
+          return row(result, true, () -> payload(id));
+        });
+  }
+
+  private static List<Row> waiting(JdbcClient.StatementSpec query, RowMapper<Row> mapper) {
     List<Row> rows = new ArrayList<>();
-    statement(ids, bytes)
-        .query(
-            result -> {
-              if ("waiting".equalsIgnoreCase(result.getString("status"))) {
-                rows.add(row(result, bytes));
-              }
-            });
+    query.query(
+        result -> {
+          if ("waiting".equalsIgnoreCase(result.getString("status"))) {
+            rows.add(mapper.mapRow(result, rows.size()));
+          }
+        });
     return rows;
   }
 
-  private Row row(ResultSet result, int bytes) throws SQLException {
-    long id = result.getLong("id");
+  private static Row row(ResultSet result, boolean large, Supplier<byte @Nullable []> payload)
+      throws SQLException {
     byte[] type = result.getBytes("type");
-    byte[] start = result.getBytes("payload");
     return new Row(
-        id,
+        result.getLong("id"),
         result.getLong("created_ms"),
         type == null ? null : new String(type, UTF_8),
         result.getString("order_number"),
         result.getLong("due_ms"),
         result.getLong("postponed_ms"),
         result.getLong("waited_ms"),
-        () -> start == null || start.length < bytes ? start : payload(id));
+        large,
+        payload);
   }
 
   /** One byte more than the limit is enough to reject it. The workers share the connection. */
@@ -111,13 +145,24 @@ final class WaitingRows {
   }
 
   private @Nullable String orderNumberOf(Row row) {
-    byte[] json = row.payload() == null ? null : row.payload().get();
+    if (largeRows.has(row)) {
+      return largeRows.orderNumberOf(row);
+    }
+    String orderNumber =
+        orderNumberIn(row.payload() == null ? null : row.payload().get(), row.id());
+    if (row.large()) {
+      largeRows.add(row, orderNumber);
+    }
+    return orderNumber;
+  }
+
+  private @Nullable String orderNumberIn(byte @Nullable [] json, long id) {
     try {
       return reports.orderNumberOf(json);
     } catch (RuntimeException | StackOverflowError failure) {
       log.warn(
           "Row {} of the shop's outbox names no readable order: {}",
-          row.id(),
+          id,
           failure.getClass().getName());
       return null;
     }
@@ -125,6 +170,7 @@ final class WaitingRows {
 
   /** Returns the ids of the rows that the shop's database refused to update. */
   List<Long> mark(List<Mark> marks) {
+    marks.stream().filter(Mark::isFinal).forEach(mark -> largeRows.remove(mark.row().id()));
     if (!oneByOne) {
       write(marks);
       return List.of();

@@ -1,5 +1,6 @@
 package id.kabar.orders.api;
 
+import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.order.web.GivenRequests;
 import jakarta.validation.Validation;
 import java.time.Clock;
@@ -24,7 +25,7 @@ public final class Requests {
           JSON,
           Validation.buildDefaultValidatorFactory().getValidator(),
           List.of(GivenRequests.currency("IDR")),
-          List.of(),
+          List.of(GivenAttachments.reader()),
           Clock.fixed(NOW, ZoneOffset.UTC));
 
   private Requests() {}

@@ -2,6 +2,7 @@ package id.kabar.orders.attachment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
@@ -61,9 +62,12 @@ class AttachmentsIT {
     Response list = shop.get("/events/" + event + "/attachments");
     assertThat(list.text("attachments/0/available")).isEqualTo("false");
     assertThat(list.text("attachments/0/name")).isEmpty();
-    shop.get("/events"); // numbers the event
-    assertThat(shop.get("/events/" + event).json().valueStream().map(it -> it.asString("")))
-        .contains(shop.payloadOf(id));
+    await()
+        .untilAsserted(
+            () -> {
+              shop.get("/events"); // numbers the next page of events
+              assertThat(shop.get("/events/" + event).text("value")).isEqualTo(shop.payloadOf(id));
+            });
   }
 
   @Test

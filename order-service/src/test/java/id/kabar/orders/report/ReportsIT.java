@@ -122,7 +122,7 @@ class ReportsIT {
             "{'orderNumber': '#', 'orderNumber': '#'}",
             "{'totalAmount': 1e99999999999}",
             "{'totalAmount': -1, 'order_number': '#'}",
-            ORDER + " ".repeat(reports.maxPayloadBytes()))) {
+            ORDER + " ".repeat(reports.maxBytesWithoutFiles()))) {
       JsonNode problem =
           shop.post("/payments", json(body), body.isEmpty() ? contentType() : new String[0]).json();
       String error = error(apply(1, "payment", body));

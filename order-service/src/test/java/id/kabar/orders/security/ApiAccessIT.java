@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
@@ -85,6 +87,21 @@ class ApiAccessIT {
 
   private Shop.Response order(String email, String... token) {
     return shop.post("/orders", Shop.ORDER.replace("ani@example.com", email), token);
+  }
+
+  @Test
+  void customerCanNeitherAttachNorReadFiles() {
+    String[] ani = of("ani@files.example");
+    String pay = "/orders/" + order("ani@files.example", ani).text("id") + "/pay";
+    String files = "/events/" + UUID.randomUUID() + "/attachments";
+
+    assertThat(shop.post(pay, "{" + GivenAttachments.field(1) + "}", ani).text("detail"))
+        .contains("cannot attach files");
+    assertThat(shop.post(pay, "{" + GivenAttachments.field(600_000) + "}", ani).status())
+        .isEqualTo(413);
+    assertThat(shop.get(files, ani).status()).isEqualTo(403);
+    assertThat(shop.get(files + "/0", ani).status()).isEqualTo(403);
+    assertThat(shop.get(files + "/0").status()).isEqualTo(401);
   }
 
   @Test

@@ -9,6 +9,8 @@ import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.api.AttachmentAccess;
+import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.testservers.Database;
@@ -33,6 +35,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -366,6 +369,33 @@ abstract class ShopOutboxContract {
     assertThat(column("order_number").get(4)).endsWith("\\u4e2d");
     assertThat(events("中")).singleElement().asString().contains("René");
     assertThat(rejectedReports("A")).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void rowsWithFilesAreAppliedOneAtATimeAndInTheSequenceOfTheirOrder() {
+    String files = GivenAttachments.field(AttachmentAccess.MAX_FILE_BYTES);
+    insert("payment", "A", "{" + files + ", " + PAID.substring(1));
+    insert("payment", "B", PAID.replace("}", ", " + files + "}"));
+    insert("payment", "C", PAID.replace("}", ", " + GivenAttachments.field(7_000_000) + "}"));
+    insert("refund", "A", REFUND);
+    insert("payment", "A", PAID.replace("}", ", " + GivenAttachments.field(1) + "}"));
+    List<Long> overlapping = new CopyOnWriteArrayList<>();
+    interceptor =
+        id -> {
+          if ((id == 2 && !accepted.contains(1L)) || (id == 3 && !accepted.contains(2L))) {
+            overlapping.add(id);
+          }
+          return null;
+        };
+
+    assertThat(drain()).containsExactly("done", "done", "failed", "done", "done");
+    assertThat(overlapping).isEmpty();
+    assertThat(accepted).containsSubsequence(1L, 4L, 5L);
+    assertThat(events("B")).singleElement().asString().contains("\"attachmentBytes\":5242880");
+    assertThat(column("error").get(2)).contains("5 MiB");
+    assertThat(column("warnings").get(4)).contains("attachments were dropped");
+    assertThat(rejectedReports("C")).isEqualTo(1);
   }
 
   @Test

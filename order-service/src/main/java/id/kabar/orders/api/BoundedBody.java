@@ -1,0 +1,139 @@
+package id.kabar.orders.api;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A body within {@code orders.api.max-body}. In a larger one, the long strings of {@code
+ * attachments} are replaced with their digests, so that it can be copied, parsed and fingerprinted
+ * like any other, while its files are in memory only once.
+ */
+final class BoundedBody {
+
+  /** The files of one email in Base64, with line breaks and the escapes of common JSON encoders. */
+  static final int MAX_ENCODED_BYTES = 8 * 1024 * 1024;
+
+  static final String FIELD = "attachments";
+
+  private static final int LONG_STRING = 256;
+
+  private final byte[] json;
+  private final Map<String, String> stringsByDigest;
+
+  private BoundedBody(byte[] json, Map<String, String> stringsByDigest) {
+    this.json = json;
+    this.stringsByDigest = stringsByDigest;
+  }
+
+  /**
+   * @throws ErrorResponseException if the body, or its part besides the files, is too large
+   */
+  static BoundedBody of(byte[] body, int limit, JsonMapper mapper) {
+    if (body.length > limit + MAX_ENCODED_BYTES) {
+      throw tooLargeEvenForFiles(limit);
+    }
+    return body.length <= limit ? new BoundedBody(body, Map.of()) : split(body, limit, mapper);
+  }
+
+  /** One body at a time, because the parser briefly needs four times the size of a string. */
+  private static synchronized BoundedBody split(byte[] body, int limit, JsonMapper mapper) {
+    ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    Map<String, String> strings = new HashMap<>();
+    int copied = 0;
+    boolean inFiles = false;
+    try (JsonParser parser = mapper.createParser(body)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        int start = (int) parser.currentTokenLocation().getByteOffset(); // -1 unless UTF-8
+        if (start < 0 || rest.size() + start - copied > limit) {
+          throw tooLarge(limit);
+        }
+        if (token == JsonToken.PROPERTY_NAME && parser.streamReadContext().getNestingDepth() == 1) {
+          inFiles = FIELD.equals(parser.currentName());
+        } else if (inFiles
+            && token == JsonToken.VALUE_STRING
+            && parser.getStringLength() > LONG_STRING) {
+          String text = parser.getString();
+          String digest = digest(text);
+          strings.put(digest, text);
+          rest.write(body, copied, start - copied);
+          rest.writeBytes(('"' + digest + '"').getBytes(UTF_8));
+          copied = (int) parser.currentLocation().getByteOffset();
+        }
+      }
+    } catch (JacksonException fault) { // not kept as the cause, because it quotes the body
+      throw inFiles || !strings.isEmpty()
+          ? new ErrorResponseException(HttpStatus.BAD_REQUEST, JsonFault.problem(fault), null)
+          : tooLarge(limit);
+    }
+    if (rest.size() + body.length - copied > limit) {
+      throw tooLarge(limit);
+    }
+    rest.write(body, copied, body.length - copied);
+    return new BoundedBody(rest.toByteArray(), strings);
+  }
+
+  private static String digest(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException everyJdkHasIt) {
+      throw new IllegalStateException(everyJdkHasIt);
+    }
+  }
+
+  byte[] json() {
+    return json;
+  }
+
+  /** Puts the long strings back into the tree that was parsed from {@link #json()}. */
+  JsonNode withFiles(JsonNode tree) {
+    for (JsonNode element : tree.path(FIELD)) {
+      if (element instanceof ObjectNode file) {
+        for (String name : List.copyOf(file.propertyNames())) {
+          JsonNode value = file.get(name);
+          if (value.isString() && stringsByDigest.containsKey(value.stringValue())) {
+            file.put(name, stringsByDigest.get(value.stringValue()));
+          }
+        }
+      }
+    }
+    return tree;
+  }
+
+  /** A guess, for a body that is incomplete or malformed. */
+  static boolean mentionsFiles(byte[] body) {
+    return new String(body, ISO_8859_1).contains('"' + FIELD + '"');
+  }
+
+  static ErrorResponseException tooLarge(int limit) {
+    return Problem.BODY_TOO_LARGE.exception(
+        "The body exceeds the limit of "
+            + limit
+            + " bytes (orders.api.max-body). Only the shop's files in the field attachments do not count.");
+  }
+
+  static ErrorResponseException tooLargeEvenForFiles(int limit) {
+    return Problem.BODY_TOO_LARGE.exception(
+        "The body is too large. Attachments may have "
+            + AttachmentAccess.MAX_FILE_BYTES
+            + " bytes (5 MiB) per email before Base64, and the rest "
+            + limit
+            + " bytes (orders.api.max-body). Send smaller files, or a link in data.");
+  }
+}
