@@ -37,13 +37,18 @@ final class MailgunProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
   public Optional<Duration> maxCallTime() {
     return Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override
   public String send(UUID key, Email email, Handover handover) {
-    var form = new LinkedMultiValueMap<String, String>(); // sent as multipart/form-data
+    var form = new LinkedMultiValueMap<String, Object>(); // sent as multipart/form-data
     form.add("from", email.from());
     form.add("to", email.to());
     form.add("subject", email.subject());
@@ -51,6 +56,7 @@ final class MailgunProvider implements HttpEmailProvider {
     form.add("html", email.html());
     form.add("v:" + DeliveryReport.METADATA_KEY, key.toString());
     email.headers().forEach((name, value) -> form.add("h:" + name, value));
+    email.attachments().forEach(file -> form.add("attachment", file));
     if (email.replyTo() != null) {
       form.add("h:Reply-To", email.replyTo());
     }

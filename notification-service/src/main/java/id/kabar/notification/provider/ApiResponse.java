@@ -72,8 +72,11 @@ public record ApiResponse(
 
   /** Reports an error response; an empty message is replaced by the body. */
   public FailureReport failure(String errorName, String message) {
-    return FailureReport.http(status, errorName, message.isEmpty() ? body : message)
-        .withRetryAfter(retryAfter);
+    String text = message.isEmpty() ? body : message;
+    if (status == 413) {
+      text = "The email is too large for the provider. " + text;
+    }
+    return FailureReport.http(status, errorName, text).withRetryAfter(retryAfter);
   }
 
   /** Omits the body, which may contain addresses. */

@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 /**
  * A file of an email. Its name and media type are safe to pass to any provider.
  *
- * @param name in any script; control characters and line separators are replaced by {@code _}
+ * @param name in any script; control characters and line separators are replaced by {@code _}, and
+ *     a blank name by {@code attachment}
  * @param contentType a media type, such as {@code application/pdf}; one that is malformed, or that
  *     MIME does not allow to be Base64-encoded, is replaced by {@code application/octet-stream}
  * @param content shared between emails, so it must not be modified
@@ -19,14 +20,19 @@ public record Attachment(String name, String contentType, byte[] content) {
   /** Mail servers and clients parse and rewrite message and multipart parts (RFC 2045, 6.4). */
   private static final Pattern OPAQUE_TYPE =
       Pattern.compile(
-          "(?i)(?!message/|multipart/)T/T( ?; ?T=(T|\"[ -~&&[^\"\\\\]]{0,127}\")){0,10}"
+          "(?i)(?!message/|multipart/)T/T( ?; ?(?!name=)T=(T|\"[ -~&&[^\"\\\\]]{0,127}\")){0,10}"
               .replace("T", TOKEN));
 
   public Attachment {
-    name = CONTROL.matcher(name).replaceAll("_");
+    name = name.isBlank() ? "attachment" : CONTROL.matcher(name).replaceAll("_");
     if (!OPAQUE_TYPE.matcher(contentType).matches()) {
       contentType = "application/octet-stream";
     }
+  }
+
+  /** The media type without parameters such as {@code charset}. */
+  public String baseType() {
+    return contentType.split(" ?;", 2)[0];
   }
 
   /** Omits the name, because this text may be logged. */

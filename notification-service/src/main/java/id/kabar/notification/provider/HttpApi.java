@@ -36,6 +36,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Calls a provider's HTTP API. Every call is exactly one request: no retries, no redirects. */
@@ -132,6 +133,11 @@ public final class HttpApi {
   /** Appends a path to a base URL, with exactly one slash between them. */
   public static URI below(URI url, String path) {
     return URI.create(url.toString().replaceFirst("/+$", "") + "/" + path.replaceFirst("^/+", ""));
+  }
+
+  /** Encodes a body that must be signed before {@link #submit}, without intermediate copies. */
+  public static byte[] jsonBytes(JsonNode body) {
+    return RequestBody.of(body, JsonMapper.shared()).toByteArray();
   }
 
   /**

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -7,12 +8,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.UUID;
-import org.apache.hc.client5.http.entity.mime.HttpMultipartMode;
+import org.apache.hc.client5.http.entity.mime.ByteArrayBody;
 import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
+import org.apache.hc.client5.http.entity.mime.MultipartPartBuilder;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.springframework.http.MediaType;
 import org.springframework.http.StreamingHttpOutputMessage.Body;
+import org.springframework.util.FastByteArrayOutputStream;
 import org.springframework.util.MultiValueMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,11 +35,7 @@ final class RequestBody {
 
   private RequestBody(MediaType type, Body encoder) {
     var measured = new Split(0, OutputStream.nullOutputStream());
-    try {
-      encoder.writeTo(measured);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    writeInMemory(encoder, measured);
     this.type = type;
     this.length = measured.length;
     this.encoder = isLarge(length) ? encoder : measured.end::writeTo;
@@ -82,6 +81,21 @@ final class RequestBody {
     split.end.writeTo(out);
   }
 
+  /** The whole body, in an array that is allocated once. */
+  byte[] toByteArray() {
+    var bytes = new FastByteArrayOutputStream(Math.toIntExact(length));
+    writeInMemory(encoder, bytes);
+    return bytes.toByteArrayUnsafe();
+  }
+
+  private static void writeInMemory(Body encoder, OutputStream out) {
+    try {
+      encoder.writeTo(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private static void writeJson(OutputStream out, Object value, JsonMapper json)
       throws IOException {
     try {
@@ -105,8 +119,15 @@ final class RequestBody {
 
   private static void addPart(MultipartEntityBuilder form, String name, Object value) {
     if (value instanceof Attachment file) {
-      form.setMode(HttpMultipartMode.EXTENDED) // UTF-8 in the file name
-          .addBinaryBody(name, file.content(), ContentType.parse(file.contentType()), file.name());
+      // RFC 7578 wants the name in raw UTF-8. The builder would add filename*, for which Mailgun
+      // drops the file, and it writes headers in ISO 8859-1.
+      String quoted = file.name().replaceAll("[\"\\\\]", "\\\\$0");
+      String disposition = "form-data; name=\"" + name + "\"; filename=\"" + quoted + "\"";
+      form.addPart(
+          MultipartPartBuilder.create(new ByteArrayBody(file.content(), file.name()))
+              .setHeader("Content-Disposition", new String(disposition.getBytes(UTF_8), ISO_8859_1))
+              .setHeader("Content-Type", file.contentType())
+              .build());
     } else {
       form.addTextBody(name, value.toString(), ContentType.TEXT_PLAIN.withCharset(UTF_8));
     }

@@ -12,18 +12,22 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import com.sun.management.ThreadMXBean;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +38,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +64,10 @@ public abstract class ProviderContract {
           "help@toko.example",
           Map.of("Auto-Submitted", "auto-generated"));
 
+  protected static final Attachment INVOICE =
+      GivenAttachments.random("invoice.pdf", "application/pdf", 100);
+  protected static final Email WITH_INVOICE = EMAIL.withAttachments(List.of(INVOICE));
+
   protected final WireMockServer server =
       new WireMockServer(
           wireMockConfig()
@@ -77,6 +86,9 @@ public abstract class ProviderContract {
 
   /** The provider's response to an accepted email whose message id is {@code m-1}. */
   protected abstract ResponseDefinitionBuilder accepted();
+
+  /** The attachments as the provider reads them from a request. */
+  protected abstract List<Attachment> attachmentsOf(LoggedRequest request);
 
   @BeforeAll
   void start() {
@@ -116,6 +128,46 @@ public abstract class ProviderContract {
     } else {
       assertThat(body).contains("kabar_event_id", KEY.toString());
     }
+  }
+
+  @Test
+  void sendsAttachmentsIntact() {
+    assertThat(provider.supportsAttachments()).isTrue();
+
+    LoggedRequest request = post(EMAIL.withAttachments(GivenAttachments.DIFFICULT));
+
+    GivenAttachments.assertSame(attachmentsOf(request), GivenAttachments.DIFFICULT);
+    assertThat(request.getBodyAsString()).doesNotContain("\nBcc:", "\\nBcc:");
+    if (provider.supportsIdempotencyKeys()) {
+      assertThat(post(EMAIL.withAttachments(GivenAttachments.DIFFICULT)).getBody())
+          .isEqualTo(request.getBody());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void sendsALargeAttachmentWithoutNeedlessCopies() {
+    int size = 5 * 1024 * 1024;
+    Email email =
+        EMAIL.withAttachments(List.of(GivenAttachments.random("a.pdf", "application/pdf", size)));
+    GivenAttachments.assertSame(attachmentsOf(post(email)), email.attachments());
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    provider.send(KEY, email);
+
+    long signedCopy = name().equals("ses") ? size * 4L / 3 : 0;
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(size + signedCopy);
+  }
+
+  @Test
+  void rejectionOfTheSizeConcernsOnlyThisEmail() {
+    server.stubFor(WireMock.post(anyUrl()).willReturn(aResponse().withStatus(413)));
+
+    var notSent = catchThrowableOfType(EmailNotSent.class, () -> provider.send(KEY, WITH_INVOICE));
+
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.RECIPIENT);
+    assertThat(notSent).hasMessageContaining("too large");
   }
 
   @ParameterizedTest
@@ -278,10 +330,39 @@ public abstract class ProviderContract {
     return requests.getFirst();
   }
 
+  /** Sends an email, and returns the one POST request that this made. */
+  protected LoggedRequest post(Email email) {
+    server.resetRequests();
+    assertThat(provider.send(KEY, email)).isEqualTo("m-1");
+    List<LoggedRequest> requests = server.findAll(WireMock.postRequestedFor(anyUrl()));
+    assertThat(requests).hasSize(1);
+    return requests.getFirst();
+  }
+
+  /** Reads attachments from the JSON array at a pointer, given the names of their fields. */
+  protected static List<Attachment> attachmentsAt(
+      LoggedRequest request, String pointer, String name, String type, String content) {
+    return JsonMapper.shared()
+        .readTree(request.getBody())
+        .at(pointer)
+        .valueStream()
+        .map(
+            file ->
+                new Attachment(
+                    file.required(name).asString(),
+                    file.path(type).asString(""),
+                    Base64.getDecoder().decode(file.required(content).asString())))
+        .toList();
+  }
+
+  protected static Stream<Email> emailsForVendorLibraries() {
+    return Stream.of(EMAIL, WITH_INVOICE);
+  }
+
   /** Compares the provider's request with the one that the vendor's library has just made. */
-  protected void assertSameRequestAsTheVendorLibrary(String... headers) {
+  protected void assertSameRequestAsTheVendorLibrary(Email email, String... headers) {
     LoggedRequest theirs = onlyRequest();
-    provider.send(KEY, EMAIL);
+    provider.send(KEY, email);
     LoggedRequest ours = onlyRequest();
 
     assertThat(ours.getUrl()).isEqualTo(theirs.getUrl().replaceFirst("/$", ""));

@@ -3,6 +3,7 @@ package id.kabar.notification.provider.postmark;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -78,7 +79,20 @@ final class PostmarkProvider implements HttpEmailProvider {
                     .put("Name", name)
                     .put("Value", value));
     request.putObject("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
+    for (Attachment file : email.attachments()) {
+      request
+          .withArrayProperty("Attachments")
+          .addObject()
+          .put("Name", file.name())
+          .put("ContentType", file.contentType())
+          .put("Content", file.content());
+    }
     return request;
+  }
+
+  @Override
+  public boolean supportsAttachments() {
+    return true;
   }
 
   @Override
@@ -132,7 +146,7 @@ final class PostmarkProvider implements HttpEmailProvider {
     throw new EmailNotSent(
         response
             .failure(code.isEmpty() ? "" : "ErrorCode " + code, message)
-            .withHint(hint(code, message))
+            .withHint(response.status() == 413 ? null : hint(code, message))
             .withSettings(
                 "email.postmark.server-token, email.postmark.message-stream, and that email.from is a confirmed sender at Postmark"));
   }
@@ -144,7 +158,7 @@ final class PostmarkProvider implements HttpEmailProvider {
       case "10", "400", "401", "412", "413", "1235", "1236" -> FailureKind.ACCOUNT;
       case "405" -> message.contains("credits") ? FailureKind.QUOTA : FailureKind.ACCOUNT;
       case "100" -> FailureKind.UNAVAILABLE; // maintenance
-      case "406" -> FailureKind.RECIPIENT; // suppressed
+      case "406", "411" -> FailureKind.RECIPIENT; // suppressed, forbidden attachment type
       case "300" -> {
         if (message.contains("'To'")) {
           yield FailureKind.RECIPIENT;

@@ -1,6 +1,7 @@
 package id.kabar.notification.provider.resend;
 
 import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -16,6 +17,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.http.MediaTypeFactory;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -75,7 +77,30 @@ final class ResendProvider implements HttpEmailProvider {
         .addObject()
         .put("name", DeliveryReport.METADATA_KEY)
         .put("value", key.toString());
+    for (Attachment file : email.attachments()) {
+      ObjectNode attachment =
+          request.withArrayProperty("attachments").addObject().put("filename", file.name());
+      if (typeMatchesExtension(file)) {
+        attachment.put("content_type", file.contentType());
+      }
+      attachment.put("content", file.content());
+    }
     return request;
+  }
+
+  /**
+   * Resend is reported to accept and then drop an email if the two differ. Without a media type it
+   * derives one from the extension.
+   */
+  private static boolean typeMatchesExtension(Attachment file) {
+    return MediaTypeFactory.getMediaType(file.name())
+        .filter(type -> type.toString().equalsIgnoreCase(file.baseType()))
+        .isPresent();
+  }
+
+  @Override
+  public boolean supportsAttachments() {
+    return true;
   }
 
   @Override
@@ -114,6 +139,7 @@ final class ResendProvider implements HttpEmailProvider {
       case "invalid_idempotent_request" -> FailureKind.KEY_CONFLICT;
       case "concurrent_idempotent_requests" -> FailureKind.KEY_IN_FLIGHT;
       case "daily_quota_exceeded", "monthly_quota_exceeded" -> FailureKind.QUOTA;
+      case "invalid_attachment" -> FailureKind.RECIPIENT;
       case "rate_limit_exceeded" -> FailureKind.RATE_LIMIT;
       case "invalid_from_address", "invalid_api_key", "missing_api_key" -> FailureKind.ACCOUNT;
       default ->

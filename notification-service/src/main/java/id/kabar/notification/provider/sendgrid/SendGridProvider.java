@@ -1,11 +1,13 @@
 package id.kabar.notification.provider.sendgrid;
 
 import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.FileNames;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
@@ -78,6 +80,16 @@ final class SendGridProvider implements HttpEmailProvider {
     email
         .headers()
         .forEach((name, value) -> request.withObjectProperty("headers").put(name, value));
+    for (Attachment file : email.attachments()) {
+      // SendGrid rejects semicolons in both fields, and copies the name into headers unencoded.
+      request
+          .withArrayProperty("attachments")
+          .addObject()
+          .put("filename", FileNames.ascii(file.name()))
+          .put("type", file.baseType())
+          .put("disposition", "attachment")
+          .put("content", file.content());
+    }
     return request;
   }
 
@@ -85,6 +97,11 @@ final class SendGridProvider implements HttpEmailProvider {
     Mailbox mailbox = Mailbox.parse(text);
     ObjectNode node = JsonMapper.shared().createObjectNode().put("email", mailbox.address());
     return mailbox.name().isEmpty() ? node : node.put("name", mailbox.name());
+  }
+
+  @Override
+  public boolean supportsAttachments() {
+    return true;
   }
 
   @Override
@@ -126,7 +143,7 @@ final class SendGridProvider implements HttpEmailProvider {
   }
 
   private static @Nullable FailureKind hint(String field, String message) {
-    if (field.startsWith("personalizations.0.to")) {
+    if (field.startsWith("personalizations.0.to") || field.startsWith("attachments")) {
       return FailureKind.RECIPIENT;
     }
     if (field.startsWith("from") || field.startsWith("reply_to")) {

@@ -1,6 +1,7 @@
 package id.kabar.notification.provider.ses;
 
 import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -58,7 +59,7 @@ final class SesProvider implements HttpEmailProvider {
   @Override
   public String send(UUID key, Email email, Handover handover) {
     URI endpoint = HttpApi.below(url, "/v2/email/outbound-emails");
-    byte[] body = JsonMapper.shared().writeValueAsBytes(request(key, email));
+    byte[] body = HttpApi.jsonBytes(request(key, email));
     ApiResponse response =
         api.submit(endpoint, signer.sign(SdkHttpMethod.POST, endpoint, body), body, handover);
     if (!response.isSuccessful()) {
@@ -93,6 +94,16 @@ final class SesProvider implements HttpEmailProvider {
                     .addObject()
                     .put("Name", name)
                     .put("Value", value));
+    for (Attachment file : email.attachments()) {
+      message
+          .withArrayProperty("Attachments")
+          .addObject()
+          .put("FileName", file.name())
+          .put("ContentType", file.contentType())
+          .put("ContentDisposition", "ATTACHMENT")
+          .put("ContentTransferEncoding", "BASE64") // the default, SEVEN_BIT, changes the bytes
+          .put("RawContent", file.content());
+    }
     request
         .putArray("EmailTags")
         .addObject()
@@ -105,6 +116,11 @@ final class SesProvider implements HttpEmailProvider {
 
   private static ObjectNode content(String text) {
     return JsonMapper.shared().createObjectNode().put("Data", text).put("Charset", "UTF-8");
+  }
+
+  @Override
+  public boolean supportsAttachments() {
+    return true;
   }
 
   @Override

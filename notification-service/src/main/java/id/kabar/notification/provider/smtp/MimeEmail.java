@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.Mailbox;
 import jakarta.mail.MessagingException;
@@ -26,6 +27,7 @@ final class MimeEmail extends SMTPMessage {
   private final Mailbox to;
   private final @Nullable Mailbox replyTo;
   private final String id;
+  private final long attachmentBytes;
 
   /**
    * Builds the message.
@@ -48,13 +50,18 @@ final class MimeEmail extends SMTPMessage {
     setSentDate(Date.from(now));
     setTextHeaders(email.headers());
     setTextHeaders(extraHeaders);
-    setContent(
-        new MimeMultipart("alternative", part(email.text(), "plain"), part(email.html(), "html")));
+    setContent(content(email));
+    attachmentBytes = email.attachments().stream().mapToLong(file -> file.content().length).sum();
     saveChanges();
   }
 
   String id() {
     return id;
+  }
+
+  /** The size of the encoded attachments: a line of 78 bytes for every 57. */
+  long minimumSize() {
+    return attachmentBytes / 57 * 78;
   }
 
   String senderAddress() {
@@ -94,6 +101,21 @@ final class MimeEmail extends SMTPMessage {
 
   private static String oneLine(String text) {
     return text.replaceAll("\\p{Cc}+", " ");
+  }
+
+  private static MimeMultipart content(Email email) throws MessagingException {
+    var alternatives =
+        new MimeMultipart("alternative", part(email.text(), "plain"), part(email.html(), "html"));
+    if (email.attachments().isEmpty()) {
+      return alternatives;
+    }
+    MimeBodyPart body = new MimeBodyPart();
+    body.setContent(alternatives);
+    MimeMultipart mixed = new MimeMultipart("mixed", body);
+    for (Attachment file : email.attachments()) {
+      mixed.addBodyPart(new AttachmentPart(file));
+    }
+    return mixed;
   }
 
   private static MimeBodyPart part(String text, String subtype) throws MessagingException {

@@ -35,6 +35,7 @@ final class SmtpConnection extends SMTPTransport {
   private static final Logger log = LoggerFactory.getLogger(SmtpConnection.class);
 
   private static final Pattern NEGATIVE_REPLY = Pattern.compile("([45]\\d\\d)(?!\\d)");
+  private static final Pattern SIZE_LIMIT = Pattern.compile("\\d{1,18}");
   private static final int NOOP_TIMEOUT_MILLIS = 2_000;
 
   private final ConnectionSocket socket;
@@ -74,6 +75,7 @@ final class SmtpConnection extends SMTPTransport {
     if (needsUtf8 && !supportsExtension("SMTPUTF8")) {
       throw new EmailNotSent(utf8Unsupported(email));
     }
+    requireWithinSizeLimit(email);
     stage = Stage.SENDER;
     rejection = null;
     handover = beforeFinalDot;
@@ -176,6 +178,21 @@ final class SmtpConnection extends SMTPTransport {
       rejection = FailureReport.smtp(stage, Integer.parseInt(negative.group(1)), reply);
     }
     return code;
+  }
+
+  /** RFC 1870. A server may hang up in the middle of a larger email, without a reply. */
+  private void requireWithinSizeLimit(MimeEmail email) {
+    String announced = String.valueOf(getExtensionParameter("SIZE")).strip();
+    long limit = SIZE_LIMIT.matcher(announced).matches() ? Long.parseLong(announced) : 0;
+    if (limit > 0 && email.minimumSize() > limit) {
+      throw new EmailNotSent(
+          FailureReport.noResponse(
+              Stage.PREPARE,
+              "The email is too large for the mail server: its encoded attachments have "
+                  + email.minimumSize()
+                  + " bytes, and the server's limit is "
+                  + limit));
+    }
   }
 
   private FailureReport connectFailure(MessagingException thrown, String server) {

@@ -144,6 +144,11 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
   }
 
   @Override
+  public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
   public boolean supportsIdempotencyKeys() {
     return settings.keyHeader() != null;
   }

@@ -73,11 +73,21 @@ public final class FailureClassifier {
           "unroute?able address",
           "suppress",
           "[`'\"]to[`'\"] (field|address|parameter|must)");
+  private static final Predicate<String> NAMES_SIZE_OR_FILE =
+      anyOf(
+          "(message|e?mail|file|request|entity|payload)\\b.{0,20}\\btoo (large|big)",
+          "(message|e?mail|file) (size|length)",
+          "size of (your |the )?(message|e?mail)",
+          "attachment",
+          "file ?(type|name|extension)",
+          "\\bbanned:",
+          "content presents a potential.{0,20}security issue");
   private static final Predicate<String> NAMES_GREYLISTING =
       anyOf("gr[ae]y[ -]?list", "4\\.7\\.1:? (please )?try again later");
   private static final Predicate<String> NAMES_KEY_REUSE =
       anyOf("idempoten.{0,80}(reused|used before|already used|another|different)");
 
+  private static final Set<Integer> INVALID_CONTENT = Set.of(400, 415, 422);
   private static final Set<Integer> LOGIN_REPLIES = Set.of(530, 534, 535, 538);
 
   /** RFC 3463 and RFC 4954, without the class: bad sender address, failed authentication. */
@@ -149,13 +159,16 @@ public final class FailureClassifier {
     if (NAMES_KEY_REUSE.test(text) && status != 409) {
       return KEY_CONFLICT;
     }
+    // Before the other rules, because the text may quote a file name such as quota.exe.
+    if (status == 413 || (INVALID_CONTENT.contains(status) && NAMES_SIZE_OR_FILE.test(text))) {
+      return RECIPIENT;
+    }
     if (NAMES_QUOTA.test(text) && !NAMES_FULL_MAILBOX.test(text) && status != 409) {
       return QUOTA;
     }
     return switch (status) {
       case 401, 402, 403, 404, 405, 407 -> ACCOUNT;
       case 409 -> KEY_IN_FLIGHT;
-      case 413 -> RECIPIENT;
       case 420, 429 -> RATE_LIMIT;
       default -> {
         if (NAMES_ACCOUNT.test(text)) {
@@ -177,6 +190,9 @@ public final class FailureClassifier {
     // MAIL FROM announces the size and SMTPUTF8, so these two can arrive before the recipient.
     if (detail.equals("3.4") || detail.equals("6.7")) {
       return thisEmail;
+    }
+    if (permanent && !early && NAMES_SIZE_OR_FILE.test(text)) {
+      return RECIPIENT;
     }
     if (report.stage() == Stage.RECIPIENT
         && namesMailbox(detail, text)

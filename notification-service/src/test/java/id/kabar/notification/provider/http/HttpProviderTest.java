@@ -42,8 +42,13 @@ class HttpProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<Attachment> attachmentsOf(LoggedRequest request) {
+    return attachmentsAt(request, "/attachments", "name", "contentType", "content");
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
-    return okJson("{\"id\":\"m-1\"}").withStatus(202);
+    return okJson("{\"id\":\"m-1\"}").withStatus(202).withHeader("Accept-Attachments", "true");
   }
 
   @Test
@@ -75,24 +80,12 @@ class HttpProviderTest extends ProviderContract {
   })
   void postsNoAttachmentsToAnEndpointThatDoesNotDeclareThem(int status, FailureKind kind) {
     server.stubFor(options(anyUrl()).atPriority(1).willReturn(aResponse().withStatus(status)));
-    Email email = EMAIL.withAttachments(List.of(new Attachment("a", "text/csv", new byte[1])));
 
-    var notSent = catchThrowableOfType(EmailNotSent.class, () -> provider.send(KEY, email));
+    var notSent = catchThrowableOfType(EmailNotSent.class, () -> provider.send(KEY, WITH_INVOICE));
 
     assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(kind);
     assertThat(notSent).hasMessageContaining("HTTP " + status);
     assertThat(server.findAll(postRequestedFor(anyUrl()))).isEmpty();
-  }
-
-  @Test
-  void postsAttachmentsInBase64() {
-    server.stubFor(options(anyUrl()).willReturn(ok().withHeader("Accept-Attachments", "true")));
-
-    provider.send(
-        KEY, EMAIL.withAttachments(List.of(new Attachment("a", "text/csv", new byte[2_000_000]))));
-
-    assertThat(server.findAll(postRequestedFor(anyUrl())).getFirst().getBodyAsString())
-        .endsWith("AAA=\"}]}");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.sending.failure.FailureClassifier;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.ContentDisposition;
 
 /** The manual's example, built as a jar and loaded from the plugin folder. */
 class MailgunExampleTest extends ProviderContract {
@@ -38,6 +40,21 @@ class MailgunExampleTest extends ProviderContract {
         "email.plugins.directory=" + plugins,
         "mailgun.domain=mg.toko.example",
         "mailgun.api-key=key");
+  }
+
+  @Override
+  protected List<Attachment> attachmentsOf(LoggedRequest request) {
+    assertThat(request.getBodyAsString()).doesNotContain("filename*");
+    return request.getParts().stream()
+        .filter(part -> part.getName().equals("attachment"))
+        .map(
+            part ->
+                new Attachment(
+                    ContentDisposition.parse(part.getHeader("Content-Disposition").firstValue())
+                        .getFilename(),
+                    part.getHeader("Content-Type").firstValue(),
+                    part.getBody().asBytes()))
+        .toList();
   }
 
   @Override

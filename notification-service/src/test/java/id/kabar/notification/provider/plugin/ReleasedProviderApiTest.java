@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Plugins written from the manuals of released versions still compile and work. */
 class ReleasedProviderApiTest {
@@ -87,7 +90,29 @@ class ReleasedProviderApiTest {
       var mailgun = context.getBeanFactory().createBean(EmailProviders.class).primary();
 
       assertThat(mailgun.send(UUID.randomUUID(), EMAIL, Handover.NONE)).contains("m-1");
+      assertThat(mailgun.supportsAttachments()).isFalse();
     }
+  }
+
+  /** A compiled plugin links to these exact signatures, and may post the result as JSON. */
+  @Test
+  void emailKeepsItsReleasedConstructorsAndJson() throws ReflectiveOperationException {
+    Class<String> text = String.class;
+    Email brief =
+        Email.class
+            .getConstructor(text, text, text, text, text)
+            .newInstance("f", "t", "s", "x", "h");
+    Email full =
+        Email.class
+            .getConstructor(text, text, text, text, text, text, Map.class)
+            .newInstance("f", "t", "s", "x", "h", "r", Map.of("A", "b"));
+
+    assertThat(JsonMapper.shared().writeValueAsString(List.of(brief, full)))
+        .isEqualTo(
+            """
+            [{"from":"f","to":"t","subject":"s","text":"x","html":"h"},\
+            {"from":"f","to":"t","subject":"s","text":"x","html":"h","replyTo":"r","headers":{"A":"b"}}]\
+            """);
   }
 
   @Test

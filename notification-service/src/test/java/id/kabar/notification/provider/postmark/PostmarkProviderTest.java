@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.postmarkapp.postmark.Postmark;
 import com.postmarkapp.postmark.client.ApiClient;
 import com.postmarkapp.postmark.client.Parameters;
 import com.postmarkapp.postmark.client.data.model.message.Message;
+import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
@@ -22,6 +25,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.http.HttpHeaders;
 
 class PostmarkProviderTest extends ProviderContract {
@@ -41,23 +45,34 @@ class PostmarkProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<Attachment> attachmentsOf(LoggedRequest request) {
+    return attachmentsAt(request, "/Attachments", "Name", "ContentType", "Content");
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"ErrorCode\":0,\"Message\":\"OK\",\"MessageID\":\"m-1\"}");
   }
 
-  @Test
-  void makesTheSameRequestAsPostmarksLibrary() throws Exception {
+  @ParameterizedTest
+  @MethodSource("emailsForVendorLibraries")
+  void makesTheSameRequestAsPostmarksLibrary(Email email) throws Exception {
     Message message =
         new Message(EMAIL.from(), EMAIL.to(), EMAIL.subject(), EMAIL.html(), EMAIL.text());
     message.setReplyTo(EMAIL.replyTo());
-    message.setAttachments(null); // the library would send an empty list
+    email
+        .attachments()
+        .forEach(file -> message.addAttachment(file.name(), file.content(), file.contentType()));
+    if (email.attachments().isEmpty()) {
+      message.setAttachments(null); // the library would send an empty list
+    }
     message.setMessageStream("outbound");
     message.addHeader("Auto-Submitted", "auto-generated");
     message.addMetadata("kabar_event_id", KEY.toString());
 
     assertThat(library().deliverMessage(message).getMessageId()).isEqualTo("m-1");
 
-    assertSameRequestAsTheVendorLibrary("X-Postmark-Server-Token");
+    assertSameRequestAsTheVendorLibrary(email, "X-Postmark-Server-Token");
   }
 
   @Test
@@ -96,6 +111,7 @@ class PostmarkProviderTest extends ProviderContract {
     "422, 405, Out of credits, QUOTA",
     "422, 405, Not allowed to send, ACCOUNT",
     "422, 406, Marked as inactive, RECIPIENT",
+    "422, 411, Forbidden type: credits.exe, RECIPIENT",
     "422, 412, Pending approval, ACCOUNT",
     "422, 1235, No such stream, ACCOUNT"
   })

@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.standardwebhooks.Webhook;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
@@ -38,6 +40,11 @@ class ResendProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<Attachment> attachmentsOf(LoggedRequest request) {
+    return attachmentsAt(request, "/attachments", "filename", "content_type", "content");
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"id\":\"m-1\"}");
   }
@@ -60,6 +67,21 @@ class ResendProviderTest extends ProviderContract {
                         .formatted(KEY))));
   }
 
+  @Test
+  void omitsAMediaTypeThatContradictsTheExtension() {
+    var files =
+        List.of(
+            new Attachment("a.CSV", "text/csv; charset=UTF-8", new byte[1]),
+            new Attachment("a.txt", "text/csv", new byte[1]));
+
+    assertThat(post(EMAIL.withAttachments(files)).getBodyAsString())
+        .endsWith(
+            """
+            "attachments":[{"filename":"a.CSV","content_type":"text/csv; charset=UTF-8","content":"AA=="},\
+            {"filename":"a.txt","content":"AA=="}]}\
+            """);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "400, validation_error, API key is invalid, ACCOUNT",
@@ -72,6 +94,7 @@ class ResendProviderTest extends ProviderContract {
     "409, concurrent_idempotent_requests, Error, KEY_IN_FLIGHT",
     "409, invalid_idempotent_request, Error, KEY_CONFLICT",
     "422, missing_required_field, Error, REJECTED",
+    "422, invalid_attachment, API key.exe is not supported, RECIPIENT",
     "422, invalid_from_address, Error, ACCOUNT",
     "422, validation_error, Invalid `reply_to` field, ACCOUNT",
     "422, validation_error, Invalid `to` field, RECIPIENT",

@@ -6,22 +6,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.sendgrid.Method;
 import com.sendgrid.Request;
 import com.sendgrid.SendGrid;
 import com.sendgrid.helpers.eventwebhook.EventWebhook;
 import com.sendgrid.helpers.eventwebhook.EventWebhookHeader;
 import com.sendgrid.helpers.mail.Mail;
+import com.sendgrid.helpers.mail.objects.Attachments;
 import com.sendgrid.helpers.mail.objects.Content;
 import com.sendgrid.helpers.mail.objects.Email;
 import com.sendgrid.helpers.mail.objects.MailSettings;
 import com.sendgrid.helpers.mail.objects.Setting;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import jakarta.mail.internet.MimeUtility;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UnsupportedEncodingException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.Security;
@@ -34,6 +40,7 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SendGridProviderTest extends ProviderContract {
 
@@ -53,12 +60,30 @@ class SendGridProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<Attachment> attachmentsOf(LoggedRequest request) {
+    return attachmentsAt(request, "/attachments", "filename", "type", "content").stream()
+        .map(file -> new Attachment(decode(file.name()), file.contentType(), file.content()))
+        .toList();
+  }
+
+  private static String decode(String name) {
+    assertThat(name).matches("[ -~]+").doesNotContain(";", "\"");
+    try {
+      return MimeUtility.decodeText(name);
+    } catch (UnsupportedEncodingException e) {
+      throw new AssertionError(name, e);
+    }
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return aResponse().withStatus(202).withHeader("X-Message-Id", "m-1");
   }
 
-  @Test
-  void makesTheSameRequestAsSendGridsLibrary() throws IOException {
+  @ParameterizedTest
+  @MethodSource("emailsForVendorLibraries")
+  void makesTheSameRequestAsSendGridsLibrary(id.kabar.notification.provider.Email email)
+      throws IOException {
     Mail mail =
         new Mail(
             new Email("shop@toko.example", "Café Müller, Inc."),
@@ -69,6 +94,13 @@ class SendGridProviderTest extends ProviderContract {
     mail.setReplyTo(new Email(EMAIL.replyTo()));
     mail.addHeader("Auto-Submitted", "auto-generated");
     mail.getPersonalization().getFirst().addCustomArg("kabar_event_id", KEY.toString());
+    for (Attachment file : email.attachments()) {
+      mail.addAttachments(
+          new Attachments.Builder(file.name(), new ByteArrayInputStream(file.content()))
+              .withType(file.contentType())
+              .withDisposition("attachment")
+              .build());
+    }
     Setting enabled = new Setting();
     enabled.setEnable(true);
     MailSettings settings = new MailSettings();
@@ -83,13 +115,14 @@ class SendGridProviderTest extends ProviderContract {
 
     library.api(request);
 
-    assertSameRequestAsTheVendorLibrary("Authorization");
+    assertSameRequestAsTheVendorLibrary(email, "Authorization");
   }
 
   @ParameterizedTest
   @CsvSource({
     "400, personalizations.0.to.0.email, Does not contain a valid address., RECIPIENT",
     "400, from.email, Does not contain a valid address., ACCOUNT",
+    "400, attachments.0.content, Is required., RECIPIENT",
     "400, subject, The subject is required., REJECTED",
     "401, '', Maximum credits exceeded, QUOTA",
     "401, '', The provided authorization grant is invalid, ACCOUNT",
@@ -101,6 +134,15 @@ class SendGridProviderTest extends ProviderContract {
 
     assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
     assertThat(failure().text()).isEqualTo(message);
+  }
+
+  @Test
+  void omitsTheParametersOfAMediaType() {
+    var file = new Attachment("a.csv", "text/csv; charset=UTF-8", new byte[1]);
+
+    assertThat(attachmentsOf(post(EMAIL.withAttachments(List.of(file)))))
+        .extracting(Attachment::contentType)
+        .containsExactly("text/csv");
   }
 
   @Test

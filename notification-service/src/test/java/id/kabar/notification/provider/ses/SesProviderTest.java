@@ -11,6 +11,7 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.provider.ApiResponse;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
@@ -36,8 +37,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
@@ -45,6 +48,8 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
+import software.amazon.awssdk.services.sesv2.model.AttachmentContentDisposition;
+import software.amazon.awssdk.services.sesv2.model.AttachmentContentTransferEncoding;
 import software.amazon.awssdk.services.sesv2.model.Content;
 import software.amazon.awssdk.services.sesv2.model.Message;
 import software.amazon.awssdk.services.sesv2.model.MessageHeader;
@@ -70,12 +75,19 @@ class SesProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<Attachment> attachmentsOf(LoggedRequest request) {
+    return attachmentsAt(
+        request, "/Content/Simple/Attachments", "FileName", "ContentType", "RawContent");
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"MessageId\":\"m-1\"}");
   }
 
-  @Test
-  void makesTheSameRequestAsTheAwsSdk() throws IOException {
+  @ParameterizedTest
+  @MethodSource("emailsForVendorLibraries")
+  void makesTheSameRequestAsTheAwsSdk(Email email) throws IOException {
     String from =
         MimeUtility.encodeWord("Café Müller, Inc.", "UTF-8", "B") + " <shop@toko.example>";
     Message message =
@@ -83,6 +95,7 @@ class SesProviderTest extends ProviderContract {
             .subject(content(EMAIL.subject()))
             .body(body -> body.text(content(EMAIL.text())).html(content(EMAIL.html())))
             .headers(MessageHeader.builder().name("Auto-Submitted").value("auto-generated").build())
+            .applyMutation(builder -> email.attachments().forEach(file -> attach(builder, file)))
             .build();
     try (SesV2Client sdk =
         SesV2Client.builder()
@@ -104,7 +117,18 @@ class SesProviderTest extends ProviderContract {
       assertThat(sent.messageId()).isEqualTo("m-1");
     }
 
-    assertSameRequestAsTheVendorLibrary("Host", "Content-Type");
+    assertSameRequestAsTheVendorLibrary(email, "Host", "Content-Type");
+  }
+
+  private static void attach(Message.Builder message, Attachment file) {
+    message.attachments(
+        software.amazon.awssdk.services.sesv2.model.Attachment.builder()
+            .fileName(file.name())
+            .contentType(file.contentType())
+            .contentDisposition(AttachmentContentDisposition.ATTACHMENT)
+            .contentTransferEncoding(AttachmentContentTransferEncoding.BASE64)
+            .rawContent(SdkBytes.fromByteArray(file.content()))
+            .build());
   }
 
   private static Content content(String text) {
@@ -113,7 +137,7 @@ class SesProviderTest extends ProviderContract {
 
   @Test
   void signatureCoversTheRequestAsItArrives() {
-    provider.send(KEY, EMAIL);
+    provider.send(KEY, WITH_INVOICE);
     LoggedRequest received = onlyRequest();
     Instant at =
         DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssX", Locale.ROOT)

@@ -1,12 +1,23 @@
 package id.kabar.notification.provider.smtp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.settings.EmailSettings;
+import jakarta.mail.BodyPart;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.internet.ContentType;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeUtility;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +77,22 @@ final class GivenSmtp implements AfterEachCallback {
         .isThrownBy(() -> send(provider, recipient))
         .actual()
         .report();
+  }
+
+  /** Parses a message whose first part is its text. */
+  static List<Attachment> attachmentsOf(String message) throws MessagingException, IOException {
+    var parsed = new MimeMessage(null, new ByteArrayInputStream(message.getBytes(UTF_8)));
+    var parts = (Multipart) parsed.getContent();
+    List<Attachment> files = new ArrayList<>();
+    for (int i = 1; i < parts.getCount(); i++) {
+      BodyPart part = parts.getBodyPart(i);
+      var type = new ContentType(part.getContentType());
+      assertThat(MimeUtility.decodeText(type.getParameter("name"))).isEqualTo(part.getFileName());
+      files.add(
+          new Attachment(
+              part.getFileName(), type.getBaseType(), part.getInputStream().readAllBytes()));
+    }
+    return files;
   }
 
   /** Sends from eight threads, and fails if any email does. */

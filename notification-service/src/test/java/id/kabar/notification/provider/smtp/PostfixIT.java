@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import static id.kabar.notification.provider.smtp.GivenSmtp.emailTo;
 import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.send;
 import static id.kabar.notification.provider.smtp.GivenSmtp.sendAll;
@@ -7,14 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.GivenAttachments;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.Postfix;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The provider against a real Postfix. */
 @Tag("slow")
@@ -33,6 +41,8 @@ class PostfixIT {
   private static final List<String> BURST =
       IntStream.range(0, 40).mapToObj(i -> "customer" + i + "@example.com").toList();
   private static final String BUDI = "budi@example.com";
+  private static final String SARI = "sari@example.com";
+  private static final int DEFAULT_SIZE_LIMIT = 10_240_000;
 
   private static Postfix postfix;
 
@@ -42,7 +52,7 @@ class PostfixIT {
   static void start() throws IOException {
     postfix =
         Postfix.start(
-            Stream.of(INTERNATIONAL, BURST, List.of(BUDI)).flatMap(List::stream).toList());
+            Stream.of(INTERNATIONAL, BURST, List.of(BUDI, SARI)).flatMap(List::stream).toList());
   }
 
   @AfterAll
@@ -83,6 +93,29 @@ class PostfixIT {
 
     assertThat(provider.concurrencyLimit()).isLessThanOrEqualTo(Postfix.CONNECTION_LIMIT + 1);
     assertThat(BURST).allSatisfy(mailbox -> assertThat(awaitEmails(mailbox)).hasSize(1));
+  }
+
+  @Test
+  void deliversAttachmentsIntact() throws Exception {
+    provider().send(UUID.randomUUID(), emailTo(SARI).withAttachments(GivenAttachments.DIFFICULT));
+
+    GivenAttachments.assertSame(
+        GivenSmtp.attachmentsOf(awaitEmails(SARI).getFirst()), GivenAttachments.DIFFICULT);
+  }
+
+  /** Just below the limit, the text exceeds it, which only the server notices. */
+  @ParameterizedTest
+  @CsvSource({"0, 552 5.3.4", "57, limit is 10240000"})
+  void rejectsOnlyTheEmailThatIsTooLarge(int excess, String detail) {
+    var file =
+        GivenAttachments.random("a.pdf", "application/pdf", DEFAULT_SIZE_LIMIT / 78 * 57 + excess);
+    Email email = emailTo(SARI).withAttachments(List.of(file));
+
+    var notSent =
+        catchThrowableOfType(EmailNotSent.class, () -> provider().send(UUID.randomUUID(), email));
+
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.RECIPIENT);
+    assertThat(notSent).hasMessageContaining(detail);
   }
 
   @Test

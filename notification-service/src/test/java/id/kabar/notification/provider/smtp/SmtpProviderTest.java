@@ -10,16 +10,21 @@ import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.GivenAttachments;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -70,6 +75,36 @@ class SmtpProviderTest {
     } finally {
       greenMail.stop();
     }
+  }
+
+  @Test
+  void sendsAttachmentsIntactInShortAsciiLines() throws Exception {
+    server.to("EHLO", "250-hello\r\n250-SIZE 0\r\n250 8BITMIME");
+    EmailProvider provider = provider("spring.mail.properties.mail.smtp.allow8bitmime=true");
+    Email email = new Email("a@toko.example", BUDI, "Paid", "text", "html");
+
+    provider.send(key, email.withAttachments(GivenAttachments.DIFFICULT));
+
+    List<String> lines = server.lines();
+    List<String> message = lines.subList(lines.indexOf("DATA") + 1, lines.lastIndexOf("."));
+    assertThat(provider.supportsAttachments()).isTrue();
+    assertThat(message).allMatch(line -> line.matches("(?!Bcc:)[\\t -~]{0,998}"));
+    GivenAttachments.assertSame(
+        GivenSmtp.attachmentsOf(String.join("\r\n", message)), GivenAttachments.DIFFICULT);
+  }
+
+  @Test
+  void rejectsAnEmailAboveTheAnnouncedSizeWithoutSendingIt() {
+    server.to("EHLO", "250-hello\r\n250 SIZE 1000");
+    EmailProvider provider = provider();
+    Email email =
+        emailTo(BUDI).withAttachments(List.of(GivenAttachments.random("a", "image/png", 900)));
+
+    var notSent = catchThrowableOfType(EmailNotSent.class, () -> provider.send(key, email));
+
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.RECIPIENT);
+    assertThat(notSent).hasMessageContainingAll("too large", "limit is 1000");
+    assertThat(server.lines()).noneMatch(line -> line.startsWith("MAIL"));
   }
 
   @ParameterizedTest

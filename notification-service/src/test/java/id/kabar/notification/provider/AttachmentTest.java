@@ -1,0 +1,56 @@
+package id.kabar.notification.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AttachmentTest {
+
+  @Test
+  void nameIsOneLineAndNeverEmpty() {
+    assertThat(named("a\r\nb\0c\u0085d\u2028🧾").name()).isEqualTo("a__b_c_d_🧾");
+    assertThat(named(" ").name()).isEqualTo("attachment");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"image/svg+xml", "text/calendar; charset=\"UTF-8\";method=REQUEST"})
+  void keepsAValidMediaType(String type) {
+    assertThat(new Attachment("a", type, new byte[0]).contentType()).isEqualTo(type);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "pdf",
+        "text/plain\r\nBcc: a",
+        "text/plain\n",
+        "text/plain; name=other.exe",
+        "Message/RFC822",
+        "multipart/mixed; boundary=b"
+      })
+  void replacesAMediaTypeThatWouldChangeTheEmail(String type) {
+    assertThat(new Attachment("a", type, new byte[0]).contentType())
+        .isEqualTo("application/octet-stream");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 0, 3", "3, 1, 11", "3, 5, 43", "10, 5, 45", "60, 5, 60"})
+  void extendsTheTimeLimitOfACall(int timeout, int megabytes, int seconds) {
+    var provider =
+        new SelectedProvider("any", (_, _) -> "", Duration.ofSeconds(timeout), Duration.ZERO);
+    var file = new Attachment("a", "text/csv", new byte[megabytes * 1024 * 1024]);
+
+    assertThat(provider.maxCallTime(new Email("", "", "", "", "").withAttachments(List.of(file))))
+        .hasSeconds(seconds);
+  }
+
+  private static Attachment named(String name) {
+    return new Attachment(name, "text/plain", new byte[0]);
+  }
+}
