@@ -126,14 +126,15 @@ document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby=
 let confirmed = null;
 
 /** Calls run({ reason, perSecond, to }) after confirmation, then the page's refresh(). */
-function confirmAction({ title, text, refusals = {}, to = false, reason = null, rate = false, label, danger = false, none = false, run }) {
+function confirmAction({ title, text, refusals = {}, to = false, correct = false, reason = null, rate = false, label, danger = false, none = false, run }) {
   byId('act-title').textContent = title;
   byId('act-text').textContent = text.replaceAll(/\s+/g, ' ');
   byId('act-refusals').replaceChildren(...Object.entries(refusals).map(
       ([why, count]) => element('li', '', `${count.toLocaleString()} skipped: ${inWords(why)}`)));
   byId('act-to-label').hidden = !to;
   byId('act-correct-label').hidden = true;
-  byId('act-correct').checked = true;
+  byId('act-correct').checked = correct;
+  byId('act-correct').disabled = !correct;
   byId('act-reason-label').hidden = reason === null;
   byId('act-reason').required = reason === 'required';
   byId('act-reason-label').firstChild.textContent = 'Reason for the audit log' + (reason === 'required' ? '' : ' (optional)');
@@ -150,7 +151,7 @@ function confirmAction({ title, text, refusals = {}, to = false, reason = null, 
   byId('act').showModal();
 }
 
-byId('act-to').addEventListener('input', event => byId('act-correct-label').hidden = !event.target.value.trim());
+byId('act-to').addEventListener('input', event => byId('act-correct-label').hidden = byId('act-correct').disabled || !event.target.value.trim());
 byId('act-cancel').addEventListener('click', () => byId('act').close());
 byId('act-form').addEventListener('submit', async event => {
   event.preventDefault();

@@ -1,5 +1,5 @@
 'use strict';
-// One order: the verdict, its emails with their actions, and its history.
+// One order or standalone email: the verdict, its emails with their actions, and its history.
 
 /** Each text completes a sentence that starts with the email's name. */
 const EMAIL_STATES = {
@@ -36,7 +36,8 @@ function amountOf({ totalAmount, currency }) {
 }
 
 function emailName(order, email) {
-  const base = each => (each.resendOf ? 'resent ' : each.copyOf ? 'shop’s copy of the ' : '') + (each.kind === 'receipt' ? 'receipt' : `${each.kind} email`);
+  const base = each => (each.resendOf ? 'resent ' : each.copyOf ? 'shop’s copy of the ' : '') + (each.kind === 'receipt' ? 'receipt' : `${each.kind} email`)
+      + (each.key ? ` “${each.key}”` : '');
   const alike = order.emails.filter(each => base(each) === base(email));
   return base(email) + (alike.length > 1 ? ` (${alike.indexOf(email) + 1})` : '');
 }
@@ -46,6 +47,9 @@ function emailStatus(order, email) {
   const [tone, text] = EMAIL_STATES[state] ?? ['plain', () => `is ${inWords(state)}`];
   return { tone, text: `The ${emailName(order, email)} ${text(email)}.` };
 }
+
+const attachmentsOf = ({ attachments }) => attachments.length === 0 ? ''
+    : 'Attachments: ' + attachments.map(({ name, contentType, available }) => (name ?? contentType) + (available ? '' : ' (no longer stored)')).join(', ');
 
 function emailRow(order, email) {
   const name = emailName(order, email);
@@ -63,12 +67,14 @@ function emailRow(order, email) {
   const { tone, text } = emailStatus(order, email);
   const status = element('p', 'state', text);
   status.dataset.tone = tone;
-  return element('li', 'head', status, actions);
+  const details = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, attachmentsOf(email)].filter(Boolean).join(' · ');
+  return element('li', 'head', element('div', '', status, details && element('p', 'soft', details)), actions);
 }
 
-function rejectedReport({ id, kind, orderNumber, orderId, lastAt, detail }) {
+function rejectedReport({ id, kind, orderNumber, orderId, reference, lastAt, detail }) {
   const order = orderNumber ?? orderId;
-  return element('li', '', `Rejected report ${id}: the ${kind} of `, order ? link(order, '#' + encodeURIComponent(order)) : 'an unknown order',
+  const of = order ? [' of ', link(order, '#' + encodeURIComponent(order))] : kind === 'email' ? [] : [' of an unknown order'];
+  return element('li', '', `Rejected report ${id}: the ${kind}`, kind === 'email' && reference ? ` ${reference}` : '', ...of,
       ', ', time(lastAt), `: ${detail}`);
 }
 
@@ -81,10 +87,14 @@ function showHistory(order) {
       ...order.steps.map(step => element('li', STEP_TONES[step.step] ?? 'plain', time(step.at), step.text, suffix(step.email))),
       ...order.waits.map(wait => element('li', 'waits', `waiting for ${wait.why}`, wait.until ? ` (until ${formatTime(wait.until)})` : '', suffix(wait.email))));
   byId('order-details').lastElementChild.replaceWith(definitions([
-    ['Order ID', order.orderId],
+    [order.status ? 'Order ID' : 'ID', order.orderId],
     ...order.emails.map(email => ['Event ID', email.id && `${email.id} (${emailName(order, email)})`]),
     ...order.steps.map(step => [capitalized(inWords(step.step)), step.detail])]));
 }
+
+/** While order-service is unavailable, it is unknown whether the ID is an order's. */
+const titleOf = ({ orderId, orderNumber, status, kind, key }) =>
+    key ? `${kind} email “${key}”` : status ? `Order ${orderNumber ?? orderId}` : orderId;
 
 function showOrder(order) {
   if (JSON.stringify(order) === JSON.stringify(shownOrder)) return; // keeps the user's selection
@@ -92,7 +102,7 @@ function showOrder(order) {
   const focused = document.activeElement.id;
   byId('order').hidden = false;
   byId('verdict').textContent = order.verdict;
-  byId('order-summary').textContent = [`Order ${order.orderNumber ?? order.orderId}`, amountOf(order), order.customer].filter(Boolean).join(' · ');
+  byId('order-summary').textContent = [titleOf(order), amountOf(order), order.customer].filter(Boolean).join(' · ');
   byId('order-full').hidden = !order.customer?.includes('***');
   byId('order-note').hidden = !order.note;
   byId('order-note').textContent = order.note ?? '';
@@ -113,6 +123,7 @@ async function refreshOrder() {
   const before = shownOrder;
   if (!before) return;
   const order = await request('GET', `/orders/${before.orderId}`);
+  for (const email of order.emails) email.otherRecipient &&= before.emails.find(each => each.id === email.id)?.otherRecipient ?? email.otherRecipient;
   if (shownOrder === before) showOrder({ ...order, customer: corrections(order) === corrections(before) ? before.customer ?? order.customer : order.customer });
 }
 
@@ -120,7 +131,7 @@ function preview(order, email, name) {
   confirmAction({
     title: `Preview the ${name}?`, text: 'The email contains customer data. This access is audited.', label: 'Show preview',
     run: async () => {
-      const { subject, text, html } = await request('GET', `/orders/${order.orderId}/emails/${email.id}/preview`);
+      const { subject, text, html, attachments } = await request('GET', `/orders/${order.orderId}/emails/${email.id}/preview`);
       const frame = element('iframe');
       frame.title = 'Email preview';
       frame.sandbox = 'allow-same-origin'; // lets this page fill the frame; scripts stay disabled
@@ -131,6 +142,7 @@ function preview(order, email, name) {
       }, { once: true });
       byId('preview-html').replaceChildren(frame);
       byId('preview-subject').textContent = `Subject: ${subject}`;
+      byId('preview-attachments').textContent = attachmentsOf({ attachments });
       byId('preview-text').textContent = text;
       byId('preview').hidden = false;
     },
@@ -146,7 +158,8 @@ function randomKey() {
 function resend(order, email, name) {
   const key = randomKey(); // a second click or a retry sends no second email
   confirmAction({
-    title: `Resend the ${name}?`, text: 'The customer gets a new email, even if the first one arrived.', label: 'Resend', to: true, reason: 'required',
+    title: `Resend the ${name}?`, text: 'The recipient gets a new email, even if the first one arrived.', label: 'Resend',
+    to: true, correct: !order.key && !email.otherRecipient, reason: 'required',
     run: ({ reason, to, correctAddress }) => request('POST', `/orders/${order.orderId}/emails`, { key, reason, to, correctAddress, email: email.id }),
   });
 }
@@ -159,6 +172,6 @@ function discard(order, email, name) {
 }
 
 byId('order-full').addEventListener('click', () => confirmAction({
-  title: 'Show the customer’s address?', text: 'This access is audited.', label: 'Show address',
+  title: 'Show the address?', text: 'This access is audited.', label: 'Show address',
   run: async () => showOrder(await request('GET', `/orders/${shownOrder.orderId}?full=true`)),
 }));

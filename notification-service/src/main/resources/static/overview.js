@@ -104,7 +104,7 @@ async function refreshBalance() {
     byId('balance').hidden = !report.balance || report.state === 'DISABLED';
     for (const cell of byId('balance').querySelectorAll('dd')) cell.textContent = report.balance?.[cell.dataset.count].toLocaleString();
     byId('missing').replaceChildren(...(report.missingEvents ?? []).map(event =>
-        element('li', '', 'Missing: the event of ', time(event.occurredAt), ' in order ', link(event.orderId, '#' + event.orderId))));
+        element('li', '', 'Missing: the event of ', time(event.occurredAt), ' in the history of ', link(event.orderId, '#' + event.orderId))));
     byId('rejected').replaceChildren(...(report.rejectedReports?.reports ?? []).map(rejectedReport));
   } catch (problem) {
     showState('reconciliation', 'bad', `Failed to load the balance: ${problem.message}`);

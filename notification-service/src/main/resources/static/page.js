@@ -1,11 +1,11 @@
 'use strict';
-// The support page's search. The URL fragment holds the order's ID or number, never an address.
+// The support page's search. The URL fragment holds an ID, an order number or a key, never an address.
 
 let latestSearch = 0;
 
-/** An order number is free text, so it may look like an ID or an address. */
+/** An order number or a key is free text, so it may look like an ID or an address. */
 async function findOrders(query) {
-  const by = field => request('GET', '/orders?' + new URLSearchParams({ [field]: query }));
+  const by = field => request('GET', '/orders?' + new URLSearchParams({ [field]: query, key: query }));
   if (UUID.test(query)) {
     try {
       return { order: await request('GET', `/orders/${query}`) };
@@ -13,32 +13,40 @@ async function findOrders(query) {
       if (problem.status !== 404) throw problem;
     }
   }
-  const ofCustomer = /^\S+@\S+\.\S+$/.test(query) ? (await by('customer')).orders : [];
-  if (ofCustomer.length > 0) return { orders: ofCustomer };
-  const { orders: [numbered], rejectedReports } = await by('orderNumber');
-  return numbered ? { order: await request('GET', `/orders/${numbered.id}`) } : { rejectedReports };
+  if (/^\S+@\S+\.\S+$/.test(query)) {
+    const ofAddress = await by('customer');
+    if (ofAddress.orders.length + ofAddress.emails.length > 0) return ofAddress;
+  }
+  const { orders: [numbered], emails, rejectedReports } = await by('orderNumber');
+  const only = numbered ?? (emails.length === 1 && rejectedReports.length === 0 ? emails[0] : null);
+  if (!only) return { emails, rejectedReports };
+  const order = await request('GET', `/orders/${only.id}`);
+  return { order, emails: emails.filter(each => (each.orderId ?? each.id) !== order.orderId) };
 }
+
+const result = ({ id, createdAt }, ...facts) =>
+    element('li', '', button([...facts, formatTime(createdAt)].filter(Boolean).join(' · '), () => navigate(id)));
 
 async function search(query) {
   const current = ++latestSearch;
   notify('');
   hideOrder();
   byId('orders').replaceChildren();
-  const { order, orders, rejectedReports } = await findOrders(query);
+  const { order, orders = [], emails = [], rejectedReports = [] } = await findOrders(query);
   if (current !== latestSearch) return;
+  byId('orders').append(
+      ...orders.map(each => result(each, each.orderNumber ?? each.id, amountOf(each), inWords(each.status))),
+      ...emails.map(each => result(each, `${each.kind} email “${each.key}”`, each.orderNumber, each.to)),
+      ...rejectedReports.map(rejectedReport));
   if (order) {
     showOrder(order);
     byId('verdict').focus();
-  } else if (orders) {
-    byId('orders').append(...orders.map(each => element('li', '', button(
-        [each.orderNumber ?? each.id, amountOf(each), inWords(each.status), formatTime(each.createdAt)].filter(Boolean).join(' · '),
-        () => navigate(each.id)))));
+  } else if (orders.length + emails.length > 0) {
     byId('orders').querySelector('button').focus();
-  } else if (rejectedReports?.length) {
+  } else if (rejectedReports.length > 0) {
     notify(`Kabar rejected the shop’s report of order “${query}”, so no email was sent.`, true);
-    byId('orders').append(...rejectedReports.map(rejectedReport));
   } else {
-    notify(`No order matches “${query}”.`, true);
+    notify(`No order or email matches “${query}”.`, true);
   }
 }
 

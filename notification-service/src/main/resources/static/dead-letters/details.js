@@ -8,7 +8,7 @@ const ACTIONS = {
 
 let shown = null;
 
-const orderLink = ({ orderId, orderNumber }) => orderId ? link(orderNumber ?? orderId, '../#' + orderId) : 'Unknown';
+const orderLink = ({ orderId, orderNumber, key, standalone }) => orderId ? link((standalone ? key : orderNumber) ?? orderId, '../#' + orderId) : 'Unknown';
 
 function retryOf(letter) {
   if (letter.state !== 'OPEN') return '';
@@ -29,8 +29,9 @@ function summaryOf(letter) {
     ['State', element('span', 'state ' + letter.state, STATES[letter.state])],
     ['Cause', `${causeName(letter.cause)}: ${letter.detail}`],
     ['Retry', retryOf(letter)],
-    ['Order', orderLink(letter)],
-    ['Customer', letter.customer],
+    [letter.standalone ? 'Key' : 'Order', orderLink(letter)],
+    ['Key', !letter.standalone && letter.key],
+    ['Recipient', letter.customer],
     ['Email', letter.kind],
     ['First failed', time(letter.firstFailedAt)],
     ['Last failed', time(letter.lastFailedAt)],

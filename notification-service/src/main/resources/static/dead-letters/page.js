@@ -31,6 +31,7 @@ function filterInWords(wanted) {
   const words = [];
   if (wanted.cause) words.push('with the cause “' + CAUSES[wanted.cause] + '”');
   if (wanted.orderId) words.push('of order ' + wanted.orderId);
+  if (wanted.kind) words.push('of the kind “' + wanted.kind + '”');
   if (wanted.since) words.push('that failed since ' + formatTime(wanted.since));
   if (wanted.until) words.push('that failed before ' + formatTime(wanted.until));
   return words.join(', ');
@@ -134,7 +135,7 @@ function showLetters(letters, more) {
     item.querySelector('.when').replaceChildren(time(letter.lastFailedAt));
     item.querySelector('.cause').textContent = causeName(letter.cause);
     item.querySelector('.failure').textContent = letter.detail;
-    item.querySelector('.customer').textContent = [letter.customer, letter.kind].filter(Boolean).join(' · ');
+    item.querySelector('.customer').textContent = [letter.customer, letter.kind, !letter.standalone && letter.key].filter(Boolean).join(' · ');
     item.querySelector('.retry').textContent = retryOf(letter);
     item.querySelector('.state').textContent = STATES[letter.state];
     item.querySelector('.state').className = 'state ' + letter.state;

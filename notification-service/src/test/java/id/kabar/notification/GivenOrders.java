@@ -25,16 +25,20 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An order-service that knows some orders, all of the same customer. */
+/** An order-service that knows some orders, all of the same customer, and requested emails. */
 public final class GivenOrders {
 
   private final WireMockServer server = new WireMockServer(wireMockConfig().dynamicPort());
 
   private final Map<UUID, ArrayNode> events = new ConcurrentHashMap<>();
 
+  private final Map<UUID, GivenRequestedEmail> requested = new ConcurrentHashMap<>();
+
   public GivenOrders() {
     server.start();
     server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
+    server.stubFor(
+        get(urlPathEqualTo("/orders")).atPriority(9).willReturn(okJson("{\"orders\":[]}")));
     server.stubFor(post(urlPathMatching("/orders/.*/corrections")).willReturn(okJson("{}")));
   }
 
@@ -144,6 +148,40 @@ public final class GivenOrders {
   public void published(UUID order, String type, String json) {
     add(order, type, Instant.now(), json);
     serveEvents(order);
+  }
+
+  /** Records a requested email as published; a later call replaces its event. */
+  public void requested(GivenRequestedEmail email) {
+    if (email.order == null) {
+      events.put(email.id, JsonMapper.shared().createArrayNode());
+      add(email.id, EmailKinds.REQUESTED_TYPE, Instant.now(), email.event.toString());
+      serve("/emails/" + email.id + "/events", Map.of("events", events.get(email.id)));
+    } else {
+      events
+          .get(email.order)
+          .removeIf(each -> each.get("eventId").equals(email.event.get("eventId")));
+      published(email.order, EmailKinds.REQUESTED_TYPE, email.event.toString());
+    }
+    requested.put(email.id, email);
+    serve("/emails/" + email.id, email.view());
+    serve("/emails/" + email.eventId, email.view());
+    serve("/events/" + email.eventId + "/attachments", Map.of("attachments", email.attachments));
+    for (String field : List.of("key", "to")) {
+      JsonNode value = email.view().get(field);
+      List<ObjectNode> found =
+          requested.values().stream()
+              .map(GivenRequestedEmail::view)
+              .filter(each -> each.get(field).equals(value))
+              .toList();
+      server.stubFor(
+          get(urlPathEqualTo("/emails"))
+              .withQueryParam(field, equalTo(value.asString()))
+              .willReturn(okJson(JsonMapper.shared().writeValueAsString(Map.of("emails", found)))));
+    }
+  }
+
+  private void serve(String path, Object body) {
+    server.stubFor(get(path).willReturn(okJson(JsonMapper.shared().writeValueAsString(body))));
   }
 
   private ObjectNode add(UUID order, String type, Instant at, String json) {

@@ -1,7 +1,6 @@
 package id.kabar.notification.content;
 
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
@@ -66,10 +65,10 @@ public class EmailComposer {
           "the data of this email has expired; request the email again with a new key");
     }
     if (address.equals(OrderService.WITHHELD)) {
-      json.setAll(personalFields(envelope, original));
+      json.setAll(orders.personalFields(envelope, original));
     } else if (!event.has(EmailKinds.OTHER_RECIPIENT)
         && corrected.isCorrected(envelope.orderId(), original)) {
-      json.set("customerEmail", personalFields(envelope, original).path("customerEmail"));
+      json.set("customerEmail", orders.personalFields(envelope, original).path("customerEmail"));
     }
     return event.address("customerEmail").equals(OrderService.ERASED)
         ? Optional.empty()
@@ -79,10 +78,5 @@ public class EmailComposer {
   /** The largest size of the fixed attachments in any language, by event type that has some. */
   public Map<String, Long> fixedAttachmentBytes() {
     return Map.of();
-  }
-
-  private ObjectNode personalFields(Envelope envelope, UUID original) {
-    String number = StoredEvent.of(envelope.data()).text("orderNumber");
-    return orders.personalFields(envelope.orderId(), number, original);
   }
 }

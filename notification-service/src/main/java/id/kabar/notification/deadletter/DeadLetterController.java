@@ -63,12 +63,13 @@ class DeadLetterController {
       @RequestParam @Nullable Cause cause,
       @RequestParam DeadLetter.@Nullable State state,
       @RequestParam @Nullable UUID orderId,
+      @RequestParam @Nullable String kind,
       @RequestParam @Nullable Instant since,
       @RequestParam @Nullable Instant until,
       @RequestParam @Nullable Long after,
       @RequestParam(defaultValue = "50") int limit) {
     Problems.within("limit", limit, MAX_PAGE_SIZE);
-    var filter = new DeadLetterFilter(cause, state, orderId, since, until, null);
+    var filter = new DeadLetterFilter(cause, state, orderId, kind, since, until, null);
     List<DeadLetter> found = queries.list(filter, after, limit);
     return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
   }

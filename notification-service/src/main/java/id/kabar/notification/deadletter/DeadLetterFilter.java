@@ -1,5 +1,7 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.operator.Problems;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -9,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects dead letters. A null component matches everything.
  *
+ * @param orderId the id of an order or of a standalone email
+ * @param kind matches the order events and the requested emails of that kind
  * @param since the last failure was then or later
  * @param until the last failure was before then
  */
@@ -21,27 +26,40 @@ record DeadLetterFilter(
     @Nullable Cause cause,
     DeadLetter.@Nullable State state,
     @Nullable UUID orderId,
+    @Nullable String kind,
     @Nullable Instant since,
     @Nullable Instant until,
     @Nullable List<Long> ids) {
 
   private static final int MAX_LISTED_IDS = 20;
 
+  DeadLetterFilter {
+    if (kind != null && (kind.isBlank() || kind.chars().anyMatch(Character::isISOControl))) {
+      throw Problems.badRequest("kind: must be the name of a kind of email, such as receipt");
+    }
+  }
+
   /** Restricts the filter to the state OPEN. */
   DeadLetterFilter unresolved() {
-    return new DeadLetterFilter(cause, DeadLetter.State.OPEN, orderId, since, until, ids);
+    return new DeadLetterFilter(cause, DeadLetter.State.OPEN, orderId, kind, since, until, ids);
   }
 
   /** The arguments of the SQL function {@code matching_dead_letters}. */
-  Map<String, @Nullable Object> parameters() {
+  Map<String, @Nullable Object> parameters(EmailKinds kinds) {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("cause", cause == null ? null : cause.name());
     parameters.put("state", state == null ? null : state.name());
     parameters.put("orderId", orderId);
+    parameters.put("types", kind == null ? null : typesOf(kind, kinds));
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
     parameters.put("ids", ids == null ? null : ids.toArray(Long[]::new));
     return parameters;
+  }
+
+  private static String[] typesOf(String kind, EmailKinds kinds) {
+    return Stream.concat(Stream.of(EmailKinds.requestedType(kind)), kinds.typeOf(kind).stream())
+        .toArray(String[]::new);
   }
 
   /** Describes the filter for the audit trail. */
@@ -50,6 +68,7 @@ record DeadLetterFilter(
     restrictions.put("state ", state);
     restrictions.put("cause ", cause);
     restrictions.put("order ", orderId);
+    restrictions.put("kind ", kind);
     restrictions.put("since ", since);
     restrictions.put("until ", until);
     restrictions.put("ids ", ids == null || ids.size() > MAX_LISTED_IDS ? null : ids);

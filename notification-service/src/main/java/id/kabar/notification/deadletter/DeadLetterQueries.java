@@ -1,5 +1,6 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.NotificationSettings;
@@ -35,11 +36,14 @@ public class DeadLetterQueries {
       "select cause, state, count(*) from dead_letter group by cause, state order by cause, state";
 
   private final JdbcClient jdbc;
+  private final EmailKinds kinds;
   private final Map<String, Object> rules;
 
-  DeadLetterQueries(JdbcClient jdbc, NotificationSettings settings, EmailProviders providers) {
+  DeadLetterQueries(
+      JdbcClient jdbc, NotificationSettings settings, EmailProviders providers, EmailKinds kinds) {
     NotificationSettings.Redrive redrive = settings.redrive();
     this.jdbc = jdbc;
+    this.kinds = kinds;
     this.rules =
         Map.of(
             "maxReplays", settings.deadLetters().maxReplays(),
@@ -63,7 +67,7 @@ public class DeadLetterQueries {
   List<DeadLetter> list(DeadLetterFilter filter, @Nullable Long before, int limit) {
     return jdbc.sql(NEWEST)
         .params(rules)
-        .params(filter.parameters())
+        .params(filter.parameters(kinds))
         .param("before", before)
         .param("limit", limit)
         .query(DeadLetter.class)
@@ -74,7 +78,7 @@ public class DeadLetterQueries {
   List<DeadLetter> unresolved(DeadLetterFilter filter, int limit) {
     return jdbc.sql(OLDEST)
         .params(rules)
-        .params(filter.unresolved().parameters())
+        .params(filter.unresolved().parameters(kinds))
         .param("limit", limit)
         .query(DeadLetter.class)
         .list();
@@ -82,7 +86,7 @@ public class DeadLetterQueries {
 
   /** Counts the unresolved dead letters that match. */
   long countUnresolved(DeadLetterFilter filter) {
-    return jdbc.sql(COUNT).params(filter.unresolved().parameters()).query(Long.class).single();
+    return jdbc.sql(COUNT).params(filter.unresolved().parameters(kinds)).query(Long.class).single();
   }
 
   Optional<DeadLetter> find(long id) {

@@ -6,16 +6,18 @@ import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RequestedEmail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds kind, order number and customer to dead letters. A bounce has no payload, and an event may
- * carry no address; order-service is queried for those.
+ * Adds kind, key, order number and customer to dead letters. A bounce has no payload, and an event
+ * may carry no address; order-service is queried for those.
  */
 @Component
 class DeadLetterSummaries {
@@ -49,13 +51,7 @@ class DeadLetterSummaries {
           && deadLetter.orderId() != null
           && lookups++ < MAX_LOOKUPS) {
         try {
-          Order order = orders.order(deadLetter.orderId());
-          summary =
-              new DeadLetterSummary(
-                  deadLetter,
-                  summary.kind(),
-                  order.orderNumber(),
-                  MaskedAddress.of(order.customerEmail()));
+          summary = lookUp(summary, deadLetter.eventId(), deadLetter.orderId());
         } catch (OrderLookupFailed e) {
           log.debug("Listing dead letter {} without its customer", deadLetter.id(), e);
           lookups = e.isPermanent() ? lookups : MAX_LOOKUPS;
@@ -66,6 +62,30 @@ class DeadLetterSummaries {
     return summaries;
   }
 
+  private DeadLetterSummary lookUp(DeadLetterSummary known, UUID event, UUID aggregate) {
+    boolean requested = EmailKinds.isRequested(known.letter().type());
+    // order-service does not know the id of a resend, which is stored under its aggregate's id.
+    RequestedEmail email =
+        requested ? orders.email(event).or(() -> orders.email(aggregate)).orElse(null) : null;
+    if (email != null) {
+      return new DeadLetterSummary(
+          known.letter(),
+          email.kind(),
+          email.key(),
+          email.orderId() == null,
+          email.orderNumber(),
+          MaskedAddress.of(email.to()));
+    }
+    Order order = orders.order(aggregate);
+    return new DeadLetterSummary(
+        known.letter(),
+        known.kind(),
+        known.key(),
+        false,
+        order.orderNumber(),
+        requested ? null : MaskedAddress.of(order.customerEmail()));
+  }
+
   private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
     StoredEvent event = StoredEvent.of(queries.content(deadLetter.id()).payload());
     String address = event.text("customerEmail");
@@ -74,6 +94,8 @@ class DeadLetterSummaries {
         deadLetter.eventId() == null
             ? null
             : kinds.nameOf(Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE)),
+        event.uuid("emailId") == null ? null : event.text("key"),
+        event.isStandalone(),
         event.text("orderNumber"),
         address == null || address.equals(OrderService.WITHHELD)
             ? null

@@ -9,16 +9,16 @@ enum Refusal {
   BEING_REPLAYED("Another request or replay job is replaying this dead letter."),
   ADDRESS_REFUSED(
       "The address is unknown or suppressed. Resend the email to a corrected address from the"
-          + " order's page. If the address is right, remove it from the provider's suppression list,"
+          + " support page. If the address is right, remove it from the provider's suppression list,"
           + " then force the replay with a reason."),
 
   ALREADY_RESENT(
-      "The email has been resent since. Resend it again from the order's page, to a corrected"
+      "The email has been resent since. Resend it again from the support page, to a corrected"
           + " address if it bounced, or discard the dead letter."),
 
   RECIPIENT_UNKNOWN(
       "The recipient is no longer known: the customer was erased, or this was the shop's copy or an"
-          + " operator's resend. Resend it from the order's page, or discard the dead letter."),
+          + " operator's resend. Resend it from the support page, or discard the dead letter."),
   ALREADY_SENT("The email has been sent in the meantime; the dead letter is now resolved."),
   TOO_MANY_REPLAYS(
       "The dead letter has reached notification.dead-letters.max-replays. Fix the cause, then"

@@ -64,6 +64,7 @@ class ReplayController {
       @Nullable Cause cause,
       DeadLetter.@Nullable State state,
       @Nullable UUID orderId,
+      @Nullable String kind,
       @Nullable Instant since,
       @Nullable Instant until,
       @Nullable List<Long> ids,
@@ -74,7 +75,7 @@ class ReplayController {
       @Nullable Boolean dryRun) {
 
     DeadLetterFilter filter() {
-      return new DeadLetterFilter(cause, state, orderId, since, until, ids);
+      return new DeadLetterFilter(cause, state, orderId, kind, since, until, ids);
     }
 
     boolean isForced() {

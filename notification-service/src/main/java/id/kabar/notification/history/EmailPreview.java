@@ -1,4 +1,12 @@
 package id.kabar.notification.history;
 
-/** The content of an order's email. It contains personal data. */
-record EmailPreview(String subject, String text, String html) {}
+import id.kabar.notification.orderservice.AttachmentSummary;
+import java.util.List;
+
+/**
+ * The content of an email. It contains personal data.
+ *
+ * @param attachments the fixed ones, then those of the request
+ */
+record EmailPreview(
+    String subject, String text, String html, List<AttachmentSummary> attachments) {}

@@ -1,14 +1,20 @@
 package id.kabar.notification.history;
 
+import id.kabar.notification.orderservice.AttachmentSummary;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One email of an order.
+ * One email of a history.
  *
  * @param id null for a payment that version 0.1.0 recorded and this service has no record of
  * @param kind such as {@code receipt}
+ * @param key the shop's key of a requested email
+ * @param otherRecipient the address that it was requested for, if that is not the order's
+ *     customer's
+ * @param attachments the files that came with its request
  * @param at when it reached this state
  * @param nextAttemptAt when it is retried automatically, if that is known
  * @param deadLetter the id of its dead letter, if it has one
@@ -19,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 record EmailStatus(
     @Nullable UUID id,
     String kind,
+    @Nullable String key,
+    @Nullable String otherRecipient,
+    List<AttachmentSummary> attachments,
     EmailState state,
     Instant at,
     @Nullable Instant nextAttemptAt,

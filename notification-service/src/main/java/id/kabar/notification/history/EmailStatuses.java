@@ -2,7 +2,6 @@ package id.kabar.notification.history;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerState;
@@ -35,35 +34,34 @@ class EmailStatuses {
     }
   }
 
-  private final EmailKinds kinds;
   private final SendingState sending;
   private final LedgerCheckpoints ledger;
   private final NotificationSettings settings;
   private final Clock clock;
 
   EmailStatuses(
-      EmailKinds kinds,
-      SendingState sending,
-      LedgerCheckpoints ledger,
-      NotificationSettings settings,
-      Clock clock) {
-    this.kinds = kinds;
+      SendingState sending, LedgerCheckpoints ledger, NotificationSettings settings, Clock clock) {
+
     this.sending = sending;
     this.ledger = ledger;
     this.settings = settings;
     this.clock = clock;
   }
 
-  List<EmailStatus> of(List<OrderEvent> events, OrderRecords records) {
+  List<EmailStatus> of(List<OrderEvent> events, OrderRecords records, EmailOrigins origins) {
     SendingStatus status = sending.refresh();
     List<EmailStatus> statuses = new ArrayList<>();
     for (StoredEmail email : records.emails()) {
       DeadLetter deadLetter = records.deadLetterOf(email.eventId()).orElse(null);
       Progress now = stored(email, deadLetter, records, status);
+      EmailOrigins.Origin origin = origins.of(email.eventId(), email.type());
       statuses.add(
           new EmailStatus(
               email.eventId(),
-              kinds.nameOf(email.type()),
+              origin.kind(),
+              origin.key(),
+              origin.otherRecipient(),
+              origin.attachments(),
               now.state(),
               now.at(),
               now.until(),
@@ -75,10 +73,14 @@ class EmailStatuses {
     for (OrderEvent event : events) {
       if (records.emails().stream().noneMatch(email -> email.isAbout(event))) {
         Progress now = notReceived(event, records);
+        EmailOrigins.Origin origin = origins.of(event);
         statuses.add(
             new EmailStatus(
                 event.eventId(),
-                kinds.nameOf(event.type()),
+                origin.kind(),
+                origin.key(),
+                origin.otherRecipient(),
+                origin.attachments(),
                 now.state(),
                 now.at(),
                 now.until(),

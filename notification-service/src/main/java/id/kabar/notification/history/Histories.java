@@ -2,22 +2,28 @@ package id.kabar.notification.history;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
-import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RequestedEmail;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Combines what this service and order-service know about the emails of an order. */
+/**
+ * Combines what this service and order-service know about the emails of an order, or about a
+ * standalone email.
+ */
 @Component
 class Histories {
 
@@ -34,40 +40,44 @@ class Histories {
   }
 
   /**
-   * Returns the history; empty if neither service knows the order.
+   * Returns the history; empty if neither service knows the id.
    *
-   * @param full whether to show the customer's address unmasked
+   * @param subjectId see {@link HistorySubject#of}
+   * @param full whether to show addresses unmasked
    */
-  Optional<OrderHistory> find(UUID id, boolean full) {
-    Order order = null;
+  Optional<OrderHistory> find(UUID subjectId, boolean full) {
+    HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
-    String note = null;
-    boolean noSuchOrder = false;
+    Map<UUID, List<AttachmentSummary>> attachments = new HashMap<>();
+    String note;
+    boolean unknown = false;
     try {
-      order = orders.order(id);
-      activity = orders.activity(id);
-      if (order.status().equals("CANCELLED") && activity.events().isEmpty()) {
-        note = "The order was cancelled; no email is sent.";
-      } else if (order.status().equals("PAID")
-          && activity.events().stream()
-              .noneMatch(event -> event.type().equals(EmailKinds.RECEIPT_TYPE))) {
-        note = "The shop recorded the payment without a receipt.";
+      subject = HistorySubject.of(subjectId, orders);
+      activity = orders.activity(subject.aggregateId());
+      for (OrderEvent event : activity.events()) {
+        if (event.eventId() != null) {
+          attachments.put(event.eventId(), orders.attachments(event));
+        }
       }
+      note = subject.order() == null ? null : noteOn(subject.order(), activity.events());
     } catch (OrderLookupFailed e) {
-      noSuchOrder = order == null && e.isPermanent();
+      unknown = subject == null && e.isPermanent();
       note =
           "The history may be incomplete: "
-              + (order != null && e.isPermanent()
+              + (subject != null && e.isPermanent()
                   ? "order-service is older than 0.2.0"
                   : e.getMessage());
     }
+    UUID id = subject == null ? subjectId : subject.aggregateId();
+    Order order = subject == null ? null : subject.order();
     List<OrderEvent> events = activity.events();
     OrderRecords records = queries.of(id, events);
-    if (noSuchOrder && records.isEmpty()) {
+    if (unknown && records.isEmpty()) {
       return Optional.empty();
     }
-    List<EmailStatus> emails = statuses.of(events, records);
-    List<Step> steps = Timeline.of(order, activity, records, kinds);
+    var origins = new EmailOrigins(events, records, attachments, kinds, full);
+    List<EmailStatus> emails = statuses.of(events, records, origins);
+    List<Step> steps = Timeline.of(order, activity, records, origins);
     List<Wait> waits = waits(order, emails, records);
     String verdict =
         activity.rejectedReports().stream()
@@ -79,24 +89,34 @@ class Histories {
                             + " report was rejected, so it caused no email. ")
                 .orElse("")
             + verdict(emails, records, waits, note);
-    if (order == null) {
-      return Optional.of(
-          new OrderHistory(id, verdict, null, null, null, null, null, emails, steps, waits, note));
-    }
-    String customer = full ? order.customerEmail() : MaskedAddress.of(order.customerEmail());
+    RequestedEmail standalone = subject == null || order != null ? null : subject.email();
+    String customer =
+        order != null ? order.customerEmail() : standalone == null ? null : standalone.to();
     return Optional.of(
         new OrderHistory(
             id,
+            standalone == null ? null : standalone.kind(),
+            standalone == null ? null : standalone.key(),
             verdict,
-            order.status(),
-            order.orderNumber(),
-            order.totalAmount(),
-            order.currency(),
-            customer,
+            order == null ? null : order.status(),
+            order == null ? null : order.orderNumber(),
+            order == null ? null : order.totalAmount(),
+            order == null ? null : order.currency(),
+            customer == null ? null : origins.shown(customer),
             emails,
             steps,
             waits,
             note));
+  }
+
+  private static @Nullable String noteOn(Order order, List<OrderEvent> events) {
+    if (order.status().equals("CANCELLED") && events.isEmpty()) {
+      return "The order was cancelled; no email is sent.";
+    }
+    return order.status().equals("PAID")
+            && events.stream().noneMatch(event -> event.type().equals(EmailKinds.RECEIPT_TYPE))
+        ? "The shop recorded the payment without a receipt."
+        : null;
   }
 
   private static List<Wait> waits(
@@ -134,7 +154,8 @@ class Histories {
           ? Objects.requireNonNullElse(note, "No email is recorded for this order.")
           : "No email was sent: the order is waiting for " + waits.getFirst().why() + ".";
     }
-    String subject = "The " + email.kind() + " email ";
+    String subject =
+        "The " + email.kind() + " email " + (email.key() == null ? "" : "'" + email.key() + "' ");
     return switch (email.state()) {
       case WAITING -> subject + "is waiting for " + email.waitsFor() + ".";
       case DEAD_LETTER -> subject + "failed and is waiting for " + email.waitsFor() + ".";

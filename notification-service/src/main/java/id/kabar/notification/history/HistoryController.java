@@ -1,20 +1,14 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.deadletter.AuditLog;
-import id.kabar.notification.event.Addresses;
-import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.notification.orderservice.RejectedReport;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
@@ -26,42 +20,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lets support staff find an order, see its emails and resend one. */
+/** Lets support staff find an order or a requested email, see its history and resend an email. */
 @RestController
 class HistoryController {
 
-  /** An order in a search result; the customer is masked. */
-  record FoundOrder(
-      UUID id,
-      @Nullable String orderNumber,
-      String status,
-      long totalAmount,
-      String currency,
-      Instant createdAt,
-      @Nullable Instant paidAt,
-      String customer) {
-
-    static FoundOrder of(Order order) {
-      return new FoundOrder(
-          order.id(),
-          order.orderNumber(),
-          order.status(),
-          order.totalAmount(),
-          order.currency(),
-          order.createdAt(),
-          order.paidAt(),
-          MaskedAddress.of(order.customerEmail()));
-    }
-  }
-
-  /**
-   * The newest first.
-   *
-   * @param rejectedReports of an order number that has no order, because its payment was rejected
-   */
-  record FoundOrders(List<FoundOrder> orders, List<RejectedReport> rejectedReports) {}
-
   private final Histories histories;
+  private final OrderSearch search;
   private final SentPerMinute sent;
   private final Resends resends;
   private final AddressCorrections corrections;
@@ -71,6 +35,7 @@ class HistoryController {
 
   HistoryController(
       Histories histories,
+      OrderSearch search,
       SentPerMinute sent,
       Resends resends,
       AddressCorrections corrections,
@@ -78,6 +43,7 @@ class HistoryController {
       OrderService orders,
       AuditLog audit) {
     this.histories = histories;
+    this.search = search;
     this.sent = sent;
     this.resends = resends;
     this.corrections = corrections;
@@ -86,7 +52,9 @@ class HistoryController {
     this.audit = audit;
   }
 
-  @Operation(operationId = "getOrderHistory", summary = "Get an order's email history")
+  @Operation(
+      operationId = "getOrderHistory",
+      summary = "Get the history of an order or a requested email")
   @GetMapping("/orders/{order}")
   OrderHistory show(
       @PathVariable UUID order,
@@ -104,47 +72,39 @@ class HistoryController {
                     Problems.of(
                         HttpStatus.NOT_FOUND,
                         "no-such-order",
-                        "Order " + order + " does not exist."));
+                        "No order or email has the id " + order + "."));
     if (full) {
-      audit.addressShown(operator.getName(), null, "order " + order);
+      audit.addressShown(
+          operator.getName(), null, (found.key() == null ? "order " : "email ") + found.orderId());
     }
     return found;
   }
 
-  @Operation(operationId = "findOrders", summary = "Find orders by customer or number")
+  @Operation(
+      operationId = "findOrders",
+      summary = "Find orders and requested emails by address, order number or key")
   @GetMapping("/orders")
-  FoundOrders find(
+  OrderSearch.FoundOrders find(
       @RequestParam(defaultValue = "") String customer,
-      @RequestParam(defaultValue = "") String orderNumber) {
-    if (customer.isBlank() == orderNumber.isBlank()) {
-      throw Problems.badRequest("Specify exactly one of the parameters customer and orderNumber.");
-    }
-    if (orderNumber.isBlank() && !Addresses.isValid(customer.strip())) {
-      throw Problems.badRequest("customer: must be an email address, such as ani@example.com");
-    }
-    List<Order> found =
-        customer.isBlank()
-            ? orders.ordersByNumber(orderNumber.strip())
-            : orders.ordersOf(customer.strip());
-    return new FoundOrders(
-        found.stream().map(FoundOrder::of).toList(),
-        found.isEmpty() && customer.isBlank()
-            ? orders.rejectedReports(orderNumber.strip()).reports()
-            : List.of());
+      @RequestParam(defaultValue = "") String orderNumber,
+      @RequestParam(defaultValue = "") String key) {
+    return search.find(customer.strip(), orderNumber.strip(), key.strip());
   }
 
   @Operation(operationId = "resendEmail", summary = "Resend an email")
   @PostMapping("/orders/{order}/emails")
   OrderHistory resend(
       @PathVariable UUID order, @RequestBody ResendRequest request, Principal operator) {
+    HistorySubject subject = HistorySubject.of(order, orders);
     if (Boolean.TRUE.equals(request.correctAddress())) {
       corrections.correct(
-          order,
+          subject,
+          request.email(),
           new AddressCorrections.Request(request.to(), request.reason()),
           operator.getName());
     }
     try {
-      resends.send(order, request, operator.getName());
+      resends.send(subject, request, operator.getName());
     } catch (ErrorResponseException e) {
       if (Boolean.TRUE.equals(request.correctAddress())) {
         e.setDetail(
@@ -161,11 +121,11 @@ class HistoryController {
       @PathVariable UUID order,
       @RequestBody AddressCorrections.Request request,
       Principal operator) {
-    corrections.correct(order, request, operator.getName());
+    corrections.correct(HistorySubject.of(order, orders), null, request, operator.getName());
     return histories.find(order, false).orElseThrow();
   }
 
-  @Operation(summary = "Render one of an order's emails")
+  @Operation(summary = "Render one email of a history")
   @GetMapping("/orders/{order}/emails/{email}/preview")
   EmailPreview previewEmail(
       @PathVariable UUID order,
@@ -173,8 +133,10 @@ class HistoryController {
       Principal operator,
       HttpServletRequest request) {
     Problems.requireSightOfAddresses(request);
-    EmailPreview preview = previews.of(order, email);
-    audit.addressShown(operator.getName(), null, "email " + email + " of order " + order);
+    HistorySubject subject = HistorySubject.of(order, orders);
+    EmailPreview preview = previews.of(subject.aggregateId(), email);
+    String ofOrder = subject.order() == null ? "" : " of order " + subject.aggregateId();
+    audit.addressShown(operator.getName(), null, "email " + email + ofOrder);
     return preview;
   }
 

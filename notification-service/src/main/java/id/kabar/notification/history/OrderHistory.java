@@ -5,17 +5,23 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened to the emails of an order. The order's own fields are null while order-service
- * is unavailable.
+ * What has happened to the emails of an order, or to a standalone email. The order's own fields are
+ * null for a standalone email, and while order-service is unavailable.
  *
+ * @param orderId for a standalone email, the email's id
+ * @param kind of a standalone email; null for an order
+ * @param key of a standalone email; null for an order
  * @param verdict one line on the email that most needs attention, or else the latest
- * @param customer masked unless the full address was requested
+ * @param customer or the recipient of a standalone email; masked unless the full address was
+ *     requested
  * @param steps in chronological order
  * @param waits what has not happened yet, and why
  * @param note why the history may be incomplete
  */
 record OrderHistory(
     UUID orderId,
+    @Nullable String kind,
+    @Nullable String key,
     String verdict,
     @Nullable String status,
     @Nullable String orderNumber,

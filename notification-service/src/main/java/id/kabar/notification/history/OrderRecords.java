@@ -1,6 +1,7 @@
 package id.kabar.notification.history;
 
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderEvent;
 import java.time.Instant;
 import java.util.Comparator;
@@ -8,8 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
-/** Everything that this service has stored about the emails of one order. */
+/**
+ * Everything that this service has stored about the emails of one order, or about a standalone
+ * email.
+ */
 record OrderRecords(
     List<StoredEmail> emails,
     List<DeadLetter> deadLetters,
@@ -73,6 +78,33 @@ record OrderRecords(
 
   Optional<StoredEmail> email(UUID id) {
     return emails.stream().filter(each -> each.eventId().equals(id)).findFirst();
+  }
+
+  /**
+   * Returns the event whose content an email has; for a resend or the shop's copy, the original's.
+   * A requested email is also found by the id that order-service gave it.
+   */
+  Optional<OrderEvent> eventOf(UUID email, List<OrderEvent> events) {
+    UUID id = email(email).map(StoredEmail::copyOf).orElse(email);
+    StoredEmail stored = email(id).orElse(null);
+    return events.stream()
+        .filter(
+            event ->
+                stored == null
+                    ? id.equals(event.eventId()) || id.equals(event.emailId())
+                    : stored.isAbout(event))
+        .findFirst();
+  }
+
+  /** Like {@link #eventOf}, but rejects the request if there is none. */
+  OrderEvent requireEventOf(UUID email, List<OrderEvent> events) {
+    return eventOf(email, events)
+        .orElseThrow(
+            () ->
+                Problems.of(
+                    HttpStatus.NOT_FOUND,
+                    "no-such-email",
+                    "order-service has no event for email " + email + " in this history."));
   }
 
   boolean isSuperseded(@Nullable UUID email) {

@@ -1,19 +1,24 @@
 package id.kabar.notification.history;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.Email;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Renders an email of an order with the current templates; sent emails are not stored. */
+/** Renders a recorded email with the current templates; sent emails are not stored. */
 @Component
 class Previews {
 
@@ -27,13 +32,32 @@ class Previews {
     this.composer = composer;
   }
 
-  EmailPreview of(UUID order, UUID emailId) {
-    OrderEvent event = eventOf(order, emailId);
+  EmailPreview of(UUID aggregate, UUID emailId) {
+    List<OrderEvent> events = orders.events(aggregate);
+    OrderEvent event = queries.of(aggregate, events).requireEventOf(emailId, events);
+    if (!event.recipient().equals(OrderService.ERASED)) {
+      ExpiredContent.requireData(event);
+    }
     byte[] data = JsonMapper.shared().writeValueAsBytes(event.data());
+    UUID eventId = requireNonNullElse(event.eventId(), emailId);
+    Email email = render(new Envelope(eventId, aggregate, event.type(), data));
+    Stream<AttachmentSummary> fixed =
+        email.attachments().stream()
+            .map(
+                file ->
+                    new AttachmentSummary(
+                        file.name(), file.contentType(), file.content().length, true));
+    return new EmailPreview(
+        email.subject(),
+        email.text(),
+        email.html(),
+        Stream.concat(fixed, orders.attachments(event).stream()).toList());
+  }
+
+  private Email render(Envelope event) {
     try {
       return composer
-          .compose(new Envelope(emailId, order, event.type(), data))
-          .map(email -> new EmailPreview(email.subject(), email.text(), email.html()))
+          .compose(event)
           .orElseThrow(
               () ->
                   Problems.of(
@@ -44,26 +68,5 @@ class Previews {
       throw Problems.of(
           HttpStatus.CONFLICT, "render-failed", "Cannot render the email: " + e.getMessage());
     }
-  }
-
-  /** A resend and the shop's copy have the content of the original email. */
-  private OrderEvent eventOf(UUID order, UUID emailId) {
-    List<OrderEvent> events = orders.events(order);
-    OrderRecords records = queries.of(order, events);
-    UUID id = records.email(emailId).map(StoredEmail::copyOf).orElse(emailId);
-    StoredEmail stored = records.email(id).orElse(null);
-    return events.stream()
-        .filter(event -> stored == null ? id.equals(event.eventId()) : stored.isAbout(event))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Problems.of(
-                    HttpStatus.NOT_FOUND,
-                    "no-such-email",
-                    "Order "
-                        + order
-                        + " has no event for email "
-                        + emailId
-                        + " in order-service."));
   }
 }

@@ -47,7 +47,7 @@ class ResendLimits {
     }
     if (usage.ofOrder() >= settings.resend().perOrder()) {
       throw tooMany(
-          "This order has had "
+          "This order or standalone email has had "
               + usage.ofOrder()
               + " resends, the limit of notification.resend.per-order.");
     }

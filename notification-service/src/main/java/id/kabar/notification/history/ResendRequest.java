@@ -4,10 +4,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's request to resend one email of an order.
+ * An operator's request to resend one email.
  *
- * @param email the id of that email; the receipt if absent
- * @param to another recipient; the order's address if absent
+ * @param email the id of that email; if absent, the requested email in the route, or else the
+ *     receipt
+ * @param to another recipient; that email's if absent
  * @param correctAddress whether {@code to} also becomes the order's address
  * @param key the id of the new email; repeating a request with the same key sends nothing
  */

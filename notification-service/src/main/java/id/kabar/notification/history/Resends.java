@@ -12,6 +12,7 @@ import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.ledger.PossiblySentEmails;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
@@ -33,7 +34,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends one email of an order again, under a new id, from the complete event in order-service. */
+/** Sends one email again, under a new id, from the complete event in order-service. */
 @Component
 class Resends implements Resender {
 
@@ -73,14 +74,15 @@ class Resends implements Resender {
     this.clock = clock;
   }
 
-  void send(UUID order, ResendRequest request, String operator) {
+  void send(HistorySubject subject, ResendRequest request, String operator) {
+    UUID order = subject.aggregateId();
+    UUID email = subject.selected(request.email());
     String reason = Problems.reason(request.reason());
     UUID key = request.key() == null ? UUID.randomUUID() : request.key();
     OrderActivity activity = activityOf(order);
     List<OrderEvent> events = activity.events();
-    OrderEvent event =
-        request.email() == null ? payment(events) : eventOf(request.email(), order, events);
-    String customer = customerOf(event);
+    OrderEvent event = email == null ? payment(events) : eventOf(email, order, events);
+    String customer = event.recipient();
     if (customer.equals(OrderService.ERASED)) {
       throw Problems.of(
           HttpStatus.CONFLICT,
@@ -89,6 +91,7 @@ class Resends implements Resender {
     }
     String recipient =
         request.to() == null || request.to().isBlank() ? customer : TypedAddress.read(request.to());
+    List<AttachmentSummary> attachments = orders.attachments(event);
     transaction.executeWithoutResult(
         _ -> {
           queue.lock(order);
@@ -100,13 +103,16 @@ class Resends implements Resender {
             return;
           }
           limits.requireUnusedKey(key);
+          ExpiredContent.requireData(event);
+          ExpiredContent.requireAttachments(event, attachments);
           requireFinished(event, earlier, records);
           limits.requireCapacity(order, earlier);
           boolean corrected =
               !StoredAddress.fold(recipient).equals(StoredAddress.fold(customer))
-                  || earlier.stream()
-                      .map(each -> requireNonNullElse(each.sentAt(), each.receivedAt()))
-                      .allMatch(activity.lastCorrectedAt()::isAfter);
+                  || (!event.hasOtherRecipient()
+                      && earlier.stream()
+                          .map(each -> requireNonNullElse(each.sentAt(), each.receivedAt()))
+                          .allMatch(activity.lastCorrectedAt()::isAfter));
           enqueue(order, event, records, key, recipient, operator, reason, corrected);
         });
   }
@@ -124,10 +130,10 @@ class Resends implements Resender {
           OrderEvent event =
               records
                   .email(failed)
-                  .filter(email -> wentToTheOrdersAddress(email, records))
+                  .filter(email -> wentToItsEventsAddress(email, records))
                   .flatMap(email -> events.stream().filter(email::isAbout).findFirst())
                   .orElse(null);
-          if (event == null || customerOf(event).equals(OrderService.ERASED)) {
+          if (event == null || event.recipient().equals(OrderService.ERASED)) {
             return false;
           }
           if (records
@@ -138,7 +144,7 @@ class Resends implements Resender {
             possiblySent.remember(replayKey(failed), deadLetter.firstFailedAt());
             String why = reason == null ? "replay of dead letter " + deadLetter.id() : reason;
             enqueue(
-                order, event, records, replayKey(failed), customerOf(event), operator, why, true);
+                order, event, records, replayKey(failed), event.recipient(), operator, why, true);
           }
           return true;
         });
@@ -160,7 +166,7 @@ class Resends implements Resender {
   }
 
   /** An operator's resend may have had a corrected address, which is stored only masked. */
-  private static boolean wentToTheOrdersAddress(StoredEmail email, OrderRecords records) {
+  private static boolean wentToItsEventsAddress(StoredEmail email, OrderRecords records) {
     return email.resentAt() == null
         ? email.copyOf() == null
         : records.emails().stream()
@@ -169,10 +175,6 @@ class Resends implements Resender {
 
   private static UUID replayKey(UUID failed) {
     return UUID.nameUUIDFromBytes(("replay:" + failed).getBytes(UTF_8));
-  }
-
-  private static String customerOf(OrderEvent event) {
-    return event.data().path("customerEmail").asString();
   }
 
   private void enqueue(
@@ -192,11 +194,12 @@ class Resends implements Resender {
             .map(StoredEmail::eventId)
             .findFirst()
             .orElse(event.eventId());
+    String type = EmailKinds.qualifiedType(event.type(), event.kind());
     var source =
         new Envelope(
             original == null ? key : original,
             order,
-            event.type(),
+            type,
             JsonMapper.shared().writeValueAsBytes(event.data()));
     queue.resend(
         new Resend(
@@ -206,8 +209,7 @@ class Resends implements Resender {
             reason,
             MaskedAddress.of(recipient),
             superseded(event, earlier, records, closesBounces)));
-    log.info(
-        "Operator {} resent the {} email of order {}", operator, kinds.nameOf(event.type()), order);
+    log.info("Operator {} resent the {} email of {}", operator, kinds.nameOf(type), order);
   }
 
   private OrderActivity activityOf(UUID order) {
@@ -238,20 +240,12 @@ class Resends implements Resender {
   }
 
   private OrderEvent eventOf(UUID email, UUID order, List<OrderEvent> events) {
-    StoredEmail stored = queries.of(order, events).email(email).orElse(null);
-    if (stored != null && stored.copyOf() != null) {
+    OrderRecords records = queries.of(order, events);
+    if (records.email(email).map(StoredEmail::copyOf).isPresent()) {
       throw Problems.badRequest(
           "email: the shop's copy cannot be resent; replay its dead letter if it failed");
     }
-    return events.stream()
-        .filter(each -> stored == null ? email.equals(each.eventId()) : stored.isAbout(each))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Problems.of(
-                    HttpStatus.NOT_FOUND,
-                    "no-such-email",
-                    "Order " + order + " has no event for email " + email + " in order-service."));
+    return records.requireEventOf(email, events);
   }
 
   /** The customer would get two emails if an earlier one could still be sent. */
@@ -273,7 +267,7 @@ class Resends implements Resender {
       throw Problems.of(
           HttpStatus.CONFLICT,
           "email-under-way",
-          "This email is still pending. The order's history shows what it is waiting for.");
+          "This email is still pending. Its history shows what it is waiting for.");
     }
   }
 

@@ -49,9 +49,9 @@ record StoredEmail(
     ERASED
   }
 
-  /** Whether this is the customer's email for the event, or a resend of it. */
+  /** Whether this is the email for the event, or a resend of it. */
   boolean isAbout(OrderEvent event) {
-    if (copyOf != null || !type.equals(event.type())) {
+    if (copyOf != null || !EmailKinds.plainType(type).equals(event.type())) {
       return false;
     }
     // An order has one payment, whose event id order-service may not know.

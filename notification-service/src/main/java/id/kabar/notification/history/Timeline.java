@@ -23,17 +23,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class Timeline {
 
-  private final EmailKinds kinds;
+  private final EmailOrigins origins;
   private final List<Step> steps = new ArrayList<>();
 
-  private Timeline(EmailKinds kinds) {
-    this.kinds = kinds;
+  private Timeline(EmailOrigins origins) {
+    this.origins = origins;
   }
 
-  /** Builds the steps; {@code order} is null while order-service is unavailable. */
+  /**
+   * Builds the steps; {@code order} is null for a standalone email, and while order-service is
+   * unavailable.
+   */
   static List<Step> of(
-      @Nullable Order order, OrderActivity activity, OrderRecords records, EmailKinds kinds) {
-    var timeline = new Timeline(kinds);
+      @Nullable Order order, OrderActivity activity, OrderRecords records, EmailOrigins origins) {
+    var timeline = new Timeline(origins);
     if (order != null) {
       timeline.add(order.createdAt(), "ORDERED", "ordered", null, null);
     }
@@ -61,20 +64,24 @@ final class Timeline {
               .map(StoredEmail::eventId)
               .findFirst()
               .orElse(event.eventId());
-      event(event.occurredAt(), event.type(), id);
+      event(event.occurredAt(), event.type(), id, origins.of(event));
     }
     for (StoredEmail email : originals) {
       if (events.stream().noneMatch(email::isAbout)) {
-        event(email.occurredAt(), email.type(), email.eventId());
+        UUID id = email.eventId();
+        event(email.occurredAt(), email.type(), id, origins.of(id, email.type()));
       }
     }
   }
 
-  private void event(@Nullable Instant at, String type, @Nullable UUID id) {
+  private void event(
+      @Nullable Instant at, String type, @Nullable UUID id, EmailOrigins.Origin origin) {
     if (type.equals(EmailKinds.RECEIPT_TYPE)) {
       add(at, "PAID", "paid", id, null);
+    } else if (EmailKinds.isRequested(type)) {
+      add(at, "REQUESTED", origin.kind() + " email requested", id, null);
     } else {
-      add(at, "EVENT", kinds.nameOf(type) + " recorded", id, type);
+      add(at, "EVENT", origin.kind() + " recorded", id, type);
     }
   }
 
@@ -107,7 +114,7 @@ final class Timeline {
   }
 
   private void loss(OrderRecords.Loss loss) {
-    String event = "the " + kinds.nameOf(loss.type()) + " event";
+    String event = "the " + origins.of(loss.eventId(), loss.type()).kind() + " event";
     if (loss.recoveredAt() == null) {
       add(
           loss.statusAt(),
@@ -129,7 +136,7 @@ final class Timeline {
     UUID id = email.eventId();
     String name =
         (email.copyOf() == null ? "" : "shop's copy of the ")
-            + kinds.nameOf(email.type())
+            + origins.of(id, email.type()).kind()
             + " email";
     if (email.resentAt() != null) {
       add(

@@ -1,13 +1,14 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import id.kabar.notification.event.StoredEvent;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An event of an order, as order-service rebuilds it.
+ * An event of an order or of a standalone email, as order-service rebuilds it.
  *
  * @param eventId null for a payment that 0.1.0 recorded
  * @param type the CloudEvents type
@@ -24,4 +25,35 @@ public record OrderEvent(
     String state,
     @Nullable String waitsFor,
     @Nullable Instant until,
-    ObjectNode data) {}
+    ObjectNode data) {
+
+  public String recipient() {
+    return data.path("customerEmail").asString();
+  }
+
+  /** Whether its email goes to another mailbox than that of the order's customer. */
+  public boolean hasOtherRecipient() {
+    return data.path("otherRecipient").booleanValue(false);
+  }
+
+  /** Null unless it is a requested email, like {@link #kind} and {@link #key}. */
+  public @Nullable UUID emailId() {
+    return new StoredEvent(data).uuid("emailId");
+  }
+
+  public @Nullable String kind() {
+    return emailId() == null ? null : new StoredEvent(data).text("kind");
+  }
+
+  public @Nullable String key() {
+    return emailId() == null ? null : new StoredEvent(data).text("key");
+  }
+
+  public boolean isDataExpired() {
+    return data.path("dataExpired").booleanValue(false);
+  }
+
+  public int attachmentCount() {
+    return new StoredEvent(data).attachmentCount();
+  }
+}

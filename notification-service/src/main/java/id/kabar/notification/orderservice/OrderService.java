@@ -3,6 +3,8 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operator.Problems;
 import java.time.Duration;
 import java.util.List;
@@ -45,22 +47,21 @@ public class OrderService {
   private record Emails(@JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Attachments(List<RequestAttachment> attachments) {}
+  private record Attachments(List<AttachmentSummary> attachments) {}
 
   /**
    * Returns the fields that an event omits when {@code orders.events.addresses} is false.
    *
-   * @param aggregate the id of an order or of a standalone email
-   * @param number finds the order if it was lost in a failover and reported again, with a new id
+   * @param event the id of the original event, if the envelope is a resend or the shop's copy
    */
-  public ObjectNode personalFields(UUID aggregate, @Nullable String number, UUID event) {
-    return personalFields("orders", aggregate, event)
+  public ObjectNode personalFields(Envelope envelope, UUID event) {
+    StoredEvent stored = StoredEvent.of(envelope.data());
+    return personalFields(stored.isStandalone() ? "emails" : "orders", envelope.orderId(), event)
         .or(
             () ->
-                number == null
-                    ? personalFields("emails", aggregate, event)
-                    : reportedAgain(number, event)
-                        .flatMap(newId -> personalFields("orders", newId, event)))
+                Optional.ofNullable(stored.text("orderNumber"))
+                    .flatMap(number -> reportedAgain(number, event))
+                    .flatMap(newId -> personalFields("orders", newId, event)))
         .orElseThrow(
             () ->
                 new OrderLookupFailed(
@@ -68,6 +69,7 @@ public class OrderService {
                     true));
   }
 
+  /** An order that was lost in a failover and reported again has a new id. */
   private Optional<UUID> reportedAgain(String number, UUID event) {
     return get(Orders.class, SEND_TIMEOUT, "/orders?orderNumber={number}", number).orders().stream()
         .filter(each -> number.equals(each.orderNumber()))
@@ -125,8 +127,11 @@ public class OrderService {
   }
 
   /** Lists the request attachments of an event, in the order of the request. */
-  public List<RequestAttachment> attachments(UUID event) {
-    return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event)
+  public List<AttachmentSummary> attachments(OrderEvent event) {
+    if (event.eventId() == null || event.attachmentCount() == 0) {
+      return List.of();
+    }
+    return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event.eventId())
         .map(Attachments::attachments)
         .orElse(List.of());
   }

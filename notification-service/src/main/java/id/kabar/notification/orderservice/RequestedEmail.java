@@ -2,14 +2,12 @@ package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a requested email that this service uses.
  *
- * @param to null if the email goes to the customer of its order
  * @param orderId null for a standalone email
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -18,13 +16,7 @@ public record RequestedEmail(
     UUID eventId,
     String kind,
     String key,
-    @Nullable String to,
+    String to,
     @Nullable UUID orderId,
     @Nullable String orderNumber,
-    Instant createdAt) {
-
-  /** The id that its history is stored under. */
-  public UUID aggregateId() {
-    return Objects.requireNonNullElse(orderId, id);
-  }
-}
+    Instant createdAt) {}

@@ -136,7 +136,8 @@ class Reconciler {
   }
 
   private boolean causesEmail(FeedEvent event) {
-    return kinds.typeOf(kinds.nameOf(event.type())).isPresent();
+    return EmailKinds.isRequested(event.type())
+        || kinds.typeOf(kinds.nameOf(event.type())).isPresent();
   }
 
   private void detectMissing(Instant started) {

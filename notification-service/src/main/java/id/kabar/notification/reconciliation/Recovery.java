@@ -1,7 +1,9 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.ledger.PossiblySentEmails;
@@ -96,7 +98,7 @@ class Recovery {
     stored.forEach(
         each ->
             log.warn(
-                "Recovered missing event {} ({}) of order {}",
+                "Recovered missing event {} ({}) of order or standalone email {}",
                 each.event().eventId(),
                 each.event().type(),
                 each.event().orderId()));
@@ -132,8 +134,11 @@ class Recovery {
     return emails;
   }
 
+  /** The feed does not name the kind of a requested email; its record does. */
   private static Envelope envelope(ExpectedEvent event, FeedRecord record) {
-    return new Envelope(event.eventId(), event.orderId(), event.type(), record.bytes());
+    String type =
+        EmailKinds.qualifiedType(event.type(), StoredEvent.of(record.bytes()).text("kind"));
+    return new Envelope(event.eventId(), event.orderId(), type, record.bytes());
   }
 
   private List<Fetched> store(

@@ -1,6 +1,6 @@
 select d.*
 from matching_dead_letters(
-    cast(:cause as text), cast(:state as text), cast(:orderId as uuid),
+    cast(:cause as text), cast(:state as text), cast(:orderId as uuid), cast(:types as text[]),
     cast(:since as timestamptz), cast(:until as timestamptz), cast(:ids as bigint[])) m
 join dead_letter_overview(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json)) d

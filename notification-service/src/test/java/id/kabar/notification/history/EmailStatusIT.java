@@ -12,6 +12,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -68,7 +69,12 @@ class EmailStatusIT {
     OrderRecords records = queries.of(email, List.of());
 
     assertThat(records.emails()).extracting(StoredEmail::status).containsExactly(status);
-    assertThat(statuses().of(List.of(), records))
+    assertThat(
+            statuses()
+                .of(
+                    List.of(),
+                    records,
+                    new EmailOrigins(List.of(), records, Map.of(), mock(), false)))
         .extracting(EmailStatus::state)
         .containsExactly(history);
     assertThat(
@@ -139,7 +145,6 @@ class EmailStatusIT {
     SendingState sending = mock();
     SendingStatus active = mock();
     when(sending.refresh()).thenReturn(active);
-    return new EmailStatuses(
-        mock(), sending, mock(), GivenSettings.notification(), Clock.systemUTC());
+    return new EmailStatuses(sending, mock(), GivenSettings.notification(), Clock.systemUTC());
   }
 }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.GivenContent;
 import id.kabar.notification.event.Envelope;
@@ -106,14 +107,15 @@ class OrderServiceTest {
 
   @Test
   void fetchesThePersonalFieldsOfAStandaloneEmail() {
-    UUID email = UUID.randomUUID();
+    GivenRequestedEmail email = GivenRequestedEmail.standalone("SKU-7");
     String fields = "{\"customerEmail\":\"gudang@example.com\"}";
     orderService.stubFor(get(anyUrl()).willReturn(okJson("{}").withStatus(404)));
     orderService.stubFor(
-        get("/emails/" + email + "/customer?eventId=" + EVENT).willReturn(okJson(fields)));
+        get("/emails/" + email.id + "/customer?eventId=" + EVENT).willReturn(okJson(fields)));
 
-    assertThat(orders().personalFields(email, null, EVENT)).hasToString(fields);
-    assertThatThrownBy(() -> orders().personalFields(UUID.randomUUID(), null, EVENT))
+    assertThat(orders().personalFields(email.envelope(), EVENT)).hasToString(fields);
+    assertThatThrownBy(
+            () -> orders().personalFields(GivenRequestedEmail.standalone("lost").envelope(), EVENT))
         .hasMessageContaining("the shop must report it again");
   }
 
@@ -122,7 +124,8 @@ class OrderServiceTest {
     String fields = "{\"data\":{\"total\":15000000.00}}";
     orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
 
-    assertThat(orders().personalFields(ORDER, null, EVENT)).hasToString(fields);
+    assertThat(orders().personalFields(event("receipt", OrderService.WITHHELD), EVENT))
+        .hasToString(fields);
   }
 
   @ParameterizedTest

@@ -78,6 +78,7 @@ public final class GivenStore implements AutoCloseable {
             connection,
             jdbc,
             providers,
+            mock(EmailKinds.class),
             new SimpleMeterRegistry(),
             Clock.systemUTC(),
             new TransactionTemplate(new DataSourceTransactionManager(connection)),

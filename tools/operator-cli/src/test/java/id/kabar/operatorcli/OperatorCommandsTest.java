@@ -30,12 +30,13 @@ class OperatorCommandsTest {
           notifications force --reason=moved     | POST /provider/force {"reason":"moved"}
           order ID                               | GET /orders/ID
           order ID --full                        | GET /orders/ID?full=true
-          order ani@example.com                  | GET /orders?customer=ani%40example.com
+          order ani@example.com                  | GET /orders?customer=ani%40example.com&key=ani%40example.com
           order ID --resend --reason=mistyped --to=ani@neu.example | POST /orders/ID/emails {"reason":"mistyped","to":"ani@neu.example"}
           dead-letters list --state=open --order=o-1     | GET /dead-letters?limit=50&orderId=o-1&state=OPEN
           dead-letters replay 7 9 --dry-run --rate=5     | POST /dead-letters/replay {"dryRun":true,"ids":[7,9],"perSecond":5}
           dead-letters replay 7 --force --dry-run        | POST /dead-letters/replay {"dryRun":true,"force":true,"ids":[7]}
           dead-letters replay --all --force --reason=moved | POST /dead-letters/replay {"dryRun":false,"force":true,"reason":"moved"}
+          dead-letters replay --kind=low-stock           | POST /dead-letters/replay {"dryRun":false,"kind":"low-stock"}
           dead-letters cancel 3                  | POST /dead-letters/jobs/3/cancel {}
           outbox pause --reason=moving           | POST /outbox/pause {"reason":"moving"}
           outbox retry --type=OrderPaid --all    | POST /outbox/parked/retry {"all":true,"dryRun":false,"eventType":"OrderPaid"}

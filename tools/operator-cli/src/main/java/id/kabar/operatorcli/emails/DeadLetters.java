@@ -133,8 +133,13 @@ public final class DeadLetters implements Callable<Integer> {
     @Option(names = "--cause", description = "Filter by cause, such as REJECTED.")
     @Nullable String cause;
 
-    @Option(names = "--order", description = "Filter by order id.")
+    @Option(
+        names = "--order",
+        description = "Filter by the id of an order or of a standalone email.")
     @Nullable String orderId;
+
+    @Option(names = "--kind", description = "Filter by kind of email, such as receipt.")
+    @Nullable String kind;
 
     @Option(
         names = "--since",
@@ -215,9 +220,9 @@ public final class DeadLetters implements Callable<Integer> {
     }
 
     final void require() {
-      if (!all && Stream.of(ids, cause, orderId, since, until).allMatch(Objects::isNull)) {
+      if (!all && Stream.of(ids, cause, orderId, kind, since, until).allMatch(Objects::isNull)) {
         throw new IllegalArgumentException(
-            "Select dead letters by id or with --cause, --order, --since, --until or --all.");
+            "Select dead letters by id or with --cause, --order, --kind, --since, --until or --all.");
       }
     }
   }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -29,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "order",
     description = {
-      "Show the history of an order's emails, resend one, or correct the address.",
-      "With an email address, lists that customer's orders."
+      "Show the history of an order or a requested email, resend an email, or correct an order's address.",
+      "With an email address, lists its orders and requested emails."
     })
 public final class Order implements Runnable {
 
@@ -43,8 +44,9 @@ public final class Order implements Runnable {
   @Mixin private OperatorCall call = new OperatorCall();
 
   @Parameters(
-      paramLabel = "NUMBER|ID|ADDRESS",
-      description = "The shop's order number, Kabar's order id, or the customer's address.")
+      paramLabel = "NUMBER|KEY|ID|ADDRESS",
+      description =
+          "The shop's order number, the key of a requested email, Kabar's id of either, or the recipient's address.")
   private String query = "";
 
   @Option(
@@ -52,26 +54,36 @@ public final class Order implements Runnable {
       description = "Treat the argument as an order number even if it looks like an id or address.")
   private boolean byNumber;
 
-  @Option(names = "--full", description = "Show the customer's address. This is audited.")
+  @Option(
+      names = "--key",
+      description =
+          "Treat the argument as the key of a requested email even if it is also an order number, or looks like an id or address.")
+  private boolean byKey;
+
+  @Option(names = "--full", description = "Show addresses in full. This is audited.")
   private boolean full;
 
-  @Option(names = "--resend", description = "Send an email of the order again; requires --reason.")
+  @Option(names = "--resend", description = "Send an email again; requires --reason.")
   private boolean resend;
 
   @Mixin private ResendRequest request = new ResendRequest();
+
+  /** Emails outside the order that was found, whose key equals its number. */
+  private List<JsonNode> namesakes = List.of();
 
   static final class ResendRequest extends OperatorCall.Request {
     @Option(
         names = "--email-id",
         paramLabel = "ID",
-        description = "With --resend: the email to resend (default: the receipt).")
+        description =
+            "With --resend: the email to resend (default: the requested email that the argument names, or else the receipt).")
     @Nullable UUID email;
 
     @Option(
         names = "--to",
         paramLabel = "ADDRESS",
         description =
-            "The recipient of --resend (default: the order's address), or the address for --correct-address.")
+            "The recipient of --resend (default: the email's recipient), or the address for --correct-address.")
     @Nullable String to;
 
     @Option(
@@ -89,7 +101,10 @@ public final class Order implements Runnable {
   @Override
   public void run() {
     query = query.strip();
-    boolean byAddress = !byNumber && query.contains("@");
+    if (byNumber && byKey) {
+      throw new IllegalArgumentException("Use either --number or --key.");
+    }
+    boolean byAddress = !byNumber && !byKey && query.contains("@");
     boolean correct = Boolean.TRUE.equals(request.correctAddress);
     if (correct && (request.to == null || request.reason == null || byAddress)) {
       throw new IllegalArgumentException(
@@ -98,7 +113,7 @@ public final class Order implements Runnable {
     if (resend) {
       if (request.reason == null || byAddress) {
         throw new IllegalArgumentException(
-            "--resend requires an order number or id, and --reason.");
+            "--resend requires an order number, key or id, and --reason.");
       }
       call.execute(
           "/orders",
@@ -115,23 +130,52 @@ public final class Order implements Runnable {
       throw new IllegalArgumentException(
           "Nothing was sent: --to, --email-id and --reason require --resend. To change the order's address, use --correct-address.");
     } else if (byAddress) {
-      call.get(
-          "/orders?customer=" + URLEncoder.encode(query, UTF_8),
-          found -> Table.of(found.path("orders")).print());
+      call.get("/orders?" + parameter("customer") + "&" + parameter("key"), Order::printFound);
     } else {
-      call.execute(
-          "/orders",
-          service -> service.get(path(service) + (full ? "?full=true" : "")),
-          Order::print);
+      call.execute("/orders", this::history, this::printWithNamesakes);
     }
   }
 
+  private JsonNode history(ServiceClient service) {
+    String options = full ? "?full=true" : "";
+    ServiceClient.Response response = service.call("GET", path(service) + options, null);
+    return response.status() == 404 && isId()
+        ? service.get(search(service) + options) // shops often use UUIDs as keys
+        : response.expect(200).json();
+  }
+
+  private boolean isId() {
+    return !byNumber && !byKey && ID.matcher(query).matches();
+  }
+
+  private String parameter(String name) {
+    return name + "=" + URLEncoder.encode(query, UTF_8);
+  }
+
   private String path(ServiceClient service) {
-    if (!byNumber && ID.matcher(query).matches()) {
-      return "/orders/" + query;
+    return isId() ? "/orders/" + query : search(service);
+  }
+
+  /** Returns the path of the order with this number, or else of the email with this key. */
+  private String search(ServiceClient service) {
+    String number = parameter("orderNumber");
+    String key = parameter("key");
+    JsonNode found =
+        service.get("/orders?" + (byNumber ? number : byKey ? key : number + "&" + key));
+    List<JsonNode> emails = found.path("emails").valueStream().toList();
+    if (!found.path("orders").isEmpty()) {
+      String order = text(found, "orders/0/id");
+      namesakes = emails.stream().filter(email -> !text(email, "orderId").equals(order)).toList();
+      return "/orders/" + order;
     }
-    JsonNode found = service.get("/orders?orderNumber=" + URLEncoder.encode(query, UTF_8));
-    JsonNode orders = found.path("orders");
+    if (emails.size() > 1) {
+      throw new ServerFailed(
+          "Several emails have the key '%s'. Repeat the command with the id of one:%n%s"
+              .formatted(query, emails.stream().map(Order::describe).collect(joining("\n"))));
+    }
+    if (emails.size() == 1) {
+      return "/orders/" + text(emails.getFirst(), "id");
+    }
     if (!found.path("rejectedReports").isEmpty()) {
       throw new ServerFailed(
           found
@@ -145,29 +189,65 @@ public final class Order implements Runnable {
                           .formatted(query),
                       "")));
     }
-    if (orders.isEmpty()) {
-      throw new ServerFailed(
-          "No order has the number '%s'. Order numbers are case-sensitive. `kabar shop-outbox` lists reports that still wait in the shop's database."
-              .formatted(query));
+    throw new ServerFailed(
+        "No order has the number '%s', and no email has it as its key or id. Numbers and keys are case-sensitive. `kabar shop-outbox` lists reports that still wait in the shop's database."
+            .formatted(query));
+  }
+
+  private static String describe(JsonNode email) {
+    return Table.sentence(email, "{id}  {kind}, requested at ") + time(email, "createdAt");
+  }
+
+  private static void printFound(JsonNode found) {
+    JsonNode emails = found.path("emails");
+    if (emails.isEmpty() || !found.path("orders").isEmpty()) {
+      Table.of(found.path("orders")).print();
     }
-    return "/orders/" + text(orders.get(0), "id");
+    if (!emails.isEmpty()) {
+      Terminal.title("%sRequested emails", found.path("orders").isEmpty() ? "" : "\n");
+      Table.of(emails).print();
+    }
+  }
+
+  private void printWithNamesakes(JsonNode order) {
+    print(order);
+    namesakes.forEach(
+        email -> Terminal.caution("Another email has this number as its key: %s", describe(email)));
   }
 
   private void printResent(JsonNode order) {
     print(order);
-    if (request.to != null && request.correctAddress == null) {
+    if (request.to != null && request.correctAddress == null && wentToTheCustomer(order)) {
       Terminal.caution(
           "The order keeps its address for other emails. If that is wrong, use --correct-address.");
     }
   }
 
+  /** Resends are listed last. */
+  private static boolean wentToTheCustomer(JsonNode order) {
+    JsonNode resent =
+        order
+            .path("emails")
+            .valueStream()
+            .filter(email -> email.hasNonNull("resendOf"))
+            .reduce((_, later) -> later)
+            .orElse(order);
+    return !order.hasNonNull("key") && !resent.hasNonNull("otherRecipient");
+  }
+
+  private static String titleOf(JsonNode order) {
+    if (order.hasNonNull("key")) {
+      return "{kind} email '{key}' ({orderId}) to {customer}";
+    }
+    if (order.hasNonNull("orderNumber")) {
+      return "Order {orderNumber} ({orderId}) of {customer}";
+    }
+    // While order-service is unavailable, it is unknown whether the id is an order's.
+    return order.hasNonNull("customer") ? "Order {orderId} of {customer}" : "History of {orderId}";
+  }
+
   private static void print(JsonNode order) {
-    Terminal.title(
-        Table.sentence(
-            order,
-            order.hasNonNull("orderNumber")
-                ? "Order {orderNumber} ({orderId}) of {customer}"
-                : "Order {orderId} of {customer}"));
+    Terminal.title(Table.sentence(order, titleOf(order)));
     if (order.hasNonNull("verdict")) {
       Terminal.info("%s%n", text(order, "verdict"));
     }
@@ -200,8 +280,12 @@ public final class Order implements Runnable {
       JsonNode email = emails.get(number - 1);
       String kind =
           text(email, "kind")
+              + (email.hasNonNull("key") ? " '" + text(email, "key") + "'" : "")
               + (email.hasNonNull("copyOf") ? ", shop's copy" : "")
-              + (email.hasNonNull("resendOf") ? ", resent" : "");
+              + (email.hasNonNull("resendOf") ? ", resent" : "")
+              + (isOriginal(email) && email.hasNonNull("otherRecipient")
+                  ? ", to " + text(email, "otherRecipient")
+                  : "");
       table.row(number, kind, text(email, "state"), time(email, "at"), text(email, "id"));
       if (emails.size() > 1 && email.hasNonNull("id")) {
         labels.put(text(email, "id"), "#" + number + " ");
@@ -209,9 +293,30 @@ public final class Order implements Runnable {
     }
     if (!emails.isEmpty()) {
       table.print();
+      emails
+          .valueStream()
+          .filter(Order::isOriginal)
+          .forEach(email -> printAttachments(email, labels));
       Terminal.info("");
     }
     return labels;
+  }
+
+  private static boolean isOriginal(JsonNode email) {
+    return !email.hasNonNull("copyOf") && !email.hasNonNull("resendOf");
+  }
+
+  private static void printAttachments(JsonNode email, Map<String, String> labels) {
+    for (JsonNode file : email.path("attachments")) {
+      Terminal.info(
+          "%sAttachment: %s",
+          labels.getOrDefault(text(email, "id"), ""),
+          Table.sentence(
+              file,
+              file.path("available").asBoolean()
+                  ? "{name} ({contentType}, {size} bytes)"
+                  : "{contentType}, no longer stored"));
+    }
   }
 
   /** In this machine's time zone. */

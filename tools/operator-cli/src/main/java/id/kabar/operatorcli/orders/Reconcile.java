@@ -99,7 +99,7 @@ public final class Reconcile implements Callable<Integer> {
         report.path("coveredFrom").asString(), report.path("lastRunAt").stringValue("none"));
     for (JsonNode event : report.path("missingEvents")) {
       Terminal.caution(
-          "Missing: event %s of order %s",
+          "Missing: event %s; see `kabar order %s`",
           event.path("eventId").asString(), event.path("orderId").asString());
     }
     report

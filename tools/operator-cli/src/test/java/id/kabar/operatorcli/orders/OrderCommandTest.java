@@ -35,7 +35,8 @@ class OrderCommandTest {
               "#1 Accepted (m-7)",
               "#2 Waiting for the next attempt");
       assertThat(deployment.requests())
-          .containsExactly("GET /orders?orderNumber=INV%2F42%2B1", "GET /orders/o-1");
+          .containsExactly(
+              "GET /orders?orderNumber=INV%2F42%2B1&key=INV%2F42%2B1", "GET /orders/o-1");
     }
   }
 
@@ -65,6 +66,43 @@ class OrderCommandTest {
           .satisfiesExactly(
               request -> assertThat(request).contains("/corrections", "a@b.example", "typo"),
               request -> assertThat(request).contains("/emails", "\"correctAddress\":true"));
+    }
+  }
+
+  @Test
+  void findsAStandaloneEmailByKey() throws IOException {
+    String email =
+        """
+        {"orders": [], "orderId": "m-1", "kind": "low-stock", "key": "7 %s", "customer": "g***@example.com",
+         "emails": [{"id": "m-1", "kind": "low-stock", "key": "7 %s", "state": "SENT", "at": "2026-12-20T05:00:00Z",
+                     "attachments": [{"name": "%n.csv", "contentType": "text/csv", "size": 12, "available": true}]}]}
+        """;
+    try (var deployment = new FakeDeployment(email)) {
+      CommandRun run =
+          deployment.kabar(
+              "order", "--key", "7 %s", "--resend", "--to=b@example.com", "--reason=x");
+
+      assertThat(run.output())
+          .contains(
+              "low-stock email '7 %s' (m-1) to g***@example.com",
+              "Attachment: %n.csv (text/csv, 12 bytes)")
+          .doesNotContainIgnoringCase("order");
+      assertThat(deployment.requests().getFirst()).isEqualTo("GET /orders?key=7+%25s");
+      assertThat(deployment.requests().getLast()).startsWith("POST /orders/m-1/emails");
+    }
+  }
+
+  @Test
+  void resendsNothingIfSeveralEmailsHaveTheKey() throws IOException {
+    String emails =
+        """
+        {"orders": [], "emails": [{"id": "m-1", "kind": "reminder", "createdAt": "2026-12-20T05:00:00Z"},
+                                  {"id": "m-2", "kind": "pickup", "createdAt": "2026-12-20T05:00:00Z"}]}
+        """;
+    try (var deployment = new FakeDeployment(emails)) {
+      assertThat(deployment.kabar("order", "K-7", "--resend", "--reason=lost").errors())
+          .contains("Several emails have the key 'K-7'", "m-1  reminder", "m-2  pickup");
+      assertThat(deployment.requests()).hasSize(1);
     }
   }
 

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that came with a request, without its content.
+ * An attachment without its content.
  *
  * @param name null once the file has expired or was erased
  * @param size in bytes
- * @param available whether order-service still has the content
+ * @param available whether the content still exists
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record RequestAttachment(
+public record AttachmentSummary(
     @Nullable String name, String contentType, long size, boolean available) {}

@@ -1,0 +1,84 @@
+package id.kabar.notification;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.Envelope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A requested email as order-service records it. */
+public final class GivenRequestedEmail {
+
+  public static final String WAREHOUSE = "gudang@toko.example";
+
+  public final UUID id = UUID.randomUUID();
+  public final UUID eventId = UUID.randomUUID();
+  public final ObjectNode event = JsonMapper.shared().createObjectNode();
+  final UUID order;
+  final List<Map<String, Object>> attachments = new ArrayList<>();
+
+  private GivenRequestedEmail(UUID order, String kind, String key, String to) {
+    this.order = order;
+    event
+        .put("eventId", eventId.toString())
+        .put("emailId", id.toString())
+        .put("kind", kind)
+        .put("key", key)
+        .put("occurredAt", Instant.now().toString())
+        .put("sequence", 1)
+        .put("customerEmail", to);
+    if (order != null) {
+      event.put("orderId", order.toString()).put("orderNumber", "INV/" + order);
+      event
+          .put("totalAmount", 15000000)
+          .put("currency", "IDR")
+          .put("paidAt", "2026-11-30T10:15:30Z");
+      if (!to.equals(OrderPaidRecords.ADDRESS)) {
+        event.put("otherRecipient", true);
+      }
+    }
+  }
+
+  /** A low-stock email to the warehouse. */
+  public static GivenRequestedEmail standalone(String key) {
+    return ofOrder(null, "low-stock", key, WAREHOUSE);
+  }
+
+  public static GivenRequestedEmail ofOrder(UUID order, String kind, String key, String to) {
+    var email = new GivenRequestedEmail(order, kind, key, to);
+    email.event.putObject("details").putObject("data").put("product", "Sarong " + key);
+    return email;
+  }
+
+  /** Adds a file to the request. */
+  public void attach(String name, boolean available) {
+    attachments.add(
+        Map.of("name", name, "contentType", "text/csv", "size", 12, "available", available));
+    event
+        .put("attachmentCount", attachments.size())
+        .put("attachmentBytes", 12 * attachments.size());
+  }
+
+  public Envelope envelope() {
+    return new Envelope(
+        eventId,
+        order == null ? id : order,
+        EmailKinds.REQUESTED_TYPE,
+        JsonMapper.shared().writeValueAsBytes(event));
+  }
+
+  public void publishTo(OrderPaidRecords topic) {
+    topic.value(envelope().orderId().toString(), event.toString(), EmailKinds.REQUESTED_TYPE);
+  }
+
+  ObjectNode view() {
+    ObjectNode view = event.deepCopy().retain("eventId", "kind", "key", "orderId", "orderNumber");
+    view.set("to", event.get("customerEmail"));
+    view.set("createdAt", event.get("occurredAt"));
+    return view.put("id", id.toString());
+  }
+}
