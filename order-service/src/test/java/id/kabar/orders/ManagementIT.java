@@ -44,6 +44,7 @@ class ManagementIT {
 
     assertThat(shop.manage("/actuator/prometheus").body())
         .contains("outbox_appended_total{type=\"OrderPaid\"}")
+        .contains("outbox_appended_total{type=\"EmailRequested\"}")
         .contains("outbox_doorbell_rings_total")
         .contains("outbox_doorbell_losses_total")
         .contains("spring_data_repository_invocations_seconds_count")

@@ -3,9 +3,12 @@ package id.kabar.orders.email;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.event.EventSchemas;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.UUID;
@@ -210,6 +213,38 @@ class RequestedEmailsIT {
   }
 
   @Test
+  void erasedRecipientLosesTheOrdersPersonalFieldsToo() {
+    String id =
+        order("/payments", ", 'customerName': 'private', 'data': {'a': 'private'}").text("id");
+    String fields = "'orderNumber': '%s', 'to': 'gift@example.com'".formatted(number);
+    Response email = send(fields);
+    shop.sql()
+        .update("update email_request set recipient = 'erased@kabar.invalid' where key = ?", key);
+
+    assertThat(shop.get("/orders/" + id + "/customer?eventId=" + email.text("eventId")).body())
+        .contains("erased@kabar.invalid")
+        .doesNotContain("private");
+    assertThat(warningsOf(send(fields))).containsExactly("to");
+  }
+
+  @Test
+  void eventThatCannotBeAppendedLeavesNoEmail() {
+    shop.sql()
+        .execute(
+            "alter table outbox_event add constraint rejects_kind check (payload ->> 'kind' is distinct from 'doomed') not valid");
+    try {
+      assertThat(
+              shop.report(
+                      "/emails", "{'kind': 'doomed', 'key': '%s', 'to': 'ani@example.com'}", key)
+                  .status())
+          .isEqualTo(500);
+    } finally {
+      shop.sql().execute("alter table outbox_event drop constraint rejects_kind");
+    }
+    assertThat(found("key", key)).isEmpty();
+  }
+
+  @Test
   void dataExpiresButTheKeyStays() {
     String fields = "'to': 'ani@example.com', 'data': {'a': 'private'}";
     String old = send(fields).text("id");
@@ -319,12 +354,16 @@ class RequestedEmailsIT {
     assertThat(
             shop.sql()
                 .queryForList(
-                    "select id, payload::text from outbox_event where aggregate_id = ?",
+                    "select id, event_type, payload::text from outbox_event where aggregate_id = ?",
                     aggregateId))
         .isNotEmpty()
         .allSatisfy(
-            row ->
-                assertThat(shop.get("/events/" + row.get("id")).text("value"))
-                    .isEqualTo(row.get("payload")));
+            row -> {
+              String rebuilt = shop.get("/events/" + row.get("id")).text("value");
+              Schema schema =
+                  EventSchemas.schema(EventSchemas.schemaOf((String) row.get("event_type")));
+              assertThat(rebuilt).isEqualTo(row.get("payload"));
+              assertThat(schema.validate(rebuilt, InputFormat.JSON)).isEmpty();
+            });
   }
 }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
+import tools.jackson.databind.JsonNode;
 
 /** Behavior that is off by default. */
 @WholeService
@@ -44,6 +46,51 @@ class OrderSettingsIT {
 
     assertThat(shop.inOutbox(order.text("id"), "sequence")).containsExactly("1", "2");
     assertThat(shop.get("/orders/" + order.text("id") + "/events").json().get("events")).hasSize(2);
+  }
+
+  @Test
+  void cancellationKeepsItsPlaceAmongRequestedEmails() {
+    String first = placeNumbered("C-1");
+    shop.cancel(first);
+    requestEmail("C-1", 1);
+    requestEmail("C-1", 2);
+    String second = placeNumbered("C-2");
+    requestEmail("C-2", 3);
+    shop.cancel(second);
+    requestEmail("C-2", 4);
+
+    for (String id : List.of(first, second)) {
+      JsonNode listed = shop.get("/orders/" + id + "/events").json().get("events");
+      assertThat(shop.inOutbox(id, "sequence")).containsExactly("1", "2", "3");
+      for (String field : List.of("eventId", "sequence", "occurredAt", "previousEventId")) {
+        assertThat(listed.valueStream().map(it -> it.get("data").path(field).asString(null)))
+            .containsExactlyElementsOf(shop.inOutbox(id, field));
+      }
+    }
+  }
+
+  private String placeNumbered(String number) {
+    return shop.report(
+            "/orders",
+            "{'orderNumber': '%s', 'customerEmail': 'ani@example.com', 'totalAmount': 9}",
+            number)
+        .text("id");
+  }
+
+  private void requestEmail(String number, int key) {
+    shop.report("/emails", "{'kind': 'note', 'key': %s, 'orderNumber': '%s'}", key, number);
+  }
+
+  @Test
+  void personalFieldsOfAStandaloneEmailAreServedInsteadOfPublished() {
+    String id =
+        shop.report(
+                "/emails",
+                "{'kind': 'alone', 'key': 1, 'to': 'private@example.com', 'data': {'a': 'private'}}")
+            .text("id");
+
+    assertThat(shop.payloadOf(id)).doesNotContain("private");
+    assertThat(shop.get("/emails/" + id + "/customer").text("details/data/a")).isEqualTo("private");
   }
 
   @Test

@@ -1,19 +1,23 @@
 package id.kabar.orders.order;
 
+import static id.kabar.orders.event.EventSchemas.schema;
+import static id.kabar.orders.event.EventSchemas.schemaOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.Addressee;
+import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.event.EventPosition;
+import id.kabar.orders.event.EventSchemas;
 import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.web.GivenRequests;
+import id.kabar.orders.receipt.Details;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,10 +25,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +103,42 @@ class OrderTest {
     assertThat(events())
         .filteredOn(event -> event.type().equals(type))
         .flatMap(event -> JSON.readTree(event.toOutboxEvent(JSON, true).payload()).propertyNames())
-        .hasSameElementsAs(JSON.readTree(schemaOf(type)).get("properties").propertyNames());
+        .hasSameElementsAs(EventSchemas.fieldsOf(type));
+  }
+
+  @Test
+  void requestedEmailsMatchTheirSchemaWithAndWithoutPersonalFields() throws IOException {
+    Schema schema = schema(schemaOf(EmailRequested.TYPE));
+    var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id");
+    List<EmailRequested> emails = new ArrayList<>(List.of(email(standalone, EventPosition.FIRST)));
+    events().forEach(event -> emails.add(email(event.order(), event.position())));
+    Set<String> fields = new HashSet<>();
+
+    for (EmailRequested email : emails) {
+      String complete = email.toOutboxEvent(JSON, true).payload();
+      String anonymous = email.toOutboxEvent(JSON, false).payload();
+      fields.addAll(JSON.readTree(complete).propertyNames());
+
+      assertThat(schema.validate(complete, InputFormat.JSON)).isEmpty();
+      assertThat(schema.validate(anonymous, InputFormat.JSON)).isEmpty();
+      assertThat(anonymous).doesNotContain("private");
+    }
+    assertThat(fields).hasSameElementsAs(EventSchemas.fieldsOf(EmailRequested.TYPE));
+  }
+
+  private static EmailRequested email(Addressee addressee, EventPosition position) {
+    var details = new Details(null, JSON.readTree("{\"note\": \"private\"}"));
+    return new EmailRequested(
+        UUID.randomUUID(),
+        UUID.randomUUID(),
+        "note",
+        "1",
+        addressee,
+        CLOCK.instant(),
+        position,
+        true,
+        details,
+        true);
   }
 
   @Test
@@ -211,23 +250,5 @@ class OrderTest {
 
   private static OrderConfirmed confirm(Order order) {
     return order.confirm(false, NAMESPACE, CLOCK).orElseThrow();
-  }
-
-  private static Schema schema(String text) throws IOException {
-    Map<String, String> referenced = new HashMap<>();
-    for (String type : List.of("OrderPaid", "OrderShipped", "OrderCancelled")) {
-      referenced.put("https://kabar.id/events/" + fileOf(type), schemaOf(type));
-    }
-    return SchemaRegistry.withDefaultDialect(
-            SpecificationVersion.DRAFT_2020_12, registry -> registry.schemas(referenced))
-        .getSchema(text, InputFormat.JSON);
-  }
-
-  private static String schemaOf(String type) throws IOException {
-    return Files.readString(Path.of("../docs/events", fileOf(type)));
-  }
-
-  private static String fileOf(String type) {
-    return type.replaceAll("(?<=.)[A-Z]", "-$0").toLowerCase(Locale.ROOT) + ".v1.json";
   }
 }

@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
@@ -191,6 +192,39 @@ class ApiAccessIT {
                     token("orders:correct orders:all", Map.of()))
                 .status())
         .isEqualTo(201);
+  }
+
+  @Test
+  void emailsNeedTheirOwnScopeAndAreClosedToCustomers() {
+    String[] writer = token("orders:write orders:all", Map.of());
+    String[] sender = token("emails:send orders:all", Map.of());
+    String[] reader = token("orders:read orders:all", Map.of());
+    String[] ani =
+        token("orders:read orders:write emails:send", Map.of("email", "ani@example.com"));
+    String order =
+        shop.post("/payments", Shop.ORDER.replace("}", ", \"orderNumber\": \"MAIL-1\"}"), writer)
+            .text("id");
+    String body =
+        """
+       {"kind": "fraud-check", "key": 1, "orderNumber": "MAIL-1", "to": "staff@example.com", "data": {"note": "staff only"}}
+       """;
+
+    assertThat(shop.post("/emails", body).status()).isEqualTo(401);
+    assertThat(shop.post("/emails", body, writer).text("detail")).contains("emails:send");
+    assertThat(shop.post("/emails", body, reader).status()).isEqualTo(403);
+    assertThat(shop.post("/emails", body, ani).status()).isEqualTo(403);
+    Shop.Response email = shop.post("/emails", body, sender);
+    assertThat(email.status()).isEqualTo(201);
+    String id = "/" + email.text("id");
+    for (String path : List.of("?to=ani@example.com", id, id + "/events", id + "/customer")) {
+      assertThat(
+              Stream.of(sender, reader, writer, ani)
+                  .map(token -> shop.get("/emails" + path, token).status()))
+          .containsExactly(200, 200, 403, 403);
+    }
+    String fields = "/orders/" + order + "/customer?eventId=" + email.text("eventId");
+    assertThat(shop.get(fields, reader).body()).contains("staff only");
+    assertThat(shop.get(fields, ani).body()).contains("ani@example.com").doesNotContain("staff");
   }
 
   @Test

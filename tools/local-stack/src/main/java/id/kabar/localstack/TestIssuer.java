@@ -89,7 +89,7 @@ record TestIssuer(Path folder) {
   String token(@Nullable String customer) {
     return sign(
         customer == null
-            ? claims("shop", "orders:read orders:write orders:all", LIFETIME)
+            ? claims("shop", "orders:read orders:write orders:all emails:send", LIFETIME)
             : claims(customer, "orders:read orders:write", LIFETIME).claim("email", customer));
   }
 

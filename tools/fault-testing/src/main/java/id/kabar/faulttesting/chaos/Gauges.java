@@ -54,7 +54,7 @@ record Gauges(LocalStack stack, Map<Figure, NavigableMap<Duration, Double>> read
   static final Pattern KEEPS_ROWS =
       Pattern.compile(
           "orders\\.(orders|milestone|refund|shipment|tracking_update|address_correction"
-              + "|idempotent_answer|event_feed|outbox_archive.*)"
+              + "|email_request|attachment|idempotent_answer|event_feed|outbox_archive.*)"
               + "|notifications\\.(processed_event|expected_event)");
 
   /**
