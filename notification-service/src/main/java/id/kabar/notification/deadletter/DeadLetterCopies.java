@@ -216,7 +216,7 @@ class DeadLetterCopies {
     byte[] payload = row.getBytes("payload");
     boolean erased =
         orders.isErased(
-            row.getObject("order_id", UUID.class), row.getObject("event_id", UUID.class));
+            row.getObject("order_id", UUID.class), row.getObject("event_id", UUID.class), payload);
     return erased && payload != null ? ErasedPayload.of(payload) : payload;
   }
 

@@ -7,21 +7,26 @@ import id.kabar.notification.event.StoredEvent;
 import id.kabar.operators.StoredAddress;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The customer to erase.
  *
- * @param orders their orders, whose emails may have been resent to other addresses
+ * @param orders the ids of their orders and requested emails, which may have been resent to other
+ *     addresses
  */
 record ErasedCustomer(StoredAddress address, Set<UUID> orders) {
 
-  /** Returns whether the event is of one of their orders, or has their address. */
+  /**
+   * Returns whether the event is of one of their orders or requested emails, or has their address.
+   */
   boolean isIn(byte @Nullable [] payload, @Nullable UUID order) {
-    if (order != null && orders.contains(order)) {
+    StoredEvent event = StoredEvent.of(payload);
+    if (Stream.of(order, event.uuid("emailId")).anyMatch(id -> id != null && orders.contains(id))) {
       return true;
     }
-    String recipient = StoredEvent.of(payload).text("customerEmail");
+    String recipient = event.text("customerEmail");
     if (recipient != null && Addresses.isValid(recipient)) {
       return hasAddress(recipient);
     }

@@ -32,6 +32,7 @@ class ErasureController {
    * The customer.
    *
    * @param addresses all spellings of one mailbox
+   * @param orders the ids of their orders and of the requested emails to them
    */
   record ErasureRequest(@Nullable List<String> addresses, @Nullable List<UUID> orders) {}
 

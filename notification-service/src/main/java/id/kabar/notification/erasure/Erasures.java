@@ -1,5 +1,6 @@
 package id.kabar.notification.erasure;
 
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.store.DatabaseErrors;
@@ -76,8 +77,9 @@ class Erasures {
   void reapply() {
     try {
       orders.refresh();
-      scan(WAITING_OF_ERASED, UUID.class, LOWEST_ID, _ -> true, this::eraseWaiting);
-      scan(DEAD_LETTERS_OF_ERASED, Long.class, 0L, _ -> true, this::eraseDeadLetter);
+      Predicate<Stored<?>> erased = row -> orders.isErased(row.order(), row.event(), row.payload());
+      scan(WAITING_OF_ERASED, UUID.class, LOWEST_ID, erased, this::eraseWaiting);
+      scan(DEAD_LETTERS_OF_ERASED, Long.class, 0L, erased, this::eraseDeadLetter);
     } catch (DataAccessException e) {
       log.warn("Failed to apply the erasures; retrying: {}", DatabaseErrors.describe(e));
     }
@@ -102,11 +104,23 @@ class Erasures {
     byte[] erased = ErasedPayload.of(payload);
     if (!Arrays.equals(erased, payload)) {
       UUID event = row.event();
-      if (event != null && !orders.isErased(row.order(), event)) { // matched only by its address
-        orders.addErased(List.of(event));
+      if (event != null && !orders.isErased(row.order(), event, payload)) {
+        orders.addErased(List.of(idToList(event, payload))); // matched only by its address
       }
       replace.accept(erased);
     }
+  }
+
+  /**
+   * Listing the event of a requested email to another recipient would erase its order too, when the
+   * order's next event arrives. A resend has an id that no event names as its predecessor.
+   */
+  private static UUID idToList(UUID eventId, byte[] payload) {
+    StoredEvent event = StoredEvent.of(payload);
+    UUID emailId = event.uuid("emailId");
+    return emailId != null && event.hasOtherRecipient() && event.uuid("resendOf") == null
+        ? emailId
+        : eventId;
   }
 
   private <K> int scan(

@@ -34,6 +34,7 @@ public record StoredEvent(JsonNode json) {
           "refundedAmount",
           "copyOf",
           "resendOf",
+          "otherRecipient",
           "emailId",
           "attachmentCount",
           "attachmentBytes");
@@ -63,6 +64,11 @@ public record StoredEvent(JsonNode json) {
   /** Returns whether this is a requested email without an order. */
   public boolean isStandalone() {
     return !json.hasNonNull("orderId") && uuid("emailId") != null;
+  }
+
+  /** Returns whether the email goes to another mailbox than that of its order's customer. */
+  public boolean hasOtherRecipient() {
+    return json.path("otherRecipient").booleanValue(false);
   }
 
   /** The number of files that came with its request. */

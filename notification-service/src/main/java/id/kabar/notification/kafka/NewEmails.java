@@ -73,11 +73,15 @@ public class NewEmails {
         position);
   }
 
-  /** An erased order that is lost in a restore and reported again has a new id. */
+  /**
+   * An erased order that is lost in a restore and reported again has a new id. An email to another
+   * recipient may have been erased without its order.
+   */
   private void followErasure(Envelope event) {
     orders.refreshIfStale();
-    UUID previous = StoredEvent.of(event.data()).uuid("previousEventId");
-    if (orders.isErased(null, event.eventId()) || orders.isErased(null, previous)) {
+    StoredEvent fields = StoredEvent.of(event.data());
+    if ((orders.isErased(null, event.eventId()) && !fields.hasOtherRecipient())
+        || orders.isErased(null, fields.uuid("previousEventId"))) {
       orders.addErased(List.of(event.orderId()));
     }
   }
@@ -94,7 +98,7 @@ public class NewEmails {
   }
 
   private Envelope withoutErasedData(Envelope event) {
-    return orders.isErased(event.orderId(), event.eventId())
+    return orders.isErased(event.orderId(), event.eventId(), event.data())
         ? new Envelope(
             event.eventId(), event.orderId(), event.type(), ErasedPayload.of(event.data()))
         : event;

@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import id.kabar.notification.event.StoredEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,7 +24,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * The orders whose address was corrected or erased, and whose events may therefore have one that
- * must not be used. An order is listed with its own id and those of its events.
+ * must not be used. An order is listed with its own id and those of its events. A requested email
+ * whose recipient was erased is listed with its {@code emailId}, which does not affect its order.
  *
  * <p>The list is requested from order-service and does not travel through Kafka, where it would
  * queue behind the very events that it corrects. It only grows, and is the union of
@@ -86,6 +88,12 @@ public class CorrectedOrders {
   /** Returns whether the customer was erased, according to the latest refresh. */
   public boolean isErased(@Nullable UUID order, @Nullable UUID event) {
     return (order != null && erased.contains(order)) || (event != null && erased.contains(event));
+  }
+
+  /** Also covers a requested email that was erased without its order. */
+  public boolean isErased(@Nullable UUID order, @Nullable UUID event, byte @Nullable [] payload) {
+    return isErased(order, event)
+        || (!erased.isEmpty() && isErased(StoredEvent.of(payload).uuid("emailId"), null));
   }
 
   /** Records corrections, so that they take effect at once and survive a restart. */

@@ -78,9 +78,7 @@ class ErasureIT extends RunningService {
     erase();
     suspendSending();
     pay(event, order);
-    eventually()
-        .until(
-            () -> one(Boolean.class, "select count(*) = 1 from inbox where event_id = ?", event));
+    awaitWaiting(event);
     assertThat(database.columnsWith(address)).isEmpty();
 
     UUID next = UUID.randomUUID();
@@ -150,6 +148,48 @@ class ErasureIT extends RunningService {
   }
 
   @Test
+  void erasingAnotherRecipientStopsTheirEmailButNotThoseOfTheOrder() {
+    suspendSending();
+    request(event, UUID.randomUUID());
+    eventually().until(() -> !database.columnsWith(address).isEmpty());
+
+    post("/erasures", "{\"addresses\":[\"%s\"]}".formatted(address)).expect(200);
+    UUID next = UUID.randomUUID();
+    String follows = "{\"sequence\":2,\"previousEventId\":\"%s\",".formatted(event);
+    records()
+        .value(
+            order.toString(),
+            OrderPaidRecords.json(next, order).replace("{", follows),
+            "id.kabar.OrderPaid.v1");
+    activateSending();
+
+    assertNotMailed();
+    eventually().until(() -> stateOf(next), List.of("ERASED", "SENT")::contains);
+    assertThat(PROVIDER.callsFor(next)).isOne();
+    assertThat(database.columnsWith(address)).isEmpty();
+  }
+
+  @Test
+  void listedEmailIsErasedFromTheInboxAndDeadLettersAndWhenItArrivesLater() {
+    List<UUID> emails = List.of(UUID.randomUUID(), UUID.randomUUID(), UUID.randomUUID());
+    PROVIDER.answers(422);
+    request(event, emails.get(0));
+    eventually()
+        .until(() -> deadLetterOf(event), state -> String.valueOf(state).startsWith("OPEN"));
+    suspendSending();
+    awaitWaiting(request(UUID.randomUUID(), emails.get(1)));
+
+    corrected.addErased(emails);
+    GivenErasures.reapply(service);
+    assertThat(database.columnsWith(address)).isEmpty();
+    awaitWaiting(request(UUID.randomUUID(), emails.get(2)));
+
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(stateOf(event)).isEqualTo("ERASED");
+    assertThat(corrected.isErased(order, null)).isFalse();
+  }
+
+  @Test
   void rejectsANullOrder() {
     String request = "{\"addresses\":[\"a@b.example\"],\"orders\":[null]}";
 
@@ -164,6 +204,24 @@ class ErasureIT extends RunningService {
   private void pay(UUID event, UUID order) {
     String json = OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address);
     records().value(order.toString(), json, "id.kabar.OrderPaid.v1");
+  }
+
+  /** Requests an email about the order, for another recipient than its customer. */
+  private UUID request(UUID event, UUID email) {
+    String fields =
+        """
+        {"emailId":"%s","kind":"receipt","key":"k","otherRecipient":true,"details":{"data":{"note":"%s"}},\
+        """
+            .formatted(email, address);
+    String json = OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address);
+    records().value(order.toString(), json.replace("{", fields), "id.kabar.EmailRequested.v1");
+    return event;
+  }
+
+  private void awaitWaiting(UUID event) {
+    eventually()
+        .until(
+            () -> one(Boolean.class, "select count(*) = 1 from inbox where event_id = ?", event));
   }
 
   private void assertNotMailed() {
