@@ -44,9 +44,11 @@ class ErasureController {
     fields.requireValid();
     Erased erased = erasures.erase(requireNonNull(address));
     log.info(
-        "Operator {} erased a customer: {} orders, {} events, {} stored responses",
+        "Operator {} erased a customer: {} orders, {} requested emails, {} attachments, {} events, {} stored responses",
         operator.getName(),
         erased.orders(),
+        erased.emails(),
+        erased.attachments(),
         erased.events(),
         erased.answers());
     return erased;

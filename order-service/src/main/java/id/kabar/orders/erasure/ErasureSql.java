@@ -17,10 +17,33 @@ final class ErasureSql {
 
   static final String LOCK_ORDERS_OF = ORDERS_OF + "order by id for no key update";
 
+  /** Standalone emails, and those about other customers' orders. */
+  static final String EMAILS_TO =
+      """
+      select id::text, event_id::text, created_at, customer_email
+      from (select id, event_id, order_id, created_at, recipient as customer_email from email_request) email
+      where (order_id is null or order_id::text <> all(:orders))
+        and customer_email <> 'erased@kabar.invalid'
+        and
+      """
+          + CustomerSql.HAS_ADDRESS;
+
+  static final String LOCK_EMAILS_TO = EMAILS_TO + "order by id for no key update";
+
+  static final String COUNT_EMAILS_OF_ORDERS =
+      "select count(*) from email_request where order_id = any(:orders::uuid[])";
+
+  static final String COUNT_ATTACHMENTS =
+      """
+      select count(*)
+      from attachment
+      where (aggregate_id = any(:orders::uuid[]) or event_id = any(:events::uuid[])) and sha256 is not null
+      """;
+
   private static final String WITHOUT_CUSTOMER =
       """
       set payload = ((payload::jsonb || '{"customerEmail": "erased@kabar.invalid"}') - :fields::text[])::json
-      where aggregate_id = any(:orders)
+      where (aggregate_id = any(:orders) or id = any(:events::uuid[]))
         and payload ->> 'customerEmail' <> 'erased@kabar.invalid'
       """;
 
@@ -28,12 +51,12 @@ final class ErasureSql {
 
   static final String REPLAYED_EVENTS = "update outbox_replay_event\n" + WITHOUT_CUSTOMER;
 
-  /** No event is older than its order, so older partitions are skipped. */
+  /** No event is older than its order or email, so older partitions are skipped. */
   static final String PUBLISHED_EVENTS =
       """
       update outbox_archive
       set payload = null
-      where aggregate_id = any(:orders)
+      where (aggregate_id = any(:orders) or id = any(:events::uuid[]))
         and payload is not null
         and published_at >= :since
       """;
@@ -69,7 +92,10 @@ final class ErasureSql {
       where reason ~ :pattern
       """;
 
-  /** Order numbers, references and amounts stay: they keep repeated requests idempotent. */
+  /**
+   * Order numbers, references and amounts stay: they keep repeated requests idempotent. Triggers
+   * erase the orders' requested emails and attachments.
+   */
   static final String ORDERS =
       """
       with refunds as (
@@ -94,6 +120,26 @@ final class ErasureSql {
           items = null, adjustments = null, data = null, version = version + 1
       where id = any(:orders::uuid[])
       """;
+
+  /**
+   * Kind and key stay, for the same reason. The event is listed only for a standalone email,
+   * because notification-service erases the whole order of a listed event.
+   */
+  static final String EMAILS =
+      """
+      with erased as (
+        update email_request
+        set recipient = 'erased@kabar.invalid', data = null
+        where event_id = any(:events::uuid[])
+        returning id, event_id, order_id
+      )
+      insert into erased_order (order_id, event_ids, erased_at)
+      select id, case when order_id is null then array[event_id] else '{}' end, clock_timestamp()
+      from erased
+      on conflict do nothing
+      """;
+
+  static final String ATTACHMENTS_OF_EMAILS = "select erase_attachments(:events::uuid[])";
 
   private ErasureSql() {}
 }

@@ -1,5 +1,7 @@
 package id.kabar.orders.erasure;
 
+import static java.util.function.Predicate.not;
+
 import id.kabar.operators.StoredAddress;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.PersonalFields;
@@ -8,8 +10,11 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -18,8 +23,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Removes a customer's personal data. The slow statements commit on their own, so that no relay
- * waits. The orders come last: after a failure, the next request finds them again and finishes the
- * work.
+ * waits. The orders and emails come last: after a failure, the next request finds them again and
+ * finishes the work.
  */
 @Service
 class Erasures {
@@ -38,69 +43,115 @@ class Erasures {
 
   private record Found(String id, OffsetDateTime createdAt, int version, String customerEmail) {}
 
+  private record FoundEmail(
+      String id, String eventId, OffsetDateTime createdAt, String customerEmail) {}
+
+  /** The customer's orders, and the emails to them that belong to none of those. */
+  private record Matches(List<Found> orders, List<FoundEmail> emails) {
+
+    boolean isEmpty() {
+      return orders.isEmpty() && emails.isEmpty();
+    }
+
+    /** What is new or has changed. */
+    Matches without(Matches earlier) {
+      return new Matches(
+          orders.stream().filter(not(Set.copyOf(earlier.orders)::contains)).toList(),
+          emails.stream().filter(not(Set.copyOf(earlier.emails)::contains)).toList());
+    }
+
+    Optional<OffsetDateTime> oldest() {
+      return Stream.concat(
+              orders.stream().map(Found::createdAt), emails.stream().map(FoundEmail::createdAt))
+          .min(OffsetDateTime::compareTo);
+    }
+
+    Stream<String> addresses() {
+      return Stream.concat(
+          orders.stream().map(Found::customerEmail),
+          emails.stream().map(FoundEmail::customerEmail));
+    }
+  }
+
   Erased erase(EmailAddress customer) {
     OffsetDateTime begun = OffsetDateTime.now(ZoneOffset.UTC);
-    List<Found> orders = find(ErasureSql.ORDERS_OF, customer);
-    OffsetDateTime oldest =
-        orders.stream().map(Found::createdAt).min(OffsetDateTime::compareTo).orElse(begun);
-    List<String> ids = orders.stream().map(Found::id).toList();
-    int events = eraseWaitingEvents(ids) + erasePublishedEvents(ids, oldest);
+    Matches found = find(ErasureSql.ORDERS_OF, ErasureSql.EMAILS_TO, customer);
+    int events =
+        eraseWaitingEvents(found) + erasePublishedEvents(found, found.oldest().orElse(begun));
     jdbc.sql(ErasureSql.REASONS)
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
-    return transaction.execute(_ -> eraseOrders(customer, events, Set.copyOf(orders), begun));
+    return transaction.execute(_ -> eraseOrdersAndEmails(customer, events, found, begun));
   }
 
-  private List<Found> find(String statement, EmailAddress customer) {
-    return jdbc.sql(statement)
-        .param("spellings", customer.spellings())
-        .param("pattern", customer.pattern())
-        .query(Found.class)
-        .list();
+  private Matches find(String ordersOf, String emailsTo, EmailAddress customer) {
+    Map<String, Object> address =
+        Map.of("spellings", customer.spellings(), "pattern", customer.pattern());
+    List<Found> orders = jdbc.sql(ordersOf).params(address).query(Found.class).list();
+    return new Matches(
+        orders,
+        statement(emailsTo, new Matches(orders, List.of()))
+            .params(address)
+            .query(FoundEmail.class)
+            .list());
   }
 
   /** Locks the orders first: until then, a request may still add an event or store a response. */
-  private Erased eraseOrders(
-      EmailAddress customer, int events, Set<Found> seenBefore, OffsetDateTime begun) {
-    List<Found> orders = find(ErasureSql.LOCK_ORDERS_OF, customer);
-    List<String> ids = orders.stream().map(Found::id).toList();
-    update(ErasureSql.ORDERS, ids);
-    int responses = update(ErasureSql.RESPONSES, ids);
-    int lateEvents = eraseWaitingEvents(ids); // a replay may have put some back
-    List<String> changed =
-        orders.stream().filter(order -> !seenBefore.contains(order)).map(Found::id).toList();
+  private Erased eraseOrdersAndEmails(
+      EmailAddress customer, int events, Matches seenBefore, OffsetDateTime begun) {
+    Matches found = find(ErasureSql.LOCK_ORDERS_OF, ErasureSql.LOCK_EMAILS_TO, customer);
+    int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
+    int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
+    statement(ErasureSql.ORDERS, found).update();
+    statement(ErasureSql.ATTACHMENTS_OF_EMAILS, found).query().singleRow();
+    int responses = statement(ErasureSql.RESPONSES, found).update();
+    int lateEvents = eraseWaitingEvents(found); // a replay may have put some back
+    Matches changed = found.without(seenBefore);
     if (!changed.isEmpty()) {
       lateEvents += erasePublishedEvents(changed, begun);
     }
+    statement(ErasureSql.EMAILS, found)
+        .update(); // last: its rows must be visible soon after their time
     Set<String> spellings = new TreeSet<>(customer.spellings());
     // Not the other addresses of a corrected order: their owners have not requested an erasure.
-    orders.stream()
-        .map(Found::customerEmail)
+    found
+        .addresses()
         .filter(stored -> customer.isSameMailbox(new EmailAddress(stored)))
         .forEach(spellings::add);
-    String message =
-        ids.isEmpty()
-            ? "No order has this address. Check its spelling; it may also have been erased before."
-            : "The customer's personal data was erased.";
-    return new Erased(ids.size(), events + lateEvents, responses, spellings, ids, message);
+    return new Erased(
+        found.orders().size(),
+        emails,
+        attachments,
+        events + lateEvents,
+        responses,
+        spellings,
+        found.orders().stream().map(Found::id).toList(),
+        found.emails().stream().map(FoundEmail::id).toList(),
+        found.isEmpty()
+            ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before."
+            : "The customer's personal data was erased.");
   }
 
   /** Runs before the archive is erased, because a relay may move events there in between. */
-  private int eraseWaitingEvents(List<String> orders) {
-    return update(ErasureSql.WAITING_EVENTS, orders) + update(ErasureSql.REPLAYED_EVENTS, orders);
+  private int eraseWaitingEvents(Matches found) {
+    return statement(ErasureSql.WAITING_EVENTS, found).update()
+        + statement(ErasureSql.REPLAYED_EVENTS, found).update();
   }
 
-  private int update(String statement, List<String> orders) {
-    return jdbc.sql(statement)
-        .param("orders", orders.toArray(String[]::new))
-        .param("fields", PersonalFields.OPTIONAL.toArray(String[]::new))
-        .update();
-  }
-
-  private int erasePublishedEvents(List<String> orders, OffsetDateTime since) {
-    return jdbc.sql(ErasureSql.PUBLISHED_EVENTS)
-        .param("orders", orders.toArray(String[]::new))
+  private int erasePublishedEvents(Matches found, OffsetDateTime since) {
+    return statement(ErasureSql.PUBLISHED_EVENTS, found)
         .param("since", since.minus(CLOCK_SKEW))
         .update();
+  }
+
+  private int count(String sql, Matches found) {
+    return statement(sql, found).query(Integer.class).single();
+  }
+
+  private JdbcClient.StatementSpec statement(String sql, Matches found) {
+    return jdbc.sql(sql)
+        .param("orders", found.orders().stream().map(Found::id).toArray(String[]::new))
+        .param("events", found.emails().stream().map(FoundEmail::eventId).toArray(String[]::new))
+        .param("fields", PersonalFields.OPTIONAL.toArray(String[]::new));
   }
 }

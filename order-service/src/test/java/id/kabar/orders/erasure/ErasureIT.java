@@ -9,8 +9,10 @@ import id.kabar.orders.WholeService;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.HttpHeaders;
+import tools.jackson.databind.JsonNode;
 
 @WholeService
 @ExtendWith(OutputCaptureExtension.class)
@@ -30,6 +33,9 @@ class ErasureIT {
   private static final String[] OPERATOR = {
     "Authorization", "Basic " + HttpHeaders.encodeBasicAuth("operator", "secret", UTF_8)
   };
+
+  private static final String PAYMENT =
+      "{'orderNumber': '%s', 'customerEmail': '%s', 'customerName': '%2$s', 'totalAmount': 9}";
 
   @Autowired Shop shop;
 
@@ -240,6 +246,78 @@ class ErasureIT {
           .isIn(200, 201);
     }
     assertThat(shop.database().columnsWith("rahasia")).isEmpty();
+  }
+
+  @Test
+  void erasesAnOrdersEmailsAndFilesWhoeverTheyWentToAndKeepsThemIdempotent() {
+    shop.report("/payments", PAYMENT, "E-2", "pribadi@example.com");
+    List<String> requests =
+        List.of(
+            email("own", "'orderNumber': 'E-2'", "pribadi"),
+            email("to-stock", "'orderNumber': 'E-2', 'to': 'stock@example.com'", "pribadi"),
+            email("alone", "'to': 'Pribadi@example.com'", "pribadi"));
+    for (String request : requests) {
+      String key = UUID.randomUUID().toString();
+      assertThat(shop.post("/emails", request, "Idempotency-Key", key).status()).isEqualTo(201);
+    }
+
+    Shop.Response erased = erase("pribadi@example.com");
+
+    assertThat(erased.text("emails")).isEqualTo("3");
+    assertThat(erased.text("attachments")).isEqualTo("3");
+    assertThat(erased.json().get("emailIds")).hasSize(1);
+    requests.forEach(it -> assertThat(shop.post("/emails", it).status()).isEqualTo(200));
+    for (String later : requests.subList(0, 2)) {
+      assertThat(shop.post("/emails", later.replace("notice", "later")).status()).isEqualTo(201);
+    }
+    assertThat(shop.database().columnsWith("pribadi")).isEmpty();
+  }
+
+  @Test
+  void erasingAnotherRecipientLeavesTheOrderAndItsOtherEmails() {
+    String order = shop.report("/payments", PAYMENT, "E-3", "tetap@example.com").text("id");
+    String to = "'to': 'gudang@bücher.example'";
+    Shop.Response told =
+        shop.post("/emails", email("told", "'orderNumber': 'E-3', " + to, "gudang"));
+    Shop.Response alone = shop.post("/emails", email("low-stock", to, "gudang"));
+    Shop.Response kept = shop.post("/emails", email("kept", "'orderNumber': 'E-3'", "tetap"));
+    shop.sql()
+        .update(
+            """
+            insert into outbox_archive (id, position, aggregate_type, aggregate_id, event_type, payload, created_at, partition, "offset")
+            select id, position, aggregate_type, aggregate_id, event_type, payload, created_at, 0, 1
+            from outbox_event
+            where aggregate_id in (?, ?)
+            """,
+            order,
+            alone.text("id"));
+
+    Shop.Response erased = erase("GUDANG@xn--bcher-kva.example");
+
+    assertThat(shop.database().columnsWith("gudang")).isEmpty();
+    assertThat(erased.text("orders")).isEqualTo("0");
+    assertThat(erased.text("events")).isEqualTo("4");
+    assertThat(erased.text("message")).endsWith("was erased.");
+    assertThat(shop.get("/emails/" + kept.text("id")).body())
+        .contains("tetap@example.com", "tetap.txt");
+    assertThat(shop.get("/events/" + told.text("eventId")).body()).doesNotContain("tetap");
+    JsonNode listed = shop.get("/corrected-orders").json();
+    assertThat(listed.get("erasedOrderIds").toString())
+        .contains(told.text("id"), alone.text("id"))
+        .doesNotContain(order);
+    assertThat(listed.get("erasedEventIds").toString())
+        .contains(alone.text("eventId"))
+        .doesNotContain(told.text("eventId"));
+  }
+
+  /** The secret is in the email's data, and in the name and content of its file. */
+  private static String email(String key, String fields, String secret) {
+    return """
+        {'kind': 'notice', 'key': 'erasure-%s', %s, 'data': {'note': '%s'},
+         'attachments': [{'name': '%3$s.txt', 'contentType': 'text/plain', 'content': '%4$s'}]}
+        """
+        .formatted(key, fields, secret, Base64.getEncoder().encodeToString(secret.getBytes(UTF_8)))
+        .replace('\'', '"');
   }
 
   private Shop.Response erase(String address) {

@@ -26,8 +26,14 @@ class CorrectedOrderController {
   record CorrectedOrders(
       @Schema(description = "Orders whose address was corrected") List<UUID> orderIds,
       @Schema(description = "Their events") List<UUID> eventIds,
-      @Schema(description = "Orders whose customer was erased") List<UUID> erasedOrderIds,
-      @Schema(description = "Their events before the erasure") List<UUID> erasedEventIds,
+      @Schema(
+              description =
+                  "Orders whose customer was erased, and requested emails whose recipient was")
+          List<UUID> erasedOrderIds,
+      @Schema(
+              description =
+                  "The events of those orders before the erasure, and of those emails without an order")
+          List<UUID> erasedEventIds,
       @Schema(description = "The `since` of the next request") Instant next,
       @Schema(description = "Whether `limit` ended the list early") boolean more) {}
 

@@ -15,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 @Command(
@@ -29,6 +30,7 @@ public final class Erase implements Callable<Integer> {
   private static final List<String> COUNTS =
       List.of(
           "/orderService/orders",
+          "/orderService/emails",
           "/orderService/events",
           "/orderService/answers",
           "/notificationService/waiting",
@@ -60,7 +62,9 @@ public final class Erase implements Callable<Integer> {
     JsonNode erased = orders.post("/erasures", Map.of("address", address));
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.set("addresses", erased.required("addresses"));
-    request.set("orders", erased.required("orderIds"));
+    ArrayNode ids = request.putArray("orders");
+    erased.required("orderIds").forEach(ids::add);
+    erased.path("emailIds").forEach(ids::add);
     ObjectNode result = JsonMapper.shared().createObjectNode();
     result.set("orderService", erased);
     try {
@@ -84,6 +88,14 @@ public final class Erase implements Callable<Integer> {
         Table.sentence(
             result,
             "Erased from {orderService/orders} orders, {orderService/events} events, {orderService/answers} stored responses, {notificationService/waiting} waiting emails and {notificationService/letters} dead letters."));
+    if (result.at("/orderService/emails").asLong(0)
+            + result.at("/orderService/attachments").asLong(0)
+        > 0) {
+      Terminal.good(
+          Table.sentence(
+              result,
+              "Also erased {orderService/emails} requested emails and {orderService/attachments} attachments."));
+    }
     Terminal.info("Copies remain until they expire:");
     for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {
       Terminal.info("  Kafka, %s: %s", topic.getKey(), topic.getValue().asString());
