@@ -3,6 +3,7 @@ package id.kabar.orders.email;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.report.ReportType;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,8 @@ record AcceptedEmail(
     Instant createdAt,
     @Schema(description = "The fields of the request that were repaired or ignored; absent if none")
         @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable List<InvalidField> warnings) {
+        @Nullable List<InvalidField> warnings)
+    implements ReportType.WithWarnings {
 
   static AcceptedEmail of(EmailRequest email, @Nullable Order order, List<InvalidField> warnings) {
     return new AcceptedEmail(

@@ -59,7 +59,7 @@ class RejectedReportController {
   @Operation(
       summary = "Dismiss a rejected report",
       description =
-          "If it has an order number, also deletes its failed rows in the shop's outbox. Requires operator credentials.")
+          "If it has an order number or the key of an email, also deletes its failed rows in the shop's outbox. Requires operator credentials.")
   @ApiResponse(responseCode = "200", description = "The dismissed report")
   @ApiResponse(responseCode = "404", description = "No open report has this id")
   @PostMapping("/{id}/dismiss")
@@ -72,10 +72,9 @@ class RejectedReportController {
                 () ->
                     Problem.NOT_FOUND.exception("No open rejected report has the id " + id + "."));
     log.info(
-        "Operator {} dismissed the rejected {} report of order {}",
+        "Operator {} dismissed the rejected {}",
         operator.getName(),
-        report.kind(),
-        report.orderNumber() == null ? report.orderId() : report.orderNumber());
+        new Report(report.kind(), report.orderId(), report.orderNumber(), null).describe());
     return report;
   }
 }

@@ -41,6 +41,21 @@ final class RejectedReportSql {
           + NUMBER
           + ", cast(:order as text))";
 
+  /**
+   * An email is identified by KIND/KEY, whatever its order. A report without a valid kind is
+   * resolved by its key, and one without a valid key by its order. A conflict is not resolved by a
+   * repeat of the email that holds the key.
+   */
+  static final String RESOLVE_EMAIL =
+      """
+      delete from rejected_report
+      where kind = :kind
+        and (:created or not problem::jsonb @> '{"status": 409}')
+        and (reference in (:reference, substring(:reference from '/.*'))
+          or (order_number = cast(:number as text)
+            and (reference is null or reference = substring(:reference from '^[^/]*/'))))
+      """;
+
   static final String IS_DISPUTED =
       """
       select count(*) > 0
@@ -81,6 +96,8 @@ final class RejectedReportSql {
   /** Two statements in one round trip, because every accepted row runs them. */
   static final String RESOLVE_ROW = RELEASE_ROW + ";" + RESOLVE;
 
+  static final String RESOLVE_EMAIL_ROW = RELEASE_ROW + ";" + RESOLVE_EMAIL;
+
   static final String OF_ORDER =
       """
       select *
@@ -98,13 +115,16 @@ final class RejectedReportSql {
       limit :limit
       """;
 
-  /** Rows without an order number share a report although they have nothing in common. */
+  /**
+   * Rows with neither an order number nor a key share a report although they have nothing in
+   * common.
+   */
   static final String ROWS_OF =
       """
       select row_key
       from rejected_row
       join rejected_report r on r.id = report_id
-      where r.id = :id and r.order_number is not null
+      where r.id = :id and (r.order_number is not null or (r.kind = 'email' and r.reference ~ '/.'))
       """;
 
   static final String COUNT = "select count(*) from rejected_report";

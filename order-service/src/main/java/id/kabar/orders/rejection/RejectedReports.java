@@ -1,7 +1,6 @@
 package id.kabar.orders.rejection;
 
-import static java.util.Objects.requireNonNullElse;
-
+import id.kabar.orders.api.Problem;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -57,11 +56,8 @@ public class RejectedReports {
 
   private JdbcClient.StatementSpec recording(String sql, Report report, Rejection rejection) {
     log.warn(
-        "Rejected the {} report of order {} with HTTP {}: {}",
-        report.kind(),
-        report.orderId() == null
-            ? requireNonNullElse(report.orderNumber(), "(unknown)")
-            : report.orderId(),
+        "Rejected the {} with HTTP {}: {}",
+        report.describe(),
         rejection.status(),
         rejection.describe());
     return statement(sql, report)
@@ -69,11 +65,19 @@ public class RejectedReports {
   }
 
   void resolve(Report accepted, boolean created) {
-    statement(RejectedReportSql.RESOLVE, accepted).param("created", created).update();
+    statement(
+            accepted.isEmail() ? RejectedReportSql.RESOLVE_EMAIL : RejectedReportSql.RESOLVE,
+            accepted)
+        .param("created", created)
+        .update();
   }
 
   void resolve(Report accepted, boolean created, String rowKey) {
-    statement(RejectedReportSql.RESOLVE_ROW, accepted)
+    statement(
+            accepted.isEmail()
+                ? RejectedReportSql.RESOLVE_EMAIL_ROW
+                : RejectedReportSql.RESOLVE_ROW,
+            accepted)
         .param("created", created)
         .param("row", rowKey)
         .param("except", null)
@@ -87,12 +91,19 @@ public class RejectedReports {
         .update();
   }
 
-  /** Whether an order or payment was rejected because it gave this number to another customer. */
-  public boolean isDisputed(String orderNumber) {
-    return jdbc.sql(RejectedReportSql.IS_DISPUTED)
+  /**
+   * Rejects a row whose order number was also reported for another customer. A shop that uses a
+   * number twice, for example after a restore, sees no 409 and continues. Its next rows would reach
+   * the customer of the first order.
+   */
+  public void requireUndisputed(String orderNumber) {
+    if (jdbc.sql(RejectedReportSql.IS_DISPUTED)
         .param("number", orderNumber)
         .query(Boolean.class)
-        .single();
+        .single()) {
+      throw Problem.CUSTOMER_MISMATCH.exception(
+          "This order number was also reported for another customer, so this row may belong to either order. If the customer has a new address, correct it with `kabar order NUMBER --correct-address`; otherwise give the second order another number. Then retry the order's failed rows, oldest first.");
+    }
   }
 
   List<String> rowsOf(long id) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.TypedText;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,15 +21,23 @@ import tools.jackson.databind.json.JsonMapper;
 record Report(
     String kind, @Nullable UUID orderId, @Nullable String orderNumber, @Nullable String reference) {
 
+  static final String EMAIL = "email";
+
   private static final Pattern PATH =
       Pattern.compile(
-          "/orders|/(payment|refund|shipment)s|/orders/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(?:pay|(refund|shipment)s)");
+          "/orders|/(payment|refund|shipment|email)s|/orders/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(?:pay|(refund|shipment)s)");
 
-  private static final Set<String> FIELDS = Set.of("orderNumber", "reference", "payLater");
+  private static final Set<String> FIELDS =
+      Set.of("orderNumber", "reference", "payLater", "kind", "key");
 
   /** The identifiers that the API accepts; any other text may be personal, or unfit for a log. */
   private static final Pattern IDENTIFIER =
       Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,100}");
+
+  private static final Map<String, Pattern> OTHER_IDENTIFIERS =
+      Map.of(
+          "kind", Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}"),
+          "key", Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"));
 
   static boolean isPossibleAt(String path) {
     return PATH.matcher(path).matches();
@@ -63,12 +72,37 @@ record Report(
     return topLevelFields(body).get("orderNumber");
   }
 
+  boolean isEmail() {
+    return kind.equals(EMAIL);
+  }
+
+  /** For a log line. An email's key is left out, as in every log. */
+  String describe() {
+    Object order = orderId == null ? orderNumber : orderId;
+    return order == null && isEmail()
+        ? "report of an email without an order"
+        : kind + " report of order " + requireNonNullElse(order, "(unknown)");
+  }
+
   private static boolean isPaidLater(Map<String, String> fields) {
     return !"false".equals(fields.getOrDefault("payLater", "false"));
   }
 
   private static @Nullable String referenceOf(String kind, Map<String, String> fields) {
-    return kind.equals("refund") || kind.equals("shipment") ? fields.get("reference") : null;
+    return switch (kind) {
+      case "refund", "shipment" -> fields.get("reference");
+      case EMAIL -> kindAndKey(fields);
+      default -> null;
+    };
+  }
+
+  /** Returns KIND/KEY, in which an unreadable part is empty; null if both are. */
+  private static @Nullable String kindAndKey(Map<String, String> fields) {
+    String both =
+        fields.getOrDefault("kind", "").toLowerCase(Locale.ROOT)
+            + "/"
+            + fields.getOrDefault("key", "");
+    return both.equals("/") ? null : both;
   }
 
   /** Reads up to the first syntax error, because a malformed report often still has its number. */
@@ -83,7 +117,7 @@ record Report(
             && value.isScalarValue()
             && value != JsonToken.VALUE_NULL) {
           String text = TypedText.trimmed(parser.getString());
-          if (IDENTIFIER.matcher(text).matches()) {
+          if (OTHER_IDENTIFIERS.getOrDefault(name, IDENTIFIER).matcher(text).matches()) {
             fields.put(name, text);
           }
         }

@@ -1,14 +1,27 @@
 package id.kabar.orders.report;
 
+import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Recorded;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A type of row in the shop's outbox. A bean of this record registers it.
  *
  * @param name the value of the column {@code type}, in lower case
  * @param body the record that the type's route reads; it has an {@code orderNumber}
+ * @param needsOrder whether every row must give that number
  */
-public record ReportType<T>(String name, Class<T> body, UseCase<T> useCase) {
+public record ReportType<T>(String name, Class<T> body, boolean needsOrder, UseCase<T> useCase) {
+
+  public ReportType(String name, Class<T> body, UseCase<T> useCase) {
+    this(name, body, true, useCase);
+  }
+
+  /** A result of a use case that has warnings of its own, which are written to the row. */
+  public interface WithWarnings {
+    @Nullable List<InvalidField> warnings();
+  }
 
   /** What the type's route does with a valid body. It must be idempotent. */
   public interface UseCase<T> {

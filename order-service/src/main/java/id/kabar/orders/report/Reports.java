@@ -109,13 +109,16 @@ public class Reports {
 
   private <T> Outcome accept(ReportType<T> type, byte[] body, String rowKey) {
     List<InvalidField> warnings = new ArrayList<>();
-    T request = bodies.read(body, type.body(), warnings::addAll, "orderNumber");
+    String[] alsoRequired = type.needsOrder() ? new String[] {"orderNumber"} : new String[0];
+    T request = bodies.read(body, type.body(), warnings::addAll, alsoRequired);
     transaction.executeWithoutResult(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
           Recorded<?> result = type.useCase().apply(request, rowKey);
           rejected.resolve(rowKey, type.name(), body, result.created());
-          if (result.attachmentWarning() != null) {
+          if (result.value() instanceof ReportType.WithWarnings own && own.warnings() != null) {
+            warnings.addAll(own.warnings());
+          } else if (result.attachmentWarning() != null) {
             warnings.add(new InvalidField("attachments", result.attachmentWarning()));
           }
         });

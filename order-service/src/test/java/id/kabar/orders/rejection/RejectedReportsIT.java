@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -83,6 +84,38 @@ class RejectedReportsIT {
   }
 
   @Test
+  void emailIsKeptWithoutPersonalDataAndResolvedByItsKindAndKey(CapturedOutput log) {
+    String email = "{'kind': '%s', 'key': '%s', %s}";
+    String to = "'to': 'hidden@example.com'";
+    String file =
+        ", 'attachments': [{'name': 'hidden.pdf', 'contentType': 'hidden', 'content': '?'}]";
+    shop.report("/emails", email, "Notice", number, to + file);
+    shop.report("/emails", email, "notice", number, "'orderNumber': 'unknown-order'");
+    shop.report("/emails", email, "no kind", number, to);
+    assertThat(openEmails()).containsExactly("/" + number, "notice/" + number, "notice/" + number);
+    assertThat(shop.get("/rejected-reports").body() + log.getAll()).doesNotContain("hidden");
+
+    shop.report("/emails", email, "notice", number + "-other", to);
+    assertThat(openEmails()).hasSize(3);
+    shop.report("/emails", email, "notice", number, to);
+    assertThat(openEmails()).isEmpty();
+  }
+
+  @Test
+  void repeatedEmailDoesNotResolveAnotherWithItsKey() {
+    String email = "{'kind': 'notice', 'key': '%s', 'to': '%s'}";
+    shop.report("/emails", email, number, "first@example.com");
+    shop.report("/emails", email, number, "first");
+    shop.report("/emails", email, number, "first@example.com");
+    assertThat(openEmails()).isEmpty();
+
+    shop.report("/emails", email, number, "second@example.com");
+    shop.report("/emails", email, number, "first@example.com");
+
+    assertThat(openEmails()).containsExactly("notice/" + number);
+  }
+
+  @Test
   void malformedAndOversizedReportsAreKept() {
     shop.report("/refunds", "{'orderNumber': '%s', 'amount': 1,,", number);
     shop.post("/shipments", " ".repeat(512 * 1024 + 1));
@@ -134,6 +167,12 @@ class RejectedReportsIT {
     } finally {
       shop.sql().update("delete from rejected_report");
     }
+  }
+
+  private List<String> openEmails() {
+    return shop.get("/rejected-reports").json().findValuesAsString("reference").stream()
+        .filter(reference -> reference.endsWith(number))
+        .toList();
   }
 
   private JsonNode open() {

@@ -144,7 +144,7 @@ class ReportsIT {
   @Test
   void rejectedReportFollowsItsRowThroughEveryFix() {
     assertThat(error(apply(1, "paid", ORDER)))
-        .endsWith("type must be one of correction, order, payment, refund, shipment");
+        .endsWith("type must be one of correction, email, order, payment, refund, shipment");
     assertThat(kinds()).containsExactly("unknown");
 
     apply(1, "correction", ORDER);

@@ -61,6 +61,10 @@ abstract class ShopOutboxContract {
       "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\", \"totalAmount\": 100}";
   static final String REFUND = "{\"orderNumber\": \"#\", \"reference\": \"R\", \"amount\": 10}";
   private static final String SHIPMENT = "{\"orderNumber\": \"#\", \"reference\": \"S\"}";
+  private static final String ORDER_EMAIL =
+      "{\"kind\": \"notice\", \"key\": \"#\", \"orderNumber\": \"#\"}";
+  private static final String STANDALONE_EMAIL =
+      "{\"kind\": \"notice\", \"key\": \"#\", \"to\": \"stock@example.com\"}";
   private static final Duration MAX_WAIT = Duration.ofHours(1);
 
   @Autowired Shop api;
@@ -132,6 +136,51 @@ abstract class ShopOutboxContract {
     assertThat(column("order_number")).containsExactly(prefix + "A");
     assertThat(column("warnings").getFirst()).startsWith("customerName");
     assertThat(events("A")).singleElement().asString().contains("René");
+  }
+
+  @Test
+  void emailWaitsForItsOrderAndKeepsItsPlace() {
+    insert("email", "A", ORDER_EMAIL);
+    insert("shipment", "A", SHIPMENT);
+    insert("email", "alone", STANDALONE_EMAIL);
+    assertThat(drain()).containsExactly("waiting", "waiting", "done");
+
+    insert("payment", "A", PAID);
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(accepted).containsExactly(3L, 4L, 1L, 2L);
+    assertThat(events("A")).hasSize(3);
+  }
+
+  @Test
+  void standaloneEmailsDoNotBlockEachOtherAndAreNotDoubled() throws SQLException {
+    insert("email", "locked", STANDALONE_EMAIL);
+    insert("email", "A", STANDALONE_EMAIL);
+    Connection other = transaction();
+    try (Statement lock = other.createStatement()) {
+      lock.execute("select id from kabar_outbox where id = 1 for update");
+    }
+    assertThat(drain()).containsExactly("waiting", "done");
+
+    insert("email", "A", STANDALONE_EMAIL.replace("}", ", \"data\": {\"left\": 2}}"));
+
+    assertThat(drain()).containsExactly("waiting", "done", "done");
+    assertThat(column("warnings").getLast()).startsWith("data must be the same");
+    assertThat(api.get("/emails?key=" + prefix + "A").json().get("emails")).hasSize(1);
+  }
+
+  @Test
+  void failedEmailIsARejectedReportUntilItIsFixed() {
+    insert("email", "A", STANDALONE_EMAIL.replace("@", ""));
+    assertThat(drain()).containsExactly("failed");
+    assertThat(api.get("/rejected-reports").body()).contains("notice/" + prefix + "A");
+
+    shop.execute(
+        "update kabar_outbox set status = 'waiting', payload = '%s'"
+            .formatted(json("A", STANDALONE_EMAIL)));
+
+    assertThat(drain()).containsExactly("done");
+    assertThat(api.get("/rejected-reports").body()).doesNotContain(prefix);
   }
 
   @Test

@@ -2,7 +2,6 @@ package id.kabar.orders.order.web;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.api.Problem;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.report.ReportType;
 import org.jspecify.annotations.Nullable;
@@ -62,14 +61,9 @@ class OrderReportTypes {
         });
   }
 
-  /**
-   * A shop that uses a number twice, for example after a restore, sees no 409 and continues. Its
-   * next rows would reach the customer of the first order.
-   */
   private void requireKnownCustomer(@Nullable String orderNumber, boolean namesCustomer) {
-    if (!namesCustomer && rejected.isDisputed(requireNonNull(orderNumber))) {
-      throw Problem.CUSTOMER_MISMATCH.exception(
-          "This order number was also reported for another customer, so this row may belong to either order. If the customer has a new address, correct it with `kabar order NUMBER --correct-address`; otherwise give the second order another number. Then retry the order's failed rows, oldest first.");
+    if (!namesCustomer) {
+      rejected.requireUndisputed(requireNonNull(orderNumber));
     }
   }
 }

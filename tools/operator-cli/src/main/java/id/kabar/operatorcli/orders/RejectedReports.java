@@ -74,12 +74,15 @@ public final class RejectedReports implements Runnable {
   }
 
   static String describe(JsonNode report) {
-    return "Rejected report %s: %s%s of order %s, at %s (attempts: %s): %s"
+    String kind = report.path("kind").asString();
+    String order = report.path("orderNumber").stringValue(report.path("orderId").stringValue(null));
+    String withoutOrder = kind.equals("email") ? "" : " of order (unknown)";
+    return "Rejected report %s: %s%s%s, at %s (attempts: %s): %s"
         .formatted(
             report.path("id").asLong(),
-            report.path("kind").asString(),
+            kind,
             report.path("reference").stringValueOpt().map(reference -> " " + reference).orElse(""),
-            report.path("orderNumber").stringValue(report.path("orderId").stringValue("(unknown)")),
+            order == null ? withoutOrder : " of order " + order,
             Order.time(report, "lastAt"),
             report.path("attempts").asInt(),
             report.path("detail").asString());

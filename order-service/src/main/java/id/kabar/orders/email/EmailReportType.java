@@ -1,0 +1,25 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.rejection.RejectedReports;
+import id.kabar.orders.report.ReportType;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Makes {@code POST /emails} available as a row of the shop's outbox. */
+@Configuration(proxyBeanMethods = false)
+class EmailReportType {
+
+  @Bean
+  ReportType<SendEmail> emailReport(RequestedEmails emails, RejectedReports rejected) {
+    return new ReportType<>(
+        "email",
+        SendEmail.class,
+        /* needsOrder= */ false,
+        (body, _) -> {
+          if (body.orderNumber() != null) { // whoever it goes to, it shows the order's data
+            rejected.requireUndisputed(body.orderNumber());
+          }
+          return emails.request(body);
+        });
+  }
+}
