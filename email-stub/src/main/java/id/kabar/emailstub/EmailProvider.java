@@ -13,6 +13,8 @@ import com.github.tomakehurst.wiremock.http.Response;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -189,12 +191,23 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
     return StubResponse.lines(lines.toString());
   }
 
-  private record KeyCounts(String key, int accepted, int repeated, String bodyHash) {
+  private record KeyCounts(
+      String key,
+      int accepted,
+      int repeated,
+      String bodyHash,
+      String recipientHash,
+      List<String> attachments) {
 
     static KeyCounts of(Map.Entry<String, KeyHistory> key) {
       KeyHistory history = key.getValue();
       return new KeyCounts(
-          key.getKey(), history.accepted(), history.repeated(), history.body().hex());
+          key.getKey(),
+          history.accepted(),
+          history.repeated(),
+          history.body().hex(),
+          HexFormat.of().toHexDigits(history.address()),
+          history.attachments().stream().map(Sha256::hex).toList());
     }
   }
 

@@ -184,7 +184,10 @@ class Inbox {
     messageNumber++;
     if (key != null) {
       long address = Sha256.ofAddress(email.to());
-      KeyHistory history = new KeyHistory(messageNumber, now.toEpochMilli(), address, body, 1, 0);
+      List<Sha256> files =
+          List.copyOf(email.attachments().stream().map(it -> Sha256.ofHex(it.sha256())).toList());
+      KeyHistory history =
+          new KeyHistory(messageNumber, now.toEpochMilli(), address, body, files, 1, 0);
       journal.delivered(key, history);
       remember(key, history);
     }

@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a provider must not forget when its process dies: which key was delivered when, with which
- * body. Written before the answer is given, a line per delivery, and not synced: it survives
- * SIGKILL, not a power cut. Holds no address, only its hash.
+ * body and files. Written before the answer is given, a line per delivery, and not synced: it
+ * survives SIGKILL, not a power cut. Holds no address, only its hash.
  */
 final class Journal {
 
@@ -79,13 +81,15 @@ final class Journal {
   void forEach(BiConsumer<String, KeyHistory> reader) {
     for (String delivery : deliveries) {
       String[] columns = delivery.split(" ", COLUMNS);
+      List<Sha256> hashes = Stream.of(columns[3].split(",")).map(Sha256::ofHex).toList();
       reader.accept(
           columns[4],
           new KeyHistory(
               Long.parseLong(columns[0]),
               Long.parseLong(columns[1]),
               Long.parseLong(columns[2]),
-              Sha256.ofHex(columns[3]),
+              hashes.getFirst(),
+              List.copyOf(hashes.subList(1, hashes.size())),
               1,
               0));
     }
@@ -98,7 +102,9 @@ final class Journal {
             Long.toString(history.message()),
             Long.toString(history.acceptedAt()),
             Long.toString(history.address()),
-            history.body().hex(),
+            Stream.concat(Stream.of(history.body()), history.attachments().stream())
+                .map(Sha256::hex)
+                .collect(Collectors.joining(",")),
             key));
   }
 

@@ -237,7 +237,11 @@ class EmailProviderTest {
 
     List<JsonNode> all = keys("");
     String hash = Sha256.of(email("ann@example.com").getBytes(UTF_8)).hex();
-    String counted = "{\"key\": \"%s\", \"accepted\": 1, \"repeated\": %s, \"bodyHash\": \"%s\"}";
+    String counted =
+        """
+        {"key": "%s", "accepted": 1, "repeated": %s, "bodyHash": "%s",
+         "recipientHash": "71d4f55f72fa128d", "attachments": []}
+        """;
     assertThat(all)
         .containsExactly(
             Caller.json(counted.formatted("a", 0, hash)),

@@ -113,6 +113,24 @@ class InboxTest {
   }
 
   @Test
+  void journalKeepsTheHashesOfAttachments(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("journal");
+    byte[] body =
+        """
+        {"to": "ann@example.com", "attachments": [{"name": "a", "contentType": "text/plain", "content": "YQ=="}]}
+        """
+            .getBytes(UTF_8);
+    Inbox before = inbox(Journal.in(file));
+    before.receive("k 1", Email.read(body, before.attachments()), Sha256.of(body), AT_ONCE);
+
+    var keys = inbox(Journal.in(file)).keys(null, 1);
+
+    assertThat(keys).isEqualTo(before.keys(null, 1));
+    assertThat(keys.getFirst().getValue().attachments())
+        .containsExactly(Sha256.of("a".getBytes(UTF_8)));
+  }
+
+  @Test
   void journalIsWrittenInAsciiWhateverLanguageTheJvmSpeaks(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("journal");
     Locale before = Locale.getDefault();
