@@ -2,19 +2,24 @@ package id.kabar.faulttesting.history;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.faulttesting.history.Fact.Attachment;
 import id.kabar.faulttesting.history.Fact.DeadLetter;
 import id.kabar.faulttesting.history.Fact.Delivery;
 import id.kabar.faulttesting.history.Fact.Order;
 import id.kabar.faulttesting.history.Fact.OutboxEvent;
 import id.kabar.faulttesting.history.Fact.ProcessedEvent;
+import id.kabar.faulttesting.history.Fact.RequestedEmail;
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.faulttesting.history.Verdict.Kind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks that each email is sent once and in order, or is otherwise accounted for. */
+/**
+ * Checks that each email is sent once, in order and as requested, or is otherwise accounted for.
+ */
 final class EmailCheck {
 
   /** notification-service starts the key of {@code kabar email test} with this. */
@@ -42,6 +47,7 @@ final class EmailCheck {
     expected.forEach(this::requireAccountedFor);
     acceptance.keySet().forEach(this::requireExpectedOnce);
     history.all(Order.class).forEach(this::requireInOrder);
+    history.all(Delivery.class).forEach(this::requireRecipientAndFiles);
     history.all(ProcessedEvent.class).forEach(this::requireClaimQueued);
     history.all(DeadLetter.class).forEach(this::requireCauseAndFinishedReplay);
     history.all(TopicRecord.class).forEach(this::requireCauseHeader);
@@ -89,6 +95,29 @@ final class EmailCheck {
             "the email of " + event.type() + " was accepted after that of a later event");
       }
       earliestOfLater = Math.min(earliestOfLater, position);
+    }
+  }
+
+  /** Other files are allowed, because a kind's fixed attachments are not in the history. */
+  private void requireRecipientAndFiles(Delivery delivery) {
+    String id = delivery.key();
+    if (delivery.recipientHash() == null) {
+      return;
+    }
+    for (RequestedEmail email : history.all(RequestedEmail.class, id)) {
+      if (!email.recipients().isEmpty() && !email.recipients().contains(delivery.recipientHash())) {
+        check.violated(Kind.WRONG_EMAIL, id, "the email went to another recipient");
+      }
+    }
+    List<String> stored =
+        history.all(Attachment.class, id).stream().map(Attachment::sha256).sorted().toList();
+    List<String> sent = delivery.attachments().stream().filter(stored::contains).sorted().toList();
+    if (!sent.equals(stored)) {
+      check.violated(
+          Kind.WRONG_EMAIL,
+          id,
+          "the request has %s attachments, but the email has %s with their content"
+              .formatted(stored.size(), sent.size()));
     }
   }
 

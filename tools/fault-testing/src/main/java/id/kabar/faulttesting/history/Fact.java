@@ -1,11 +1,15 @@
 package id.kabar.faulttesting.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.net.IDN;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -37,6 +41,8 @@ import tools.jackson.databind.annotation.JsonSerialize;
   @JsonSubTypes.Type(value = Fact.Delivery.class, name = "delivery"),
   @JsonSubTypes.Type(value = Fact.OrderChange.class, name = "change"),
   @JsonSubTypes.Type(value = Fact.StoredEvent.class, name = "stored-event"),
+  @JsonSubTypes.Type(value = Fact.RequestedEmail.class, name = "requested-email"),
+  @JsonSubTypes.Type(value = Fact.Attachment.class, name = "attachment"),
   @JsonSubTypes.Type(value = Fact.SilentPayment.class, name = "silent-payment"),
   @JsonSubTypes.Type(value = Fact.ExtraEmail.class, name = "extra-email"),
   @JsonSubTypes.Type(value = Fact.DiscardedEvent.class, name = "discarded"),
@@ -60,6 +66,8 @@ public sealed interface Fact {
           case Delivery it -> Stream.of(it.key);
           case OrderChange it -> Stream.of(it.eventId, it.orderId);
           case StoredEvent it -> Stream.of(it.eventId, it.orderId);
+          case RequestedEmail it -> Stream.of(it.eventId, it.aggregateId, it.key);
+          case Attachment it -> Stream.of(it.eventId);
           case SilentPayment it -> Stream.of(it.orderId);
           case ExtraEmail it -> Stream.of(it.eventId, it.orderId);
           case DiscardedEvent it -> Stream.of(it.eventId, it.orderId);
@@ -94,6 +102,8 @@ public sealed interface Fact {
     PLACE_AND_PAY,
     REFUND,
     SHIP,
+    /** Requests an email, with or without an order. */
+    EMAIL,
     /** An event written to the outbox by hand. */
     APPEND
   }
@@ -135,7 +145,7 @@ public sealed interface Fact {
   /**
    * A row that the shop inserted into its outbox.
    *
-   * @param key the order number, or the reference of a refund or shipment
+   * @param key the order number, the reference of a refund or shipment, or the key of an email
    * @param amount of the order, which no other order shares
    * @param outcome of the shop's transaction: OK if committed, FAIL if rolled back
    */
@@ -253,6 +263,20 @@ public sealed interface Fact {
   /** A row of {@code milestone} or {@code tracking_update}. */
   record StoredEvent(String eventId, String orderId, String type) implements Fact {}
 
+  /**
+   * A row of {@code email_request}.
+   *
+   * @param aggregateId its order, or its own id if it has none
+   * @param recipients each address that it may go to, as {@link Delivery#hashOf}; several if the
+   *     order's address was corrected, and none after an erasure
+   */
+  record RequestedEmail(
+      String eventId, String aggregateId, String key, List<String> recipients, Instant createdAt)
+      implements Fact {}
+
+  /** A row of {@code attachment}: a file that came with the request of this event. */
+  record Attachment(String eventId, String sha256) implements Fact {}
+
   /** This order was paid with {@code notify: false}, so its payment has no event. */
   record SilentPayment(String orderId) implements Fact {}
 
@@ -262,7 +286,7 @@ public sealed interface Fact {
   /** An event that an operator discarded from the outbox. */
   record DiscardedEvent(String eventId, String orderId, String type) implements Fact {}
 
-  /** The customer of this order was erased. */
+  /** The customer of this order, or the recipient of this requested email's event, was erased. */
   record Erasure(String orderId) implements Fact {}
 
   /** The first offset that Kafka still has in a partition. */
@@ -304,8 +328,30 @@ public sealed interface Fact {
    *
    * @param accepted emails delivered to the customer
    * @param repeated duplicate requests
+   * @param recipientHash null if an earlier version of the stub recorded neither this nor the files
+   * @param attachments the SHA-256 of each file
    */
-  record Delivery(String key, int accepted, int repeated) implements Fact {}
+  record Delivery(
+      String key,
+      int accepted,
+      int repeated,
+      @Nullable String recipientHash,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> attachments)
+      implements Fact {
+
+    public Delivery(String key, int accepted, int repeated) {
+      this(key, accepted, repeated, null, List.of());
+    }
+
+    /** The email stub's {@code recipientHash} of an address. */
+    static String hashOf(String address) {
+      String plain = address.replace("\"", "").toLowerCase(Locale.ROOT);
+      int domain = plain.lastIndexOf('@') + 1;
+      String mailbox =
+          plain.substring(0, domain) + IDN.toASCII(plain.substring(domain), IDN.ALLOW_UNASSIGNED);
+      return DigestUtils.sha256Hex(mailbox).substring(0, 16);
+    }
+  }
 
   /** Payloads contain addresses, so only their hashes are saved. */
   final class Sha256 extends ValueSerializer<String> {

@@ -17,7 +17,8 @@ import java.util.function.Predicate;
 /**
  * The counts of a history. Each email has exactly one {@link EmailState}.
  *
- * @param emails expected for payments, refunds, shipments, cancellations, resends and shop copies
+ * @param emails expected for payments, refunds, shipments, cancellations, requests, resends and
+ *     shop copies
  * @param withheld discarded by an operator, or addressed to an erased customer
  * @param records in the event topics
  * @param duplicates records that were published more than once

@@ -49,6 +49,8 @@ public final class History {
           EVENTS_TOPIC,
           "OrderTrackingAdded",
           EVENTS_TOPIC,
+          "EmailRequested",
+          EVENTS_TOPIC,
           PROBE,
           PROBE_TOPIC);
 
@@ -103,15 +105,23 @@ public final class History {
   }
 
   /**
-   * The part that belongs to orders created since then, without what was planted on purpose: a
-   * provider with a short memory has forgotten the emails of earlier days. What belongs to no order
-   * at all stays.
+   * The part that belongs to orders and standalone emails created since then, without what was
+   * planted on purpose: a provider with a short memory has forgotten the emails of earlier days.
+   * What belongs to neither stays.
    */
   public History since(Instant start) {
     Set<String> earlier = new HashSet<>();
     for (Fact.Order order : all(Fact.Order.class)) {
       if (order.createdAt().isBefore(start)) {
         earlier.add(order.id());
+      }
+    }
+    for (Fact.RequestedEmail email : all(Fact.RequestedEmail.class)) {
+      if (email.createdAt().isBefore(start)) {
+        earlier.add(email.eventId());
+        if (!has(Fact.Order.class, email.aggregateId())) {
+          earlier.add(email.aggregateId());
+        }
       }
     }
     for (Fact.OutboxEvent event : all(Fact.OutboxEvent.class)) {

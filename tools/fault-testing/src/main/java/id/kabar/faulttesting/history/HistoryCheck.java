@@ -9,6 +9,7 @@ import id.kabar.faulttesting.history.Fact.LogStart;
 import id.kabar.faulttesting.history.Fact.Order;
 import id.kabar.faulttesting.history.Fact.OrderChange;
 import id.kabar.faulttesting.history.Fact.OutboxEvent;
+import id.kabar.faulttesting.history.Fact.RequestedEmail;
 import id.kabar.faulttesting.history.Fact.SilentPayment;
 import id.kabar.faulttesting.history.Fact.Stage;
 import id.kabar.faulttesting.history.Fact.StoredEvent;
@@ -79,6 +80,9 @@ public final class HistoryCheck {
     for (StoredEvent stored : history.all(StoredEvent.class)) {
       requireEvent(stored.eventId(), stored.type());
     }
+    for (RequestedEmail email : history.all(RequestedEmail.class)) {
+      requireEvent(email.eventId(), "a requested email");
+    }
   }
 
   private void requireEvent(String id, String change) {
@@ -96,7 +100,8 @@ public final class HistoryCheck {
             case History.CANCELLED -> orders.stream().anyMatch(Order::isCancelled);
             default ->
                 history.has(OrderChange.class, event.id())
-                    || history.has(StoredEvent.class, event.id());
+                    || history.has(StoredEvent.class, event.id())
+                    || history.has(RequestedEmail.class, event.id());
           };
       if (event.causesEmail() && !committed) {
         violated(Kind.GHOST, event.id(), event.type() + " does not match the state of its order");
@@ -146,6 +151,7 @@ public final class HistoryCheck {
         violated(Kind.MISROUTED, id, record.address() + ": not the topic of " + event.type());
       }
       if (!history.has(Erasure.class, event.aggregateId())
+          && !history.has(Erasure.class, id)
           && known.stream()
               .map(OutboxEvent::payload)
               .anyMatch(payload -> payload != null && !payload.equals(record.value()))) {

@@ -12,6 +12,7 @@ import id.kabar.faulttesting.history.Fact.OrderChange;
 import id.kabar.faulttesting.history.Fact.OutboxEvent;
 import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.faulttesting.history.Fact.Report;
+import id.kabar.faulttesting.history.Fact.RequestedEmail;
 import id.kabar.faulttesting.history.Fact.Run;
 import id.kabar.faulttesting.history.Fact.Sample;
 import id.kabar.faulttesting.history.Fact.SilentPayment;
@@ -63,7 +64,7 @@ record RunCheck(History history, HistoryCheck check) {
           call.action(),
           switch (call.action()) {
             case PLACE, PLACE_TO_PAY_LATER, PLACE_AND_PAY -> call.amount();
-            case REFUND, SHIP -> call.key();
+            case REFUND, SHIP, EMAIL -> call.key();
             case PAY, CANCEL, APPEND -> call.about();
           });
     }
@@ -123,6 +124,7 @@ record RunCheck(History history, HistoryCheck check) {
       case REFUND, SHIP ->
           history.all(OrderChange.class, call.about()).stream()
               .anyMatch(it -> it.reference().equals(call.key()));
+      case EMAIL -> history.has(RequestedEmail.class, call.key());
       case PAY, PLACE_AND_PAY -> orders.stream().anyMatch(Order::isPaid);
       case CANCEL -> orders.stream().anyMatch(Order::isCancelled);
       case APPEND -> !history.all(OutboxEvent.class, call.about()).isEmpty();
@@ -138,6 +140,9 @@ record RunCheck(History history, HistoryCheck check) {
     history
         .all(OrderChange.class)
         .forEach(it -> applied.add(new Request(it.action(), it.reference())));
+    history
+        .all(RequestedEmail.class)
+        .forEach(it -> applied.add(new Request(Action.EMAIL, it.key())));
     for (Report report : reports) {
       if (report.outcome() == Outcome.OK && !applied.contains(Request.of(report))) {
         check.violated(Kind.LOST, report.key(), "the shop committed a report that has no email");
@@ -172,6 +177,9 @@ record RunCheck(History history, HistoryCheck check) {
       if (!references.add(change.reference())) {
         check.violated(Kind.SEVERAL_EVENTS, change.eventId(), "one reference was recorded twice");
       }
+    }
+    for (RequestedEmail email : history.all(RequestedEmail.class)) {
+      require(granted, new Request(Action.EMAIL, email.key()), email.eventId());
     }
     for (OutboxEvent event : history.all(OutboxEvent.class)) {
       if (event.isProbe()) {
@@ -222,6 +230,7 @@ record RunCheck(History history, HistoryCheck check) {
         seed %d: %,d faults; %,d requests (%,d rejected, %,d with an unknown outcome)
         reports through the shop's outbox: %,d committed, %,d rolled back, %,d with an unknown outcome
         orders that were confirmed, shipped and then paid, with an email for each: %,d
+        requested emails: %,d; attachments: %,d
         maximum time that a record blocked its partition: %.1f s (%,d samples)
         time to drain after the last fault: %s
         """,
@@ -234,6 +243,8 @@ record RunCheck(History history, HistoryCheck check) {
         reports(Outcome.FAIL),
         reports(Outcome.UNKNOWN),
         shippedBeforePayment(),
+        history.all(RequestedEmail.class).size(),
+        history.all(Fact.Attachment.class).size(),
         maxHold().toMillis() / 1e3,
         history.all(Sample.class).size(),
         drained == null ? "timed out" : drained.toSeconds() + " s");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.faulttesting.history.Fact.DeadLetter;
 import id.kabar.faulttesting.history.Fact.Delivery;
+import id.kabar.faulttesting.history.Fact.RequestedEmail;
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.deployment.Endpoints;
@@ -104,6 +105,27 @@ public record Sources(
       union all
       select event_id, order_id, 'OrderTrackingAdded' from tracking_update
       """;
+  private static final String REQUESTED_EMAILS =
+      """
+      select e.event_id as "eventId", coalesce(e.order_id, e.id) as "aggregateId", e.key, e.created_at as "createdAt",
+        array_remove(array_remove(
+          case when e.recipient is null or e.recipient = any(o.former_emails) then o.former_emails || o.customer_email
+            else array[e.recipient] end,
+          null), 'erased@kabar.invalid') as recipients
+      from email_request e
+      left join orders o on o.id = e.order_id
+      """;
+
+  private static final String ATTACHMENTS =
+      """
+      select event_id as "eventId", sha256 from attachment where sha256 is not null
+      """;
+
+  private static final String ERASED_EMAILS =
+      """
+      select event_id as "orderId" from email_request where recipient = 'erased@kabar.invalid'
+      """;
+
   private static final String SILENT_PAYMENTS =
       """
       select id as "orderId" from orders where payment_silent
@@ -194,11 +216,21 @@ public record Sources(
     facts.addAll(0, rows(orders, "order", ORDERS));
     facts.addAll(0, rowsIfMigrated(orders, "change", CHANGES));
     facts.addAll(0, rowsIfMigrated(orders, "stored-event", STORED_EVENTS));
+    rowsIfMigrated(orders, "requested-email", REQUESTED_EMAILS)
+        .forEach(email -> facts.add(withoutAddresses((RequestedEmail) email)));
+    facts.addAll(rowsIfMigrated(orders, "attachment", ATTACHMENTS));
     facts.addAll(rowsIfMigrated(orders, "silent-payment", SILENT_PAYMENTS));
     facts.addAll(0, rows(orders, "event", EVENTS));
     facts.addAll(rows(orders, "erasure", ERASURES));
+    facts.addAll(rowsIfMigrated(orders, "erasure", ERASED_EMAILS));
     facts.addAll(rowsIfMigrated(orders, "discarded", DISCARDED));
     return new History(facts);
+  }
+
+  private static RequestedEmail withoutAddresses(RequestedEmail email) {
+    List<String> hashes = email.recipients().stream().map(Delivery::hashOf).toList();
+    return new RequestedEmail(
+        email.eventId(), email.aggregateId(), email.key(), hashes, email.createdAt());
   }
 
   private static boolean isDeliveryReport(Fact fact) {

@@ -72,6 +72,7 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
     MISROUTED("K-1", "a record has the wrong topic or key"),
     OUT_OF_ORDER("K-6", "an order's events or emails are not in commit order"),
     MAILED_TWICE("K-3", "the provider accepted an email more than once"),
+    WRONG_EMAIL("K-1", "an email has another recipient or other attachments than its request"),
     VANISHED("K-5", "an email is not sent, pending, dead-lettered, discarded or erased"),
     REPLAY_WITHOUT_END("K-5", "a replay of a dead letter never finished"),
     HELD("K-4", "a record blocked its partition for too long"),
