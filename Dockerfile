@@ -181,4 +181,5 @@ USER 10001:10001
 # Creates /data, owned by this user, for a volume with EMAIL_STUB_JOURNAL.
 WORKDIR /data
 WORKDIR /app
-ENTRYPOINT ["java", "@java.options", "-jar", "email-stub.jar"]
+# Large emails fill the heap; without the C2 compiler the process then stays well below 256 MB.
+ENTRYPOINT ["java", "@java.options", "-XX:TieredStopAtLevel=1", "-jar", "email-stub.jar"]
