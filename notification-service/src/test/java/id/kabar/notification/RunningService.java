@@ -12,7 +12,11 @@ import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;
 import id.kabar.testservers.TestKafka;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -64,6 +68,9 @@ public abstract class RunningService {
   protected static final FakeProvider PROVIDER = new FakeProvider();
   protected static final GivenOrders ORDERS = new GivenOrders();
 
+  /** The shop's template folder, which all contexts share. */
+  protected static final Path TEMPLATES = emptyFolder();
+
   private static final AtomicInteger CONTEXTS = new AtomicInteger();
 
   @Autowired protected NotificationSettings settings;
@@ -86,6 +93,15 @@ public abstract class RunningService {
     properties.add("notification.topics.order-events", () -> "order.events-" + context);
     properties.add("email.url", PROVIDER::url);
     properties.add("notification.orders.url", ORDERS::url);
+    properties.add("email.templates", TEMPLATES::toString);
+  }
+
+  private static Path emptyFolder() {
+    try {
+      return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "templates");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @BeforeEach

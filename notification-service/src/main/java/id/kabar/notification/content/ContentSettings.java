@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param shop The shop as the built-in templates show it.
  * @param replyTo Address for the Reply-To header, with an optional display name. Defaults to the
  *     support address.
- * @param kinds Settings per kind of email: confirmation, receipt, refund, shipment, tracking or
- *     cancellation.
+ * @param kinds Settings per kind of email: confirmation, receipt, refund, shipment, tracking,
+ *     cancellation, or a kind of your own.
  */
 @ConfigurationProperties("email")
 record ContentSettings(
@@ -33,13 +33,9 @@ record ContentSettings(
       @Nullable String supportEmail) {}
 
   /**
-   * Settings of one kind of email.
+   * Settings of one kind of email, which {@link CopyRecipients} reads.
    *
    * @param copyTo Address that receives a separate copy of each email of this kind.
    */
   record Kind(@Nullable String copyTo) {}
-
-  Kind of(EmailKind kind) {
-    return kinds.getOrDefault(kind.name(), new Kind(null));
-  }
 }

@@ -5,6 +5,7 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,20 +21,39 @@ import tools.jackson.databind.node.ObjectNode;
 public class EmailComposer {
 
   private final EmailKinds kinds;
+  private final Templates templates;
   private final EmailRenderer renderer;
   private final OrderService orders;
   private final CorrectedOrders corrected;
 
   EmailComposer(
-      EmailKinds kinds, EmailRenderer renderer, OrderService orders, CorrectedOrders corrected) {
+      EmailKinds kinds,
+      Templates templates,
+      EmailRenderer renderer,
+      OrderService orders,
+      CorrectedOrders corrected) {
     this.kinds = kinds;
+    this.templates = templates;
     this.renderer = renderer;
     this.orders = orders;
     this.corrected = corrected;
   }
 
+  /** For each stored type with fixed attachments, their largest total size in any language. */
+  public Map<String, Long> fixedAttachmentBytes() {
+    Map<String, Long> byType = new HashMap<>();
+    templates
+        .attachmentBytes()
+        .forEach(
+            (kind, bytes) -> {
+              byType.put(EmailKinds.requestedType(kind), bytes);
+              kinds.typeOf(kind).ifPresent(type -> byType.put(type, bytes));
+            });
+    return byType;
+  }
+
   /**
-   * Returns the email, or nothing if the customer was erased.
+   * Returns the email with its fixed attachments, or nothing if the customer was erased.
    *
    * @throws UnreadableRecord if the event is invalid or its data has expired
    * @throws RenderFailed if the templates yield no email for it
@@ -73,10 +93,5 @@ public class EmailComposer {
     return event.address("customerEmail").equals(OrderService.ERASED)
         ? Optional.empty()
         : Optional.of(renderer.render(kind, event));
-  }
-
-  /** The largest size of the fixed attachments in any language, by event type that has some. */
-  public Map<String, Long> fixedAttachmentBytes() {
-    return Map.of();
   }
 }

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.operator.Problems;
@@ -11,8 +12,10 @@ import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.Handover;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +57,8 @@ class EmailController {
    *
    * @param to the recipient; required for a test email
    * @param kind defaults to {@code receipt}
-   * @param fields fields of an order or an event that replace those of the example
+   * @param fields fields of an order or an event that replace those of the example; for a folder
+   *     kind, the body of a request or only its data
    */
   record ExampleRequest(
       @Nullable String to,
@@ -65,7 +69,10 @@ class EmailController {
   /**
    * A rendered example.
    *
-   * @param templateError set if the template folder is invalid and earlier templates were used
+   * @param templateError set if the kind's folder is invalid and earlier templates were used
+   * @param language of the templates that were used
+   * @param fallback whether the kind has no templates in the requested language
+   * @param attachments the kind's fixed attachments
    */
   record ExamplePreview(
       String from,
@@ -74,7 +81,21 @@ class EmailController {
       String subject,
       String text,
       String html,
-      @Nullable String templateError) {}
+      @Nullable String templateError,
+      String kind,
+      String language,
+      @Nullable String requestedLocale,
+      boolean fallback,
+      List<FixedAttachment> attachments) {}
+
+  /**
+   * A file from the kind's folder.
+   *
+   * @param size in bytes
+   */
+  record FixedAttachment(String name, String contentType, int size) {}
+
+  private record Example(String kind, Email email, @Nullable Locale requested, Locale language) {}
 
   /**
    * The provider's response to a test email.
@@ -97,7 +118,9 @@ class EmailController {
       summary = "Render an email from the given fields")
   @PostMapping("/preview")
   ExamplePreview previewFields(@RequestBody ExampleRequest request) {
-    Email email = render(request);
+    Example example = render(request);
+    Email email = example.email();
+    Locale requested = example.requested();
     return new ExamplePreview(
         email.from(),
         email.to(),
@@ -105,7 +128,15 @@ class EmailController {
         email.subject(),
         email.text(),
         email.html(),
-        templates.failure());
+        templates.error(example.kind()).orElse(null),
+        example.kind(),
+        example.language().toLanguageTag(),
+        requested == null ? null : requested.toLanguageTag(),
+        requested != null && !requested.getLanguage().equals(example.language().getLanguage()),
+        email.attachments().stream()
+            .map(
+                file -> new FixedAttachment(file.name(), file.contentType(), file.content().length))
+            .toList());
   }
 
   @Operation(operationId = "sendTestEmail", summary = "Send a test email")
@@ -114,9 +145,18 @@ class EmailController {
     if (request.to() == null || !Addresses.isValid(request.to().strip())) {
       throw Problems.badRequest("to: must be one address, such as me@example.com");
     }
+    Email email = render(request).email();
+    if (!email.attachments().isEmpty() && !providers.primary().supportsAttachments()) {
+      return new TestResult(
+          false,
+          "Not sent: this kind has attachments, which the provider "
+              + providers.primary().name()
+              + " cannot send",
+          "email.provider");
+    }
     String key = TEST_KEY_PREFIX + UUID.randomUUID().toString().substring(TEST_KEY_PREFIX.length());
     try {
-      String id = providers.primary().send(UUID.fromString(key), render(request), Handover.NONE);
+      String id = providers.primary().send(UUID.fromString(key), email, Handover.NONE);
       log.info("Operator {} sent a test email", operator.getName());
       return new TestResult(true, id, null);
     } catch (EmailNotSent e) {
@@ -131,38 +171,61 @@ class EmailController {
     return templates.builtInSources();
   }
 
-  private Email render(ExampleRequest request) {
-    String name = request.kind() == null || request.kind().isBlank() ? "receipt" : request.kind();
-    EmailKind kind =
-        kinds
-            .named(name.strip().toLowerCase(Locale.ROOT))
-            .orElseThrow(() -> Problems.badRequest("kind: must be one of " + kinds.names()));
-    ObjectNode event =
-        Examples.complete(
-            kind, JsonMapper.shared().valueToTree(requireNonNullElse(request.fields(), Map.of())));
-    if (request.fields() != null
-        && request.fields().containsKey("items")
-        && !request.fields().containsKey("totalAmount")) {
-      throw Problems.badRequest("totalAmount: is required with items");
-    }
-    event.put(
-        "currency", event.path("currency").stringValue("IDR").strip().toUpperCase(Locale.ROOT));
-    if (request.to() != null) {
-      event.put("customerEmail", request.to().strip()).remove(EmailKinds.COPY_OF);
-    }
+  private Example render(ExampleRequest request) {
+    templates.reload(); // show a file that was saved a moment ago
+    EmailKind kind = kind(request.kind());
+    Locale locale = null;
     if (request.locale() != null && !request.locale().isBlank()) {
-      if (EventData.locale(request.locale()) == null) {
+      locale = EventData.locale(request.locale());
+      if (locale == null) {
         throw Problems.badRequest("locale: must be a language tag, such as id or en-GB");
       }
-      event.put("customerLocale", request.locale());
     }
-    templates.reload(); // show a file that was saved a moment ago
+    ObjectNode fields =
+        JsonMapper.shared().valueToTree(requireNonNullElse(request.fields(), Map.of()));
     try {
+      ObjectNode event =
+          kind instanceof FolderKind
+              ? RequestExample.event(
+                  kind, templates.select(kind, locale).template().example(), fields)
+              : ofOrder(kind, fields);
+      if (request.to() != null) {
+        event.put("customerEmail", request.to().strip()).remove(EmailKinds.COPY_OF);
+      }
+      if (locale != null) {
+        event.put("customerLocale", request.locale());
+      }
       var data = new EventData(event);
-      ItemVariables.requireValid(data);
-      return renderer.render(kind, data);
+      if (data.hasOrder()) {
+        String currency = event.path("currency").stringValue("IDR");
+        event.put("currency", currency.strip().toUpperCase(Locale.ROOT));
+        ItemVariables.requireValid(data);
+      }
+      Locale requested = EmailRenderer.locale(data);
+      Templates.Selection selection = templates.select(kind, requested);
+      Email email = renderer.render(kind, data, selection);
+      return new Example(kind.name(), email, requested, selection.template().language());
     } catch (UnreadableRecord | RenderFailed e) {
       throw Problems.badRequest("Cannot render the " + kind.name() + " email: " + e.getMessage());
     }
+  }
+
+  private EmailKind kind(@Nullable String given) {
+    String name =
+        given == null || given.isBlank() ? "receipt" : given.strip().toLowerCase(Locale.ROOT);
+    Set<String> known = templates.kinds();
+    if (!known.contains(name)) {
+      String create =
+          TemplateCatalog.isKindName(name) ? "; or create " + templates.filesToCreate(name) : "";
+      throw Problems.badRequest("kind: must be one of " + String.join(", ", known) + create);
+    }
+    return kinds.named(name).orElseGet(() -> new FolderKind(name));
+  }
+
+  private static ObjectNode ofOrder(EmailKind kind, ObjectNode fields) {
+    if (fields.has("items") && !fields.has("totalAmount")) {
+      throw Problems.badRequest("totalAmount: is required with items");
+    }
+    return Examples.complete(kind, fields);
   }
 }

@@ -8,7 +8,6 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.operators.StoredAddress;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,14 +45,22 @@ public class EmailKinds {
   /** Field of a resent email whose recipient is not the order's customer. */
   static final String OTHER_RECIPIENT = "otherRecipient";
 
+  private static final Set<Class<?>> BUILT_IN =
+      Set.of(
+          ConfirmationEmail.class,
+          ReceiptEmail.class,
+          RefundEmail.class,
+          ShipmentEmail.class,
+          TrackingEmail.class,
+          CancellationEmail.class);
+
   private final Map<String, EmailKind> byType = new TreeMap<>();
   private final Map<String, EmailKind> byName = new TreeMap<>();
-  private final Map<String, String> copyRecipients = new HashMap<>();
   private final Set<String> replaced = new HashSet<>();
-  private final ContentSettings settings;
+  private final CopyRecipients copies;
 
-  EmailKinds(List<EmailKind> kinds, ContentSettings settings) {
-    this.settings = settings;
+  EmailKinds(List<EmailKind> kinds, CopyRecipients copies) {
+    this.copies = copies;
     for (EmailKind kind : kinds) {
       if (isReplaced(kind, kinds)) {
         replaced.add(kind.name());
@@ -66,18 +72,16 @@ public class EmailKinds {
         register(kind);
       }
     }
-    for (String name : settings.kinds().keySet()) {
-      if (!byName.containsKey(name)) {
-        throw new InvalidConfigurationPropertyValueException(
-            "email.kinds." + name, name, "Unknown kind of email; use one of " + names() + ".");
-      }
-    }
   }
 
   /** Plugins for version 0.2.0 were free to use the names of these kinds. */
   private static boolean isReplaced(EmailKind kind, List<EmailKind> all) {
     return (kind instanceof ConfirmationEmail || kind instanceof TrackingEmail)
         && all.stream().anyMatch(other -> !other.equals(kind) && other.name().equals(kind.name()));
+  }
+
+  static boolean isBuiltIn(EmailKind kind) {
+    return BUILT_IN.contains(kind.getClass());
   }
 
   /** The names of the built-in kinds that custom kinds have taken. */
@@ -89,12 +93,6 @@ public class EmailKinds {
     if (byType.put(kind.eventType(), kind) != null || byName.put(kind.name(), kind) != null) {
       throw new IllegalStateException(
           kind.getClass().getName() + " has the same name or event type as another kind of email");
-    }
-    String copyTo = settings.of(kind).copyTo();
-    if (copyTo != null) {
-      copyRecipients.put(
-          kind.name(),
-          Branding.mailbox("email.kinds." + kind.name() + ".copy-to", copyTo).address());
     }
   }
 
@@ -181,7 +179,7 @@ public class EmailKinds {
    * Returns the shop's copy, if one is configured: a separate email with a stable id of its own.
    */
   public Optional<Envelope> shopCopy(Envelope original) {
-    String recipient = copyRecipients.get(nameOf(original.type()));
+    String recipient = copies.of(nameOf(original.type())).orElse(null);
     if (recipient == null) {
       return Optional.empty();
     }
@@ -241,9 +239,5 @@ public class EmailKinds {
 
   Collection<EmailKind> all() {
     return byName.values();
-  }
-
-  String names() {
-    return String.join(", ", byName.keySet());
   }
 }

@@ -1,22 +1,16 @@
 package id.kabar.notification.content;
 
 import com.samskivert.mustache.MustacheException;
-import com.samskivert.mustache.Template;
 import id.kabar.notification.content.templates.EmailTemplate;
+import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.FormatStyle;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.util.ConcurrentLruCache;
 
 /**
  * Renders a complete event in the customer's language. The same event yields the same bytes until
@@ -25,8 +19,6 @@ import org.springframework.util.ConcurrentLruCache;
 @Component
 class EmailRenderer {
 
-  private static final Locale INDONESIAN = Locale.of("id", "ID");
-
   /** RFC 3834: suppresses out-of-office replies. */
   private static final Map<String, String> HEADERS = Map.of("Auto-Submitted", "auto-generated");
 
@@ -34,9 +26,6 @@ class EmailRenderer {
   private static final int MAX_SUBJECT_LENGTH = 500;
 
   private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\R\\s*");
-
-  private final ConcurrentLruCache<Locale, DateTimeFormatter> timeFormats =
-      new ConcurrentLruCache<>(100, this::timeFormat);
 
   private final Templates templates;
   private final Branding branding;
@@ -49,10 +38,17 @@ class EmailRenderer {
   }
 
   Email render(EmailKind kind, EventData event) {
-    boolean copy = event.has(EmailKinds.COPY_OF);
-    Locale requested = copy ? null : event.customerLocale(); // the shop reads its own language
-    EmailTemplate template = templates.select(kind, requested);
-    Map<String, Object> context = context(kind, event, template, requested);
+    return render(kind, event, templates.select(kind, locale(event)));
+  }
+
+  /** The shop reads its copy in its own language. */
+  static @Nullable Locale locale(EventData event) {
+    return event.has(EmailKinds.COPY_OF) ? null : event.customerLocale();
+  }
+
+  Email render(EmailKind kind, EventData event, Templates.Selection selection) {
+    EmailTemplate template = selection.template();
+    Map<String, Object> context = context(kind, event, template);
     String folder = template.language().toLanguageTag() + "/" + kind.name() + "/";
     var email =
         new Email(
@@ -62,17 +58,24 @@ class EmailRenderer {
             execute(template.text(), context, folder + "body.txt"),
             execute(template.html(), context, folder + "body.html"),
             branding.replyTo(),
-            HEADERS);
-    return copy ? ShopCopy.of(email, event.address(EmailKinds.COPY_TO), template.labels()) : email;
+            HEADERS,
+            selection.attachments());
+    return event.has(EmailKinds.COPY_OF)
+        ? ShopCopy.of(email, event.address(EmailKinds.COPY_TO), template.labels())
+        : email;
   }
 
-  private Map<String, Object> context(
-      EmailKind kind, EventData event, EmailTemplate template, @Nullable Locale requested) {
-    Locale dates = formatLocale(requested, template.language());
-    Locale fallback = event.currency().equals(Money.RUPIAH) ? INDONESIAN : settings.language();
-    Locale amounts = requested == null ? fallback : dates;
+  private Map<String, Object> context(EmailKind kind, EventData event, EmailTemplate template) {
+    Locale requested = locale(event);
+    var formats =
+        new ValueFormats(
+            formatLocale(requested, template.language()),
+            requested == null ? settings.language() : null,
+            settings.timeZone());
+    Currency currency = event.hasOrder() ? event.currency() : null;
     Map<String, Object> variables = TemplateVariables.of(kind, event, branding);
-    variables.replaceAll((_, value) -> format(value, amounts, dates));
+    variables.replaceAll((_, value) -> formats.format(value, currency));
+    variables.put(FormatTags.VARIABLE, FormatTags.lambda(formats));
     return template.context(variables);
   }
 
@@ -86,39 +89,19 @@ class EmailRenderer {
         : template;
   }
 
-  private Object format(Object value, Locale amounts, Locale dates) {
-    return switch (value) {
-      case Money money -> money.format(amounts);
-      case Quantity quantity -> quantity.format(amounts);
-      case Instant time -> timeFormats.get(dates).format(time);
-      case List<?> list -> list.stream().map(each -> format(each, amounts, dates)).toList();
-      case Map<?, ?> map -> {
-        Map<Object, Object> formatted = new LinkedHashMap<>();
-        map.forEach((name, each) -> formatted.put(name, format(each, amounts, dates)));
-        yield formatted;
-      }
-      default -> value;
-    };
-  }
-
-  private DateTimeFormatter timeFormat(Locale locale) {
-    return new DateTimeFormatterBuilder()
-        .appendLocalized(FormatStyle.LONG, null)
-        .appendPattern(", HH:mm zzz")
-        .toFormatter(locale)
-        .withZone(settings.timeZone());
-  }
-
-  private static String execute(Template template, Map<String, Object> context, String file) {
+  private static String execute(
+      EmailTemplate.Part template, Map<String, Object> context, String file) {
     String output;
     try {
       output = template.execute(context);
+    } catch (ValueFormats.NotFormattable e) {
+      throw RenderFailed.permanently("Template " + file + " failed: " + e.getMessage());
     } catch (MustacheException e) {
       throw new RenderFailed("Template " + file + " failed: " + e.getMessage());
     }
     if (output.isBlank()) {
       throw new RenderFailed(
-          "Template " + file + " is empty for this order; add text that every order has");
+          "Template " + file + " is empty for this email; add text that every email has");
     }
     return output;
   }

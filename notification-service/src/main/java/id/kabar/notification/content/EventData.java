@@ -1,6 +1,7 @@
 package id.kabar.notification.content;
 
 import id.kabar.notification.content.templates.Links;
+import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.UnreadableRecord;
 import java.time.DateTimeException;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The fields of an event. Reading a required field throws {@link UnreadableRecord} if it is missing
@@ -102,10 +104,22 @@ public final class EventData {
     return has("orderId");
   }
 
+  boolean isRequested() {
+    return has("emailId") && has("kind");
+  }
+
+  /** Returns this event with the given fields in place of those that it lacks. */
+  EventData withFieldsOf(JsonNode fields) {
+    if (!(fields instanceof ObjectNode given && json instanceof ObjectNode own)) {
+      return this;
+    }
+    return new EventData(own.objectNode().setAll(given).setAll(own));
+  }
+
   /** Returns the kind of a requested email. */
   String kind() {
     String kind = parse("kind", "the name of a kind", text -> text);
-    require(FolderKind.isName(kind), "kind", "is not the name of a kind");
+    require(TemplateCatalog.isKindName(kind), "kind", "is not the name of a kind");
     return kind;
   }
 

@@ -7,6 +7,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Example events for previews, test emails and template validation. */
 final class Examples {
 
+  static final String RECIPIENT = "customer@example.com";
+
   private static final String REQUIRED =
       """
       {"eventId": "01939c5a-7a3e-7c11-8a52-3f1d2b6c9e01",
@@ -41,6 +43,11 @@ final class Examples {
    */
   static ObjectNode complete(EmailKind kind, ObjectNode fields) {
     ObjectNode event = fields.has("totalAmount") ? minimal(kind) : of(kind);
+    if (fields.has("key")) { // a request has the kind's own fields in its data
+      parse(kind.example()).propertyNames().stream()
+          .filter(fields.path("data")::has)
+          .forEach(name -> event.set(name, fields.path("data").path(name)));
+    }
     return event.setAll(fields);
   }
 

@@ -29,6 +29,7 @@ final class ShopCopy {
             .insert(body.find() ? body.end() : 0, paragraph)
             .toString(),
         original.replyTo(),
-        original.headers());
+        original.headers(),
+        original.attachments());
   }
 }

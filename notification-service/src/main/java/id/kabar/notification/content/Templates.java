@@ -1,32 +1,41 @@
 package id.kabar.notification.content;
 
+import static java.util.stream.Collectors.toSet;
+
+import id.kabar.notification.content.templates.AttachmentFiles;
 import id.kabar.notification.content.templates.EmailTemplate;
+import id.kabar.notification.content.templates.FixedAttachments;
 import id.kabar.notification.content.templates.InvalidTemplate;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The templates in use. The shop's folder is reloaded when it changes; if it is invalid then, the
- * previous templates stay in use.
+ * The templates and fixed attachments in use. The shop's folder is reloaded when it changes; a kind
+ * that is invalid then keeps its previous templates.
  */
 @Component
-class Templates implements Diagnostic {
+public class Templates implements Diagnostic {
 
   private static final Logger log = LoggerFactory.getLogger(Templates.class);
 
@@ -34,49 +43,192 @@ class Templates implements Diagnostic {
   private static final List<Map<String, String>> ADJUSTMENTS =
       List.of(Map.of("name", "", "amount", ""));
 
+  /** Limits the reloads that a backlog of emails without templates causes. */
+  private static final Duration FRESH = Duration.ofMillis(100);
+
+  /** What one email is made from. */
+  record Selection(EmailTemplate template, List<Attachment> attachments) {}
+
+  /** One state of the shop's folder, so that a new kind appears together with its files. */
+  private record Snapshot(
+      TemplateFolder source, TemplateCatalog catalog, FixedAttachments attachments) {}
+
+  /** Something for the log and for {@code kabar doctor}. */
+  private record Problem(boolean error, String message, String fix) {}
+
   private final TemplateFolder builtIn;
   private final Map<String, Map<String, Object>> examples = new TreeMap<>();
   private final Map<String, Map<String, Object>> minimalExamples = new TreeMap<>();
+  private final Branding branding;
+  private final CopyRecipients copies;
+  private final AttachmentFiles attachmentFiles;
   private final @Nullable Path folder;
   private final Locale defaultLanguage;
-  private TemplateFolder loaded;
-  private volatile TemplateCatalog catalog;
-  private volatile @Nullable String failure;
+  private List<Problem> logged = List.of();
+  private long readAt = System.nanoTime() - FRESH.toNanos();
+  private volatile Snapshot current;
 
-  Templates(EmailKinds kinds, Branding branding, EmailSettings settings) {
+  /** Why the folder could not be read at the latest reload. */
+  private volatile @Nullable String unreadable;
+
+  Templates(EmailKinds kinds, Branding branding, CopyRecipients copies, EmailSettings settings) {
     this.builtIn = TemplateFolder.builtIn().withoutKinds(kinds.replaced());
+    this.branding = branding;
+    this.copies = copies;
     for (EmailKind kind : kinds.all()) {
-      var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
-      example.put("data", TemplateCatalog.ANY);
-      example.replace("adjustments", List.of(), ADJUSTMENTS);
-      example.replace("includedAdjustments", List.of(), ADJUSTMENTS);
-      examples.put(kind.name(), example);
+      examples.put(kind.name(), example(kind, TemplateCatalog.ANY));
       minimalExamples.put(
           kind.name(), TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding));
     }
     String path = settings.templates();
     this.folder = path == null || path.isBlank() ? null : Path.of(path.strip()).toAbsolutePath();
     this.defaultLanguage = settings.language();
+    this.attachmentFiles = new AttachmentFiles(defaultLanguage);
     try {
-      this.loaded = folder == null ? TemplateFolder.EMPTY : TemplateFolder.read(folder);
-      this.catalog = compile(loaded);
+      this.current = load(null);
     } catch (InvalidTemplate e) {
       throw new InvalidConfigurationPropertyValueException("email.templates", path, e.getMessage());
     }
+    requireValid(path);
+    logProblems();
   }
 
-  private TemplateCatalog compile(TemplateFolder shop) {
-    var compiled = new TemplateCatalog(shop, builtIn, examples, defaultLanguage);
-    compiled.warnings().forEach(log::warn);
-    return compiled;
+  /** A folder kind never stops startup: its emails are sent once it is valid. */
+  private void requireValid(@Nullable String path) {
+    current
+        .catalog()
+        .errors()
+        .forEach(
+            (kind, error) -> {
+              if (examples.containsKey(kind)) {
+                throw new InvalidConfigurationPropertyValueException(
+                    "email.templates", path, error);
+              }
+            });
+    List<String> unknown = copies.unknown(kinds());
+    if (folder == null && !unknown.isEmpty()) {
+      throw new InvalidConfigurationPropertyValueException(
+          "email.kinds." + unknown.getFirst(),
+          unknown.getFirst(),
+          "Unknown kind of email; use one of " + String.join(", ", kinds()) + ".");
+    }
   }
 
-  EmailTemplate select(EmailKind kind, @Nullable Locale requested) {
-    return catalog.select(kind.name(), requested);
+  private Map<String, Object> example(EmailKind kind, Object data) {
+    var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
+    example.put("data", data);
+    example.replace("adjustments", List.of(), ADJUSTMENTS);
+    example.replace("includedAdjustments", List.of(), ADJUSTMENTS);
+    return example;
+  }
+
+  private Map<String, Object> exampleOfFolder(@Nullable ObjectNode json) {
+    return example(
+        new FolderKind("example"),
+        json == null ? TemplateCatalog.ANY : RequestExample.of(json).shape());
+  }
+
+  private Snapshot load(@Nullable Snapshot previous) {
+    TemplateFolder source = folder == null ? TemplateFolder.EMPTY : TemplateFolder.read(folder);
+    FixedAttachments attachments = attachmentFiles.read(source);
+    if (previous != null && source.hasSameContentAs(previous.source())) {
+      return new Snapshot(source, previous.catalog(), attachments);
+    }
+    var catalog =
+        new TemplateCatalog(
+            source,
+            builtIn,
+            new TemplateCatalog.Variables(examples, this::exampleOfFolder),
+            defaultLanguage,
+            previous == null ? null : previous.catalog());
+    if (previous != null) {
+      log.info("Reloaded the templates in {}", folder);
+    }
+    return new Snapshot(source, catalog, attachments);
+  }
+
+  /**
+   * Returns the templates and files of a kind for a recipient.
+   *
+   * @throws RenderFailed if they are missing or invalid
+   */
+  Selection select(EmailKind kind, @Nullable Locale requested) {
+    try {
+      return select(current, kind.name(), requested);
+    } catch (RenderFailed e) {
+      reloadUnlessFresh(); // the folder may have been created a moment before the request
+      return select(current, kind.name(), requested);
+    }
+  }
+
+  private Selection select(Snapshot from, String kind, @Nullable Locale requested) {
+    EmailTemplate template =
+        from.catalog()
+            .select(kind, requested)
+            .orElseThrow(
+                () -> waiting(kind, error(kind).orElseGet(() -> "create " + filesToCreate(kind))));
+    try {
+      return new Selection(
+          template, from.attachments().select(kind, requested, template.language()));
+    } catch (InvalidTemplate e) {
+      throw waiting(kind, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static RenderFailed waiting(String kind, String reason) {
+    return RenderFailed.permanently(waitingFor(kind) + ": " + reason);
+  }
+
+  /** Dead letters store this text, so it must not change. */
+  private static String waitingFor(String kind) {
+    return "Waiting for the templates of " + kind;
+  }
+
+  /** Returns, for each kind that is usable now, the text before the colon in its earlier errors. */
+  public Set<String> resolvedErrors() {
+    Snapshot now = current;
+    Map<String, String> errors = now.attachments().errors();
+    return now.catalog().kinds().stream()
+        .filter(kind -> !errors.containsKey(kind))
+        .map(Templates::waitingFor)
+        .collect(toSet());
+  }
+
+  /** Describes what makes a kind usable. */
+  String filesToCreate(String kind) {
+    String path = defaultLanguage.getLanguage() + "/" + kind + "/";
+    return folder == null
+        ? path + " with subject.txt and body.txt in a folder, and set EMAIL_TEMPLATES to it"
+        : folder + "/" + path + " with subject.txt and body.txt";
+  }
+
+  /** The kinds that have templates, valid or not. */
+  Set<String> kinds() {
+    TemplateCatalog catalog = current.catalog();
+    Set<String> kinds = new TreeSet<>(catalog.kinds());
+    kinds.addAll(catalog.errors().keySet());
+    return kinds;
+  }
+
+  /** Returns why the latest templates of a kind are not in use. */
+  Optional<String> error(String kind) {
+    return Optional.ofNullable(unreadable)
+        .or(() -> Optional.ofNullable(current.catalog().errors().get(kind)));
+  }
+
+  /** For each kind with fixed attachments, their size in the language where it is largest. */
+  Map<String, Long> attachmentBytes() {
+    return current.attachments().maxBytes();
   }
 
   Map<String, String> builtInSources() {
     return builtIn.sources();
+  }
+
+  private synchronized void reloadUnlessFresh() {
+    if (System.nanoTime() - readAt >= FRESH.toNanos()) {
+      reload();
+    }
   }
 
   /** Polls, because file notifications are unreliable on mounted volumes. */
@@ -86,24 +238,57 @@ class Templates implements Diagnostic {
       return;
     }
     try {
-      TemplateFolder current = TemplateFolder.read(folder);
-      if (!current.hasSameContentAs(loaded)) {
-        catalog = compile(current);
-        loaded = current;
-        log.info("Reloaded the templates in {}", folder);
-      }
-      failure = null;
+      current = load(current);
+      unreadable = null;
     } catch (InvalidTemplate e) {
-      if (!Objects.equals(failure, e.getMessage())) {
-        log.error("Template reload failed; keeping the previous templates: {}", e.getMessage());
-      }
-      failure = e.getMessage();
+      unreadable = e.getMessage();
     }
+    readAt = System.nanoTime();
+    logProblems();
   }
 
-  /** Returns why the latest reload failed, or null if it succeeded. */
-  @Nullable String failure() {
-    return failure;
+  private void logProblems() {
+    List<Problem> problems = problems();
+    for (Problem problem : problems) {
+      if (!logged.contains(problem)) {
+        (problem.error() ? log.atError() : log.atWarn())
+            .log("{}. {}", problem.message(), problem.fix());
+      }
+    }
+    logged = problems;
+  }
+
+  private List<Problem> problems() {
+    Snapshot now = current;
+    Map<String, String> errors = now.catalog().errors();
+    Set<String> usable = now.catalog().kinds();
+    List<Problem> problems = new ArrayList<>();
+    String keeping = "Fix the file. Until then, emails use the previous templates";
+    Optional.ofNullable(unreadable)
+        .ifPresent(
+            error -> problems.add(new Problem(true, error, keeping + " and a restart fails.")));
+    errors.forEach(
+        (kind, error) ->
+            problems.add(
+                examples.containsKey(kind)
+                    ? new Problem(true, error, keeping + " and a restart fails.")
+                    : new Problem(false, error, keeping + ", if any, or are dead-lettered.")));
+    now.attachments().errors().values().stream()
+        .map(error -> new Problem(true, error, "Until then, these emails are dead-lettered."))
+        .forEach(problems::add);
+    for (List<String> warnings :
+        List.of(now.catalog().warnings(), now.attachments().warnings(usable))) {
+      warnings.forEach(
+          warning -> problems.add(new Problem(false, warning, "Fix or remove the folder.")));
+    }
+    for (String kind : copies.unknown(kinds())) {
+      problems.add(
+          new Problem(
+              false,
+              "email.kinds." + kind + ".copy-to names no kind of email",
+              "Use one of " + String.join(", ", kinds()) + ", or create its folder."));
+    }
+    return problems.stream().distinct().toList(); // a partial's error is that of many kinds
   }
 
   @Override
@@ -114,29 +299,38 @@ class Templates implements Diagnostic {
   @Override
   public List<Finding> run() {
     reload();
-    String error = failure;
+    List<Problem> problems = problems();
     List<Finding> findings = new ArrayList<>();
-    findings.add(
-        error == null
-            ? Finding.ok(
-                folder == null
-                    ? "The built-in templates are in use"
-                    : "The templates in " + folder + " are valid")
-            : Finding.error(
-                error,
-                "Fix the file. Until then, emails use the previous templates and a restart fails."));
-    catalog
-        .warnings()
-        .forEach(warning -> findings.add(Finding.warning(warning, "Rename or remove the folder.")));
-    catalog
-        .emptyFor(minimalExamples)
-        .forEach(
-            file ->
-                findings.add(
-                    Finding.warning(
-                        file
-                            + " is empty for an order without optional fields, whose email would be dead-lettered",
-                        "Add fixed text, or use {{orderReference}} for {{orderNumber}}.")));
+    if (problems.stream().noneMatch(Problem::error)) {
+      findings.add(Finding.ok(summary()));
+    }
+    for (Problem problem : problems) {
+      findings.add(
+          problem.error()
+              ? Finding.error(problem.message(), problem.fix())
+              : Finding.warning(problem.message(), problem.fix()));
+    }
+    for (String file : current.catalog().emptyFor(minimalExamples)) {
+      findings.add(
+          Finding.warning(
+              file
+                  + " is empty for an order without optional fields, whose email would be dead-lettered",
+              "Add fixed text, or use {{orderReference}} for {{orderNumber}}."));
+    }
     return findings;
+  }
+
+  private String summary() {
+    if (folder == null) {
+      return "The built-in templates are in use";
+    }
+    TemplateCatalog catalog = current.catalog();
+    Set<String> folderKinds = new TreeSet<>(catalog.kinds());
+    folderKinds.removeAll(examples.keySet());
+    return "The templates in "
+        + folder
+        + " are "
+        + (catalog.errors().isEmpty() ? "valid" : "in use")
+        + (folderKinds.isEmpty() ? "" : "; folder kinds: " + String.join(", ", folderKinds));
   }
 }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -26,6 +27,8 @@ public class DeadLetterQueries {
   private static final String OF_ORDER = SqlFile.read(DeadLetterQueries.class, "of-order.sql");
   private static final String DUE_FOR_REDRIVE =
       SqlFile.read(DeadLetterQueries.class, "due-for-redrive.sql");
+  private static final String WITH_RESOLVED_ERROR =
+      SqlFile.read(DeadLetterQueries.class, "with-resolved-error.sql");
   private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
   private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
 
@@ -98,6 +101,16 @@ public class DeadLetterQueries {
     return jdbc.sql(DUE_FOR_REDRIVE)
         .params(rules)
         .param("probe", probe)
+        .param("limit", limit)
+        .query(Long.class)
+        .list();
+  }
+
+  /** Returns the open dead letters whose detail starts with one of these errors and a colon. */
+  List<Long> withResolvedError(Set<String> errors, int limit) {
+    return jdbc.sql(WITH_RESOLVED_ERROR)
+        .params(rules)
+        .param("errors", errors.toArray(String[]::new))
         .param("limit", limit)
         .query(Long.class)
         .list();

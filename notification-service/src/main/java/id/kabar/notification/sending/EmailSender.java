@@ -189,6 +189,10 @@ class EmailSender {
         var attempt = new FailedAttempt(Cause.POISON, e.reason(), null, null, false);
         yield new Outcome("unreadable", new Failed(email, attempt), false);
       }
+      case RenderFailed e when e.isPermanent() -> {
+        var attempt = new FailedAttempt(Cause.UNEXPECTED, message, null, null, false);
+        yield new Outcome("unexpected", new Failed(email, attempt), false);
+      }
       case RenderFailed _ ->
           new Outcome(
               "unexpected", retries.afterError(email, route.provider(), message, false), false);

@@ -8,6 +8,7 @@ import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -43,6 +44,32 @@ class EmailContentIT extends RunningService {
       assertThat(guide)
           .contains(Files.readString(Path.of("src/test/resources/email/en/pickup", file)));
     }
+  }
+
+  @Test
+  void previewAndTestEmailOfAFolderKindUseItsExampleAndAttachments() throws IOException {
+    Path kind = TEMPLATES.resolve("id/stock");
+    Path list = Files.createDirectories(kind.resolve("attachments")).resolve("list.csv");
+    Files.setLastModifiedTime(Files.writeString(list, "a,b"), FileTime.fromMillis(0));
+    Files.writeString(kind.resolve("subject.txt"), "{{data.name}}{{orderNumber}}");
+    Files.writeString(kind.resolve("body.txt"), "Text");
+    Files.writeString(
+        kind.resolve("example.json"), "{\"to\": \"w@example.com\", \"data\": {\"name\": \"Tea\"}}");
+
+    assertThat(get("/email/preview?kind=Stock&locale=de").toString())
+        .contains(
+            "\"to\":\"w@example.com\"",
+            "\"subject\":\"Tea\"",
+            "\"language\":\"id\",\"requestedLocale\":\"de\",\"fallback\":true",
+            "[{\"name\":\"list.csv\",\"contentType\":\"text/csv\",\"size\":3}]");
+    assertThat(post("/email/preview", "{\"kind\":\"stock\",\"fields\":{\"name\":\"Mug\"}}").text())
+        .contains("\"subject\":\"Mug\"", "\"fallback\":false");
+    String ofOrder = "{\"orderNumber\":\"A-1\",\"data\":{\"name\":\"Mug\"}}";
+    assertThat(post("/email/preview", "{\"kind\":\"stock\",\"fields\":" + ofOrder + "}").text())
+        .contains("\"subject\":\"MugA-1\"");
+    assertThat(post("/email/test", "{\"to\":\"me@example.com\",\"kind\":\"stock\"}").text())
+        .contains("\"accepted\":true");
+    assertThat(PROVIDER.all()).anyMatch(call -> call.getBodyAsString().contains("list.csv"));
   }
 
   @Test
@@ -98,6 +125,7 @@ class EmailContentIT extends RunningService {
           """
           {"fields":{"totalAmount":2400,"currency":"eur"}} | 200 | €24.00
           {"kind":"invoice"}                               | 400 | receipt, refund
+          {"kind":"invoice"}                               | 400 | en/invoice/ with subject.txt
           {"kind":"refund","fields":{"amount":"5.00"}}     | 400 | amount is not an integer
           {"fields":{"items":[]}}                          | 400 | totalAmount: is required
           {"fields":{"totalAmount":1,"items":[{}]}}        | 400 | quantity and unitAmount

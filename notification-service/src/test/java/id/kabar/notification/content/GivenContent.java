@@ -12,7 +12,7 @@ import id.kabar.notification.settings.GivenSettings;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The content beans with the built-in kinds, wired without Spring. */
@@ -28,11 +28,11 @@ public final class GivenContent {
   }
 
   GivenContent(List<EmailKind> custom, String... namesAndValues) {
-    var source = new MapConfigurationPropertySource();
+    var environment = new MockEnvironment();
     for (int i = 0; i < namesAndValues.length; i += 2) {
-      source.put("email." + namesAndValues[i], namesAndValues[i + 1]);
+      environment.setProperty("email." + namesAndValues[i], namesAndValues[i + 1]);
     }
-    ContentSettings content = new Binder(source).bindOrCreate("email", ContentSettings.class);
+    ContentSettings content = Binder.get(environment).bindOrCreate("email", ContentSettings.class);
     EmailSettings email = GivenSettings.email(namesAndValues);
     var branding = new Branding(content, email);
     Stream<EmailKind> builtIn =
@@ -43,13 +43,14 @@ public final class GivenContent {
             new ShipmentEmail(),
             new TrackingEmail(),
             new CancellationEmail());
-    kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), content);
-    templates = new Templates(kinds, branding, email);
+    var copies = new CopyRecipients(environment);
+    kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), copies);
+    templates = new Templates(kinds, branding, copies, email);
     renderer = new EmailRenderer(templates, branding, email);
   }
 
   public EmailComposer composer(OrderService orders) {
-    return new EmailComposer(kinds, renderer, orders, mock(CorrectedOrders.class));
+    return new EmailComposer(kinds, templates, renderer, orders, mock(CorrectedOrders.class));
   }
 
   /** Returns the example of a kind with some fields replaced; ' stands for " in the JSON. */

@@ -182,11 +182,33 @@ class TemplatesTest {
   }
 
   @Test
-  void rejectsAMissingTemplateAndAFolderWithoutTemplates() throws IOException {
+  void takesMissingFilesFromTheBuiltInTemplatesOfTheLanguage() throws IOException {
     Files.delete(folder.resolve("id/body.txt"));
-    assertThatThrownBy(this::load).hasMessageContaining("id/body.txt is missing");
-    assertThatThrownBy(() -> new GivenContent("templates", folder.resolve("id").toString()))
-        .hasMessageContaining("contains no templates");
+    write("en_US/receipt/subject.txt", "Thanks");
+    var builtIn = new GivenContent();
+
+    assertThat(receipt(load(), "id").text()).isEqualTo(receipt(builtIn, "id").text());
+    assertThat(receipt(load(), "id").html()).isEqualTo("<p>Halo</p>");
+    assertThat(receipt(load(), "en-US").subject()).isEqualTo("Thanks");
+    assertThat(receipt(load(), "en-US").text()).isEqualTo(receipt(builtIn, "en-US").text());
+  }
+
+  @Test
+  void languageWithoutBuiltInTemplatesNeverPairsItsTextWithEnglishHtml() throws IOException {
+    write("de/receipt/body.txt", "Danke");
+    GivenContent content = load();
+
+    assertThat(receipt(content, "de").html()).contains("Danke").doesNotContain("Thank you");
+    assertThat(receipt(content, "de").subject()).startsWith("Payment received");
+    assertThat(content.templates.run().toString()).contains("de/receipt/ has no subject.txt");
+  }
+
+  @Test
+  void acceptsAnEmptyFolderButNotAMissingOne(@TempDir Path empty) {
+    assertThat(receipt(new GivenContent("templates", empty.toString()), "id"))
+        .isEqualTo(receipt(new GivenContent(), "id"));
+    assertThatThrownBy(() -> new GivenContent("templates", empty.resolve("none").toString()))
+        .hasMessageContaining("does not exist");
   }
 
   @Test
@@ -277,7 +299,7 @@ class TemplatesTest {
     assertThat(receipt(content, "id").subject()).isEqualTo("Sudah lunas");
     assertThat(content.templates.run().toString())
         .doesNotContain("ERROR")
-        .contains("id/refunds/ is not used");
+        .contains("folder kinds: refunds");
   }
 
   @Test

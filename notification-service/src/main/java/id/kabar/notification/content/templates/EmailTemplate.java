@@ -1,17 +1,29 @@
 package id.kabar.notification.content.templates;
 
-import com.samskivert.mustache.Template;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The compiled templates of one kind of email in one language.
  *
  * @param labels the translated terms that shared partials use
+ * @param example the {@code example.json} of a folder kind; must not be modified
  */
 public record EmailTemplate(
-    Locale language, Map<String, String> labels, Template subject, Template text, Template html) {
+    Locale language,
+    Map<String, String> labels,
+    Part subject,
+    Part text,
+    Part html,
+    @Nullable ObjectNode example) {
+
+  /** The subject or a body. */
+  public interface Part {
+    String execute(Map<String, Object> context);
+  }
 
   /** Adds the variables that depend only on the template's language. */
   public Map<String, Object> context(Map<String, Object> variables) {

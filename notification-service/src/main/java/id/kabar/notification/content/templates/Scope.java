@@ -32,7 +32,7 @@ record Scope(Object value, @Nullable Scope parent) {
 
   /** Returns the example value of a variable, or null if there is no such variable. */
   @Nullable Object resolve(String name) {
-    if (LOOP_VARIABLES.contains(name)) {
+    if (LOOP_VARIABLES.contains(name) || name.equals(FormatTags.VARIABLE)) {
       return true;
     }
     String[] path = (name.equals(".") ? "this" : name).split("\\.", -1);
@@ -68,14 +68,31 @@ record Scope(Object value, @Nullable Scope parent) {
 
   /** Suggests a fix for an unknown variable. */
   String hintFor(String name) {
+    if (FormatTags.isFormat(name)) {
+      return "put one variable between its tags, as in {{#"
+          + name
+          + "}}{{data.field}}{{/"
+          + name
+          + "}}";
+    }
     int dot = name.lastIndexOf('.');
     if (dot > 0 && resolve(name.substring(0, dot)) instanceof Map<?, ?> fields) {
-      return new Scope(fields, null).hintFor(name.substring(dot + 1));
+      return new Scope(fields, null).hintFor(name.substring(dot + 1))
+          + (name.startsWith("data.") ? ", or add the field to example.json" : "");
+    }
+    if (resolve("data") instanceof Map<?, ?> data && data.containsKey(name)) {
+      return "use data." + name;
     }
     String otherwise = isFreeForm() ? ", or this." + name + " for a field of data" : "";
     return similarTo(name)
         .map(known -> "use " + known + otherwise)
-        .orElseGet(() -> "available: " + String.join(", ", names()));
+        .orElseGet(() -> "available: " + String.join(", ", names()) + inData(name));
+  }
+
+  private String inData(String name) {
+    return TemplateCatalog.ANY.equals(resolve("data"))
+        ? "; write data." + name + " for a field of data"
+        : "";
   }
 
   private Stream<Object> values() {

@@ -1,76 +1,174 @@
 package id.kabar.notification.content.templates;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ResourceBundle;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
-/** All templates, validated and compiled, and the choice among them for a customer's locale. */
+/**
+ * All templates, validated and compiled, and the choice among them for a recipient's locale. An
+ * invalid folder keeps its previous templates and does not affect the others.
+ */
 public final class TemplateCatalog {
 
   /** In an example, stands for free-form data in which templates may use any field. */
   public static final Object ANY = new Object();
 
-  private static final ResourceBundle.Control LOOKUP =
-      ResourceBundle.Control.getControl(ResourceBundle.Control.FORMAT_DEFAULT);
+  private static final Pattern KIND_NAME =
+      Pattern.compile("(?!(partials|attachments)$)[a-z0-9][a-z0-9_-]{0,63}");
 
-  private static final int MAX_LANGUAGE_CODE_LENGTH = 3;
+  /**
+   * A value for every variable that a kind offers.
+   *
+   * @param ofClasses for each kind that has a class
+   * @param ofFolder for a folder kind, given its {@code example.json} if it has one
+   */
+  public record Variables(
+      Map<String, Map<String, Object>> ofClasses,
+      Function<@Nullable ObjectNode, Map<String, Object>> ofFolder) {}
 
-  private final Map<String, List<EmailTemplate>> custom = new HashMap<>();
-  private final Map<String, List<EmailTemplate>> standard = new HashMap<>();
+  /** By kind and language. */
+  private final Map<String, Map<Locale, EmailTemplate>> custom = new HashMap<>();
+
+  private final Map<String, Map<Locale, EmailTemplate>> standard = new HashMap<>();
+
+  /** The first error of each kind. */
+  private final Map<String, String> errors = new TreeMap<>();
+
   private final List<String> warnings = new ArrayList<>();
-  private final Locale defaultLanguage;
+  private final TemplateFolder shop;
+  private final TemplateFolder builtIn;
+  private final Variables variables;
+  private final Languages languages;
 
   /**
    * Compiles all templates.
    *
-   * @param examples for each kind of email, a value for every variable that it offers
-   * @throws InvalidTemplate for the first error
+   * @param previous supplies the templates of the folders that are invalid now
    */
   public TemplateCatalog(
       TemplateFolder shop,
       TemplateFolder builtIn,
-      Map<String, Map<String, Object>> examples,
-      Locale defaultLanguage) {
-    this.defaultLanguage = defaultLanguage;
-    BiConsumer<TemplateFolder, Map<String, List<EmailTemplate>>> compile =
-        (source, target) -> {
-          for (KindFolder folder : source.kindFolders()) {
-            Map<String, Object> example = examples.get(folder.kind());
-            if (example != null) {
-              target
-                  .computeIfAbsent(folder.kind(), _ -> new ArrayList<>())
-                  .add(
-                      new TemplateCompiler(shop, builtIn, folder.language())
-                          .compile(source, folder, example));
-            }
-          }
-        };
-    compile.accept(shop, custom);
-    compile.accept(builtIn, standard);
-    shop.kindFolders().forEach(folder -> warnIfUnused(folder, examples.keySet()));
-    examples.keySet().forEach(kind -> select(kind, null));
-  }
-
-  private void warnIfUnused(KindFolder folder, Set<String> kinds) {
-    if (!kinds.contains(folder.kind())) {
-      warnings.add(
-          folder.location() + " is not used: the kinds of email are " + new TreeSet<>(kinds));
-    } else if (folder.language().getLanguage().length() > MAX_LANGUAGE_CODE_LENGTH) {
-      warnings.add(folder.location() + " is not used: its name is not a language code such as en");
+      Variables variables,
+      Locale defaultLanguage,
+      @Nullable TemplateCatalog previous) {
+    this.shop = shop;
+    this.builtIn = builtIn;
+    this.variables = variables;
+    this.languages = new Languages(defaultLanguage);
+    warnings.addAll(shop.warnings());
+    compileAll(shop, custom, previous == null ? Map.of() : previous.custom);
+    compileAll(builtIn, standard, previous == null ? Map.of() : previous.standard);
+    for (String kind : variables.ofClasses().keySet()) {
+      if (select(kind, null).isEmpty()) {
+        errors.putIfAbsent(
+            kind,
+            "The "
+                + kind
+                + " email has no templates; add subject.txt and body.txt to "
+                + defaultLanguage.getLanguage()
+                + "/"
+                + kind
+                + "/");
+        if (previous != null && previous.custom.containsKey(kind)) {
+          custom.put(kind, previous.custom.get(kind));
+        }
+      }
     }
   }
 
-  /** Describes folders that contain templates but are never used. */
+  /** Returns whether order-service accepts this name as the kind of a requested email. */
+  public static boolean isKindName(String text) {
+    return KIND_NAME.matcher(text).matches();
+  }
+
+  private void compileAll(
+      TemplateFolder source,
+      Map<String, Map<Locale, EmailTemplate>> target,
+      Map<String, Map<Locale, EmailTemplate>> previous) {
+    for (KindFolder folder : source.kindFolders()) {
+      // Any jar may have a folder named email, so only the shop defines folder kinds.
+      boolean defined = source.equals(shop) || variables.ofClasses().containsKey(folder.kind());
+      if (defined && isUsable(folder)) {
+        EmailTemplate template;
+        try {
+          template = compile(source, folder);
+        } catch (InvalidTemplate e) {
+          errors.putIfAbsent(folder.kind(), String.valueOf(e.getMessage()));
+          template = previous.getOrDefault(folder.kind(), Map.of()).get(folder.language());
+        }
+        if (template != null) {
+          target
+              .computeIfAbsent(folder.kind(), _ -> new LinkedHashMap<>())
+              .put(folder.language(), template);
+        }
+      }
+    }
+  }
+
+  private boolean isUsable(KindFolder folder) {
+    boolean hasClass = variables.ofClasses().containsKey(folder.kind());
+    if (hasClass && !folder.hasLanguage()) {
+      warnings.add(
+          "The templates in "
+              + folder.location()
+              + " are not used: they belong in a language folder, such as "
+              + languages.defaultLanguage().getLanguage()
+              + "/"
+              + folder.kind()
+              + "/");
+      return false;
+    }
+    if (!hasClass && !isKindName(folder.kind())) {
+      warnings.add(
+          folder.location() + " is not used: the name of a kind has only a-z, 0-9, - and _");
+      return false;
+    }
+    return true;
+  }
+
+  private EmailTemplate compile(TemplateFolder source, KindFolder folder) {
+    KindFiles files = KindFiles.of(folder, source, builtIn);
+    if (!files.inEnglish().isEmpty()) {
+      warnings.add(
+          folder.location()
+              + " has no "
+              + String.join(" and no ", files.inEnglish())
+              + ", so its emails are partly in English");
+    }
+    Locale language = folder.hasLanguage() ? folder.language() : languages.defaultLanguage();
+    Map<String, Object> ofClass = variables.ofClasses().get(folder.kind());
+    ObjectNode example =
+        ofClass == null ? source.example(folder).map(TemplateFile::json).orElse(null) : null;
+    return new TemplateCompiler(shop, builtIn, language, ofClass == null)
+        .compile(files, ofClass == null ? variables.ofFolder().apply(example) : ofClass, example);
+  }
+
+  /** The kinds that have templates. */
+  public Set<String> kinds() {
+    Set<String> kinds = new TreeSet<>(standard.keySet());
+    kinds.addAll(custom.keySet());
+    kinds.removeIf(kind -> select(kind, null).isEmpty());
+    return kinds;
+  }
+
+  /** The first error of each kind that has an invalid folder. */
+  public Map<String, String> errors() {
+    return new TreeMap<>(errors);
+  }
+
+  /** Describes folders that are never used, or not as their author may expect. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
@@ -79,10 +177,10 @@ public final class TemplateCatalog {
   public List<String> emptyFor(Map<String, Map<String, Object>> variablesByKind) {
     List<String> empty = new ArrayList<>();
     variablesByKind.forEach(
-        (kind, variables) -> {
-          for (EmailTemplate each : custom.getOrDefault(kind, List.of())) {
+        (kind, given) -> {
+          for (EmailTemplate each : custom.getOrDefault(kind, Map.of()).values()) {
             if (Stream.of(each.subject(), each.text(), each.html())
-                .anyMatch(part -> part.execute(each.context(variables)).isBlank())) {
+                .anyMatch(part -> part.execute(each.context(given)).isBlank())) {
               empty.add("A template in " + each.language().toLanguageTag() + "/" + kind);
             }
           }
@@ -90,47 +188,33 @@ public final class TemplateCatalog {
     return empty;
   }
 
-  /** Returns the templates in the requested language, else the default language, else English. */
-  public EmailTemplate select(String kind, @Nullable Locale requested) {
-    return Stream.concat(Stream.ofNullable(requested), Stream.of(defaultLanguage, Locale.ENGLISH))
-        .flatMap(
-            locale ->
-                closest(custom.getOrDefault(kind, List.of()), locale)
-                    .or(() -> closest(standard.getOrDefault(kind, List.of()), locale))
-                    .stream())
+  /**
+   * Returns the templates in the requested language, else the default language, else English, else
+   * those without a language, else any.
+   */
+  public Optional<EmailTemplate> select(String kind, @Nullable Locale requested) {
+    List<Map<Locale, EmailTemplate>> sources =
+        List.of(custom.getOrDefault(kind, Map.of()), standard.getOrDefault(kind, Map.of()));
+    return languages
+        .preferred(requested)
+        .flatMap(locale -> sources.stream().flatMap(source -> closest(source, locale).stream()))
         .findFirst()
-        .orElseThrow(
+        .or(
             () ->
-                new InvalidTemplate(
-                    "The "
-                        + kind
-                        + " email has no templates; add subject.txt, body.txt and body.html to "
-                        + defaultLanguage.getLanguage()
-                        + "/"
-                        + kind
-                        + "/"));
+                sources.stream()
+                    .flatMap(source -> source.values().stream())
+                    .filter(template -> template.language().getVariant().isEmpty())
+                    .findFirst());
   }
 
-  /** For {@code pt-PT}: that locale, then {@code pt}, then another region such as {@code pt-BR}. */
-  private Optional<EmailTemplate> closest(List<EmailTemplate> templates, Locale locale) {
-    for (Locale candidate : LOOKUP.getCandidateLocales("", locale)) {
-      for (EmailTemplate template : templates) {
-        if (template.language().equals(candidate)) {
-          return Optional.of(template);
-        }
-      }
-    }
-    return templates.stream()
-        .filter(it -> it.language().getLanguage().equals(locale.getLanguage()))
-        .filter(it -> it.language().getVariant().isEmpty()) // such as en_backup
-        .min(
-            Comparator.comparing(
-                    (EmailTemplate it) -> !script(it.language()).equals(script(locale)))
-                .thenComparing(it -> !it.language().equals(defaultLanguage)));
-  }
-
-  /** The JDK infers the script of Chinese from the region. */
-  private static String script(Locale locale) {
-    return LOOKUP.getCandidateLocales("", locale).getFirst().getScript();
+  /** Templates without a language folder count as the default language. */
+  private Optional<EmailTemplate> closest(Map<Locale, EmailTemplate> templates, Locale locale) {
+    return languages
+        .closest(templates.keySet(), locale)
+        .map(templates::get)
+        .or(
+            () ->
+                Optional.ofNullable(templates.get(Locale.ROOT))
+                    .filter(it -> it.language().getLanguage().equals(locale.getLanguage())));
   }
 }

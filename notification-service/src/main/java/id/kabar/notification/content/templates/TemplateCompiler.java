@@ -10,56 +10,75 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Compiles templates of one language, with the shop's partials and labels before the built-in. */
 final class TemplateCompiler {
 
+  private static final String TEXT = ".txt";
+  private static final String HTML = ".html";
   private static final Values VALUES = new Values();
 
   private final TemplateFolder shop;
   private final TemplateFolder builtIn;
   private final Locale language;
+  private final boolean folderKind;
 
-  TemplateCompiler(TemplateFolder shop, TemplateFolder builtIn, Locale language) {
+  TemplateCompiler(
+      TemplateFolder shop, TemplateFolder builtIn, Locale language, boolean folderKind) {
     this.shop = shop;
     this.builtIn = builtIn;
     this.language = language;
+    this.folderKind = folderKind;
   }
 
-  EmailTemplate compile(TemplateFolder source, KindFolder folder, Map<String, Object> example) {
+  /**
+   * Validates and compiles the files of a kind.
+   *
+   * @param variables a value for every variable that the kind offers
+   */
+  EmailTemplate compile(
+      KindFiles files, Map<String, Object> variables, @Nullable ObjectNode example) {
     Map<String, String> labels = labels();
-    Map<String, Object> context = EmailTemplate.context(example, language, labels);
-    Function<String, TemplateFile> files =
-        name ->
-            source
-                .file(folder.path() + name)
-                .orElseThrow(() -> new InvalidTemplate(folder.location() + name + " is missing"));
-    return new EmailTemplate(
-        language,
-        labels,
-        compilePart(files.apply("subject.txt"), ".txt", context),
-        compilePart(files.apply("body.txt"), ".txt", context),
-        compilePart(files.apply("body.html"), ".html", context));
+    Map<String, Object> context = EmailTemplate.context(variables, language, labels);
+    Template subject = compilePart(files.subject(), TEXT, context);
+    Template text = compilePart(files.text(), TEXT, context);
+    EmailTemplate.Part html =
+        files.html() == null
+            ? inLayout(subject, files.text(), context)::execute
+            : compilePart(files.html(), HTML, context)::execute;
+    return new EmailTemplate(language, labels, subject::execute, text::execute, html, example);
+  }
+
+  private TextInLayout inLayout(Template subject, TemplateFile text, Map<String, Object> example) {
+    Set<String> blocks = validate(text.withText("{{<layout}}{{/layout}}"), HTML, example);
+    if (!blocks.contains("message") && !blocks.contains("content")) {
+      throw new InvalidTemplate(
+          text.location()
+              + " needs a body.html, because layout.html has no block named message or content");
+    }
+    Template body =
+        compiler(TEXT, example)
+            .withEscaper(TextInLayout::withoutLinks)
+            .withLoader(
+                name ->
+                    fileName(name, TEXT).equals("footer.txt")
+                        ? new StringReader("")
+                        : load(name, TEXT, example))
+            .compile(Links.escapeIn(withFormats(text, example), false));
+    return new TextInLayout(
+        subject, body, compiler(HTML, example).compile(TextInLayout.source(blocks)));
   }
 
   private Template compilePart(TemplateFile file, String extension, Map<String, Object> example) {
-    boolean html = extension.equals(".html");
-    new TemplateValidator(name -> partial(name, extension))
-        .validate(file, new Scope(example, null));
+    validate(file, extension, example);
     try {
       Template template =
-          Mustache.compiler()
-              .escapeHTML(html)
-              .defaultValue("") // for fields of data; all other names are validated
-              .withCollector(VALUES)
-              .withFormatter(VALUES)
-              .withLoader(
-                  name ->
-                      new StringReader(
-                          Links.escapeIn(partial(name, extension).orElseThrow(), html)))
-              .compile(Links.escapeIn(file, html));
+          compiler(extension, example)
+              .compile(Links.escapeIn(withFormats(file, example), extension.equals(HTML)));
       boolean blank = template.execute(example).isBlank();
       if (blank && Tag.scan(file).stream().noneMatch(tag -> tag.type() == Tag.VARIABLE)) {
         throw file.invalidAt("", 0, "the template is empty");
@@ -70,11 +89,39 @@ final class TemplateCompiler {
     }
   }
 
-  /** Accepts {@code footer}, {@code footer.html} and {@code partials/footer}. */
+  /** Returns the names of the file's blocks. */
+  private Set<String> validate(TemplateFile file, String extension, Map<String, Object> example) {
+    return new TemplateValidator(
+            name -> partial(name, extension).map(found -> withFormats(found, example)))
+        .validate(withFormats(file, example), new Scope(example, null));
+  }
+
+  private Mustache.Compiler compiler(String extension, Map<String, Object> example) {
+    return Mustache.compiler()
+        .escapeHTML(extension.equals(HTML))
+        .defaultValue("") // for fields of data; all other names are validated
+        .withCollector(VALUES)
+        .withFormatter(VALUES)
+        .withLoader(name -> load(name, extension, example));
+  }
+
+  private StringReader load(String name, String extension, Map<String, Object> example) {
+    TemplateFile file = withFormats(partial(name, extension).orElseThrow(), example);
+    return new StringReader(Links.escapeIn(file, extension.equals(HTML)));
+  }
+
+  private TemplateFile withFormats(TemplateFile file, Map<String, Object> example) {
+    return FormatTags.rewrite(file, example.keySet(), folderKind);
+  }
+
   private Optional<TemplateFile> partial(String name, String extension) {
-    String folder = TemplateFolder.PARTIALS + "/";
-    String file = name.toLowerCase(Locale.ROOT).replace(folder, "");
-    return candidates(folder + (file.endsWith(extension) ? file : file + extension)).findFirst();
+    return candidates(TemplateFolder.PARTIALS + "/" + fileName(name, extension)).findFirst();
+  }
+
+  /** Accepts {@code footer}, {@code footer.html} and {@code partials/footer}. */
+  private static String fileName(String partial, String extension) {
+    String file = partial.toLowerCase(Locale.ROOT).replace(TemplateFolder.PARTIALS + "/", "");
+    return file.endsWith(extension) ? file : file + extension;
   }
 
   private Map<String, String> labels() {

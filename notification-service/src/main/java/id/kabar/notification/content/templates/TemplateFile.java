@@ -8,14 +8,23 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One file, decoded only when a template uses it.
  *
  * @param location the name of the file in error messages
  * @param language the language of its folder; empty for a partial that all languages share
+ * @param error why it cannot be used, which concerns only the templates that use it
  */
-record TemplateFile(String location, String language, ByteBuffer bytes) {
+record TemplateFile(String location, String language, ByteBuffer bytes, @Nullable String error) {
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
   /** For these languages, the encoding that Windows calls "ANSI" is Windows-1252. */
   private static final Set<String> WINDOWS_1252 =
@@ -26,8 +35,32 @@ record TemplateFile(String location, String language, ByteBuffer bytes) {
   /** A byte order mark, or the end-of-file character that {@code copy} appends on Windows. */
   private static final Pattern MARKERS = Pattern.compile("\\A\\x{FEFF}+|\\x1A\\z");
 
+  static TemplateFile unusable(String location, String error) {
+    return new TemplateFile(location, "", ByteBuffer.allocate(0), error);
+  }
+
+  TemplateFile withText(String text) {
+    return new TemplateFile(location, language, UTF_8.encode(text), null);
+  }
+
+  ObjectNode json() {
+    try {
+      if (JSON.readTree(text()) instanceof ObjectNode object) {
+        return object;
+      }
+      throw invalidAt("", 0, "expected a JSON object, such as {\"store\": \"Bandung\"}");
+    } catch (JacksonException e) {
+      int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
+      throw new InvalidTemplate(
+          location + ", line " + line + ": invalid JSON: " + e.getOriginalMessage());
+    }
+  }
+
   /** Returns the content with Unix line endings. */
   String text() {
+    if (error != null) {
+      throw new InvalidTemplate(error);
+    }
     String text = MARKERS.matcher(decode()).replaceAll("").replaceAll("\r*\n|\r", "\n");
     if (text.indexOf(0) >= 0) {
       throw notUtf8(text, text.indexOf(0));

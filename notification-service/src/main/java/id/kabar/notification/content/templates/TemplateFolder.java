@@ -3,20 +3,24 @@ package id.kabar.notification.content.templates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/** A snapshot of the templates in a folder. All other files in it are ignored. */
+/**
+ * A snapshot of the templates in a folder, and where its attachments are. Other files are ignored.
+ */
 public final class TemplateFolder {
 
   public static final TemplateFolder EMPTY = new TemplateFolder(Map.of());
@@ -27,8 +31,11 @@ public final class TemplateFolder {
   /** Its templates may be directly in the language folder. */
   private static final String DEFAULT_KIND = "receipt";
 
-  private static final String PART = "(subject\\.txt|body\\.txt|body\\.html)";
-  private static final Pattern OF_DEFAULT_KIND = Pattern.compile(PART);
+  private static final String ATTACHMENTS = "attachments";
+  private static final String EXAMPLE = "example.json";
+
+  private static final String PART = "(subject\\.txt|body\\.txt|body\\.html|example\\.json)";
+  private static final Pattern OF_KIND = Pattern.compile(PART);
   private static final Pattern TEMPLATE =
       Pattern.compile(
           "([^/]+/){1,2}" + PART + "|([^/]+/)?partials/[^/]+\\.(txt|html)|[^/]+/" + LABELS,
@@ -39,6 +46,9 @@ public final class TemplateFolder {
 
   /** By normalized path, such as {@code pt-BR/receipt/body.txt}. */
   private final Map<String, TemplateFile> files;
+
+  private final Map<KindFolder, Path> attachments = new LinkedHashMap<>();
+  private final Set<String> warnings = new TreeSet<>();
 
   private TemplateFolder(Map<String, TemplateFile> files) {
     this.files = files;
@@ -74,7 +84,7 @@ public final class TemplateFolder {
   /**
    * Reads a shop's folder.
    *
-   * @throws InvalidTemplate if it cannot be read or contains no templates
+   * @throws InvalidTemplate if it or a folder directly in it cannot be listed
    */
   public static TemplateFolder read(Path root) {
     if (!Files.isDirectory(root)) {
@@ -86,25 +96,31 @@ public final class TemplateFolder {
     } catch (IOException e) {
       throw new InvalidTemplate("Failed to read " + root + ": " + e);
     }
-    if (folder.files.isEmpty()) {
-      throw new InvalidTemplate(
-          root
-              + " contains no templates; expected a folder per language, such as en/ with"
-              + " subject.txt, body.txt and body.html");
-    }
     return folder;
   }
 
   private void addAll(Path directory, String prefix, int depth) throws IOException {
-    try (DirectoryStream<Path> entries =
-        Files.newDirectoryStream(directory, TemplateFolder::isVisible)) {
-      for (Path entry : entries) {
-        String path = prefix + entry.getFileName();
-        if (Files.isDirectory(entry) && depth < MAX_DEPTH) {
-          addAll(entry, path + "/", depth + 1);
-        } else if (TEMPLATE.matcher(path).matches()) {
-          add(path, entry.toString(), Files.readAllBytes(entry));
+    List<Path> entries;
+    try (Stream<Path> listed = Files.list(directory)) {
+      entries = listed.filter(TemplateFolder::isVisible).sorted().toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    for (Path entry : entries) {
+      String name = String.valueOf(entry.getFileName());
+      String path = prefix + name;
+      if (!Files.isDirectory(entry)) {
+        if (TEMPLATE.matcher(path).matches()) {
+          addFile(path, entry);
+        } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
+          warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
         }
+      } else if (name.equalsIgnoreCase(ATTACHMENTS)) {
+        addAttachments(prefix, entry);
+      } else if (depth == 2 && !Files.isReadable(entry)) {
+        addFile(path + "/" + KindFiles.SUBJECT, entry.resolve(KindFiles.SUBJECT));
+      } else if (depth < MAX_DEPTH) {
+        addAll(entry, path + "/", depth + 1);
       }
     }
   }
@@ -112,30 +128,87 @@ public final class TemplateFolder {
   /** Volumes contain folders of their own, such as {@code ..data} on Kubernetes. */
   private static boolean isVisible(Path entry) {
     String name = String.valueOf(entry.getFileName());
-    return !name.startsWith(".") && !name.equals("lost+found");
+    return !name.startsWith(".") && !name.equals("lost+found") && !name.equals("__MACOSX");
+  }
+
+  private void addFile(String path, Path file) {
+    try {
+      add(path, file.toString(), Files.readAllBytes(file));
+    } catch (IOException e) {
+      var unreadable = TemplateFile.unusable(file.toString(), "Failed to read " + file + ": " + e);
+      normalize(path, file.toString()).ifPresent(key -> files.put(key, unreadable));
+    }
   }
 
   private void add(String path, String location, byte[] content) {
-    String[] parts = path.toLowerCase(Locale.ROOT).split("/", 2);
-    String language = "";
-    if (!parts[0].equals(PARTIALS)) {
-      Locale locale = Locale.forLanguageTag(parts[0].replace('_', '-'));
-      language = locale.getLanguage();
-      if (language.isEmpty()) {
-        throw new InvalidTemplate(
-            location + " is not in a language folder; use a name such as en or pt_BR");
-      }
-      parts[0] = locale.toLanguageTag();
-      if (OF_DEFAULT_KIND.matcher(parts[1]).matches()) {
-        parts[1] = DEFAULT_KIND + "/" + parts[1];
-      }
+    String key = normalize(path, location).orElse(null);
+    if (key == null) {
+      return;
     }
-    var file = new TemplateFile(location, language, ByteBuffer.wrap(content));
-    TemplateFile other = files.put(String.join("/", parts), file);
+    String language =
+        key.startsWith(PARTIALS) ? "" : Languages.parse(key.split("/", 2)[0]).getLanguage();
+    var file = new TemplateFile(location, language, ByteBuffer.wrap(content), null);
+    TemplateFile other = files.put(key, file);
     if (other != null && !other.bytes().equals(file.bytes())) {
-      throw new InvalidTemplate(
-          location + " and " + other.location() + " define the same template; remove one of them");
+      String error =
+          location + " and " + other.location() + " define the same template; remove one of them";
+      files.put(key, TemplateFile.unusable(location, error));
     }
+  }
+
+  /** Returns the key of a file, or nothing if it is in a place where it has no use. */
+  private Optional<String> normalize(String path, String location) {
+    String[] parts = path.toLowerCase(Locale.ROOT).split("/", 2);
+    if (parts[0].equals(PARTIALS)) {
+      return parts[1].contains("/") ? Optional.empty() : Optional.of(PARTIALS + "/" + parts[1]);
+    }
+    String language = Languages.parse(parts[0]).toLanguageTag();
+    if (OF_KIND.matcher(parts[1]).matches()) {
+      return Optional.of(
+          Languages.isLanguage(parts[0])
+              ? String.join("/", language, DEFAULT_KIND, parts[1])
+              : String.join("/", Locale.ROOT.toLanguageTag(), parts[0], parts[1]));
+    }
+    if (!Languages.mayBeLanguage(parts[0])) {
+      warnings.add(
+          location.substring(0, location.length() - path.length() + path.indexOf('/') + 1)
+              + " is not used: its name is not a language code, as in en/receipt/ or pt_BR/receipt/");
+      return Optional.empty();
+    }
+    return Optional.of(language + "/" + parts[1]);
+  }
+
+  private void addAttachments(String parent, Path directory) {
+    String[] parts = parent.toLowerCase(Locale.ROOT).split("/", -1); // the last is empty
+    String location = directory.getParent() + directory.getFileSystem().getSeparator();
+    if (parts.length == MAX_DEPTH && Languages.mayBeLanguage(parts[0])) {
+      attachments.put(new KindFolder(Languages.parse(parts[0]), parts[1], location), directory);
+    } else if (parts.length == 2 && !Languages.isLanguage(parts[0])) {
+      attachments.put(new KindFolder(Locale.ROOT, parts[0], location), directory);
+    } else {
+      warnings.add(directory + " is not used: it belongs in a kind's folder, such as en/receipt/");
+    }
+  }
+
+  /** Returns the {@code example.json} of a folder, else that of another language of its kind. */
+  Optional<TemplateFile> example(KindFolder folder) {
+    return file(folder.path() + EXAMPLE)
+        .or(
+            () ->
+                files.entrySet().stream()
+                    .filter(file -> file.getKey().endsWith("/" + folder.kind() + "/" + EXAMPLE))
+                    .map(Map.Entry::getValue)
+                    .findFirst());
+  }
+
+  /** Returns each {@code attachments} folder by the folder that contains it. */
+  Map<KindFolder, Path> attachmentFolders() {
+    return attachments;
+  }
+
+  /** Describes files that look like templates but are in the wrong place. */
+  Set<String> warnings() {
+    return warnings;
   }
 
   Optional<TemplateFile> file(String path) {
@@ -148,7 +221,9 @@ public final class TemplateFolder {
     files.forEach(
         (path, file) -> {
           String[] parts = path.split("/", -1);
-          if (parts.length == MAX_DEPTH && !parts[1].equals(PARTIALS)) {
+          if (parts.length == MAX_DEPTH
+              && !parts[1].equals(PARTIALS)
+              && !parts[2].equals(EXAMPLE)) {
             String location =
                 file.location().substring(0, file.location().length() - parts[2].length());
             var folder = new KindFolder(Locale.forLanguageTag(parts[0]), parts[1], location);
@@ -166,6 +241,6 @@ public final class TemplateFolder {
   }
 
   public boolean hasSameContentAs(TemplateFolder other) {
-    return files.equals(other.files);
+    return files.equals(other.files) && warnings.equals(other.warnings);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.samskivert.mustache.BasicCollector;
 import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
@@ -20,9 +21,17 @@ final class Values extends BasicCollector implements Mustache.Formatter {
     return empty ? Collections.emptyIterator() : super.toIterator(value);
   }
 
-  /** Escapers are resolved first, so that a key in an order's data cannot replace one. */
+  /**
+   * Escapers and formats are resolved first, so that a key in an order's data cannot replace one.
+   */
   @Override
   public Mustache.@Nullable VariableFetcher createFetcher(Object context, String name) {
+    if (name.equals(FormatTags.VARIABLE)) {
+      return (each, _) ->
+          FormatTags.child(each, name) instanceof Mustache.Lambda formats
+              ? formats
+              : Template.NO_FETCHER_FOUND;
+    }
     Mustache.Lambda escaper = Links.escaperNamed(name);
     return escaper == null ? super.createFetcher(context, name) : (_, _) -> escaper;
   }

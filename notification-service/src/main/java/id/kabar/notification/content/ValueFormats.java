@@ -1,0 +1,175 @@
+package id.kabar.notification.content;
+
+import id.kabar.notification.content.templates.FormatTags;
+import id.kabar.notification.content.templates.FormatTags.Format;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.FormatStyle;
+import java.time.temporal.Temporal;
+import java.util.Currency;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats amounts, numbers and times for one recipient.
+ *
+ * @param dates the locale of dates, and of amounts if the recipient has a locale
+ * @param amountsOtherwise the locale of amounts if the recipient has none
+ */
+record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone)
+    implements FormatTags.Formatter {
+
+  private static final Locale INDONESIAN = Locale.of("id", "ID");
+
+  private static final DateTimeFormatter DATE = DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG);
+  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("HH:mm zzz", Locale.ROOT);
+  private static final DateTimeFormatter DATE_TIME =
+      new DateTimeFormatterBuilder()
+          .append(DATE)
+          .appendLiteral(", ")
+          .append(TIME)
+          .toFormatter(Locale.ROOT);
+
+  private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
+  private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,18}(\\.\\d{1,18})?");
+
+  /** ISO 8601, also as databases write it: with spaces, and with an offset such as +07 or +0700. */
+  private static final Pattern MOMENT =
+      Pattern.compile(
+          "(?i)(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d[\\d:.]*) ?(?:(Z|UTC)|([+-]\\d\\d):?(\\d\\d)?)?");
+
+  /** A value that a template can show as it is, or in another format. */
+  private record Formatted(Object value, String text) {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  /** A field does not have the form that its format requires. The message omits the value. */
+  static final class NotFormattable extends RuntimeException {
+    NotFormattable(String field, String problem) {
+      super(field + " " + problem);
+    }
+  }
+
+  /** Formats the amounts, quantities and times in a variable. */
+  Object format(Object value, @Nullable Currency ofOrder) {
+    return switch (value) {
+      case Money money -> new Formatted(money, money.format(amounts(money.currency())));
+      case Quantity quantity -> new Formatted(quantity, quantity.format(amounts(ofOrder)));
+      case Instant time ->
+          new Formatted(time, DATE_TIME.withLocale(dates).format(time.atZone(zone)));
+      case List<?> list -> list.stream().map(each -> format(each, ofOrder)).toList();
+      case Map<?, ?> map -> {
+        Map<Object, Object> formatted = new LinkedHashMap<>();
+        map.forEach((name, each) -> formatted.put(name, format(each, ofOrder)));
+        yield formatted;
+      }
+      default -> value;
+    };
+  }
+
+  @Override
+  public String format(Format format, String field, Object value, String currency) {
+    if (value instanceof Formatted(Object raw, String text)
+        && ((raw instanceof Money && format == Format.MONEY)
+            || (raw instanceof Quantity && format == Format.NUMBER))) {
+      return text;
+    }
+    String text = (value instanceof Formatted(Object raw, _) ? raw : value).toString().strip();
+    if (text.isEmpty()) {
+      throw new NotFormattable(
+          field, "is missing; if it is optional, put it inside {{#" + field + "}}");
+    }
+    return switch (format) {
+      case MONEY -> money(field, text, currency);
+      case NUMBER -> number(field, text);
+      case DATE, TIME, DATETIME -> time(format, field, text);
+    };
+  }
+
+  private Locale amounts(@Nullable Currency currency) {
+    if (amountsOtherwise == null) {
+      return dates;
+    }
+    return Money.RUPIAH.equals(currency) ? INDONESIAN : amountsOtherwise;
+  }
+
+  private String money(String field, String text, String code) {
+    if (!INTEGER.matcher(text).matches()) {
+      throw new NotFormattable(field, "is not an integer in minor units, such as 1250 for 12.50");
+    }
+    if (code.isEmpty()) {
+      throw new NotFormattable(field, "has no currency; add currency to data, such as \"EUR\"");
+    }
+    Currency currency;
+    try {
+      currency = Currency.getInstance(code.strip().toUpperCase(Locale.ROOT));
+    } catch (IllegalArgumentException e) {
+      throw new NotFormattable(field, "has a currency that is not an ISO 4217 code, such as EUR");
+    }
+    return new Money(Long.parseLong(text), currency).format(amounts(currency));
+  }
+
+  private String number(String field, String text) {
+    if (!DECIMAL.matcher(text).matches()) {
+      throw new NotFormattable(field, "is not a number, such as 1250.5");
+    }
+    return new Quantity(new BigDecimal(text)).format(amounts(null));
+  }
+
+  private String time(Format format, String field, String text) {
+    DateTimeFormatter formatter;
+    Temporal time = parse(text);
+    if (time instanceof ZonedDateTime) {
+      formatter = format == Format.DATE ? DATE : format == Format.TIME ? TIME : DATE_TIME;
+    } else if (time instanceof LocalDate && format != Format.TIME) {
+      formatter = DATE;
+    } else if (time instanceof LocalTime && format == Format.TIME) {
+      formatter = CLOCK;
+    } else {
+      throw new NotFormattable(
+          field,
+          format == Format.TIME
+              ? "is not a time in ISO 8601, such as 17:00 or 2026-12-07T10:00:00Z"
+              : "is not a date in ISO 8601, such as 2026-12-07 or 2026-12-07T10:00:00Z");
+    }
+    return formatter.withLocale(dates).format(time);
+  }
+
+  /** A time without an offset is in the shop's zone. Returns null for any other text. */
+  private @Nullable Temporal parse(String text) {
+    Matcher moment = MOMENT.matcher(text);
+    try {
+      if (!moment.matches()) {
+        return text.contains(":") ? LocalTime.parse(text) : LocalDate.parse(text);
+      }
+      String local = moment.group(1) + "T" + moment.group(2);
+      if (moment.group(3) == null && moment.group(4) == null) {
+        return LocalDateTime.parse(local).atZone(zone);
+      }
+      String minutes = moment.group(5) == null ? "00" : moment.group(5);
+      String offset = moment.group(3) == null ? moment.group(4) + ":" + minutes : "Z";
+      return OffsetDateTime.parse(local + offset).atZoneSameInstant(zone);
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+}

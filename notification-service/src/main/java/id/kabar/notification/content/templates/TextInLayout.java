@@ -1,0 +1,71 @@
+package id.kabar.notification.content.templates;
+
+import com.samskivert.mustache.Template;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.web.util.HtmlUtils;
+
+/**
+ * The HTML part of a kind without {@code body.html}: its text in the shared layout, under the
+ * subject.
+ *
+ * @param text {@code body.txt} without the footer, which the layout has, and escaped by {@link
+ *     #withoutLinks}
+ */
+record TextInLayout(Template subject, Template text, Template layout) {
+
+  static final String SUBJECT = "-subject";
+  static final String TEXT = "-text";
+
+  private static final String BREAK = "\0";
+  private static final Pattern URL = Pattern.compile("(?i)https?://[^\\s<>\"\0]*[\\w/=#&%-]");
+  private static final Pattern SPACES = Pattern.compile("(?m)^ | (?= )");
+
+  /** Returns the source of {@link #layout} for a layout with these blocks. */
+  static String source(Set<String> blocks) {
+    String body = blocks.contains("message") ? "message" : "content";
+    return "{{<layout}}"
+        + (blocks.contains("headline") ? "{{$headline}}{{" + SUBJECT + "}}{{/headline}}" : "")
+        + "{{$"
+        + body
+        + "}}{{&"
+        + TEXT
+        + "}}{{/"
+        + body
+        + "}}{{/layout}}";
+  }
+
+  /** A value that is a URL becomes a link; a URL inside a value, such as a note, stays text. */
+  static String withoutLinks(String value) {
+    return URL.matcher(value).matches() ? value : value.replace("://", ":" + BREAK + "//");
+  }
+
+  String execute(Map<String, Object> context) {
+    Map<String, Object> around = new HashMap<>(context);
+    around.put(SUBJECT, subject.execute(context).strip());
+    around.put(TEXT, html(text.execute(context).strip()));
+    around.put("customerName", ""); // the text has its own greeting, or none
+    return layout.execute(around);
+  }
+
+  private static String html(String text) {
+    var html = new StringBuilder();
+    Matcher url = URL.matcher(text);
+    int position = 0;
+    while (url.find()) {
+      String link = escape(url.group());
+      html.append(escape(text.substring(position, url.start())))
+          .append("<a href=\"" + link + "\" style=\"color:inherit\">" + link + "</a>");
+      position = url.end();
+    }
+    html.append(escape(text.substring(position)));
+    return SPACES.matcher(html).replaceAll("&nbsp;").replaceAll("\\R", "<br>\n");
+  }
+
+  private static String escape(String text) {
+    return HtmlUtils.htmlEscape(text.replace(BREAK, ""), "UTF-8");
+  }
+}

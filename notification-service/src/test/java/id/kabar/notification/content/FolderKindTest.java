@@ -1,0 +1,318 @@
+package id.kabar.notification.content;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.Email;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Kinds that are only a folder, and fixed attachments. In the JSON, ' stands for ". */
+class FolderKindTest {
+
+  private static final String ORDER =
+      "'orderId': '01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02', 'orderNumber': 'A-1',"
+          + " 'customerName': 'Sari', 'totalAmount': 2400, 'currency': 'EUR'";
+
+  @TempDir Path folder;
+
+  @Test
+  void standaloneEmailShowsItsTextInTheLayoutWithoutAnOrder() throws IOException {
+    writeKind(
+        "en/low-stock",
+        "Low: {{data.name}}",
+        "{{>greeting}}{{kind}} {{key}}\n{{data.name}} {{data.link}}\n{{>items}}{{>totals}}{{>footer}}");
+    String name = "<b>Tea</b>\\r\\nsee https://a.example";
+
+    Email email =
+        email(
+            load("shop.name", "Toko", "shop.support-email", "help@toko.example"),
+            "low-stock",
+            data("'name': '" + name + "', 'link': 'https://toko.example/?a=1&b=2'"));
+
+    assertThat(email.subject()).isEqualTo("Low: <b>Tea</b> see https://a.example");
+    assertThat(email.text()).startsWith("low-stock k-1\n<b>Tea").endsWith("example\nToko\n");
+    assertThat(email.html())
+        .contains("low-stock k-1<br>\n&lt;b&gt;Tea&lt;/b&gt;<br>\nsee https://a.example ")
+        .contains("<a href=\"https://toko.example/?a=1&amp;b=2\"")
+        .containsOnlyOnce("Questions?")
+        .doesNotContain("<b>", "Total", "Dear", "placed an order");
+  }
+
+  @Test
+  void greetsTheCustomerOnceAndNoOtherRecipient() throws IOException {
+    writeKind("en/ready", "{{orderNumber}}", "{{>greeting}}{{>totals}}");
+    GivenContent content = load();
+
+    assertThat(email(content, "ready", ORDER).html())
+        .containsOnlyOnce("Dear Sari")
+        .contains("Total: €24.00", "placed an order");
+    assertThat(email(content, "ready", ORDER + ", 'otherRecipient': true").html())
+        .doesNotContain("Dear", "placed an order");
+  }
+
+  @Test
+  void formatsValuesForTheRecipientAndTheShopsTimeZone() throws IOException {
+    writeKind(
+        "de/due",
+        "{{#money}}{{data.due}}{{/money}}",
+        """
+        {{#money}}{{data.due}} JPY{{/money}}; {{#money}}{{data.fee.amount}}{{/money}}
+        {{#money}}{{totalAmount}}{{/money}}; {{#number}}{{data.kg}}{{/number}}
+        {{#date}}
+          {{data.at}}
+        {{/date}}; {{#time}}{{data.at}}{{/time}}
+        {{#data.slots}}{{#dateTime}}{{date}}{{/dateTime}}; {{#date}}{{date}}{{/date}}
+        {{/data.slots}}
+        """);
+    String fields =
+        data(
+            """
+            'due': 125000, 'fee': {'amount': '50', 'currency': 'usd'}, 'kg': 1.5, '-format': true,
+            'at': '2026-12-07T20:00:00Z',
+            'slots': [{'date': '2026-12-08'}, {'date': '2026-12-09 09:30:00+08'}, {'date': '2026-12-10T08:00'}]
+            """);
+
+    Email email =
+        email(
+            load("time-zone", "Asia/Jakarta"),
+            "due",
+            ORDER + ", 'customerLocale': 'de', " + fields);
+
+    assertThat(email.subject()).isEqualTo("1.250,00 €");
+    assertThat(email.text())
+        .isEqualTo(
+            """
+            125.000 ¥; 0,50 $
+            24,00 €; 1,5
+            8. Dezember 2026; 03:00 WIB
+            8. Dezember 2026; 8. Dezember 2026
+            9. Dezember 2026, 08:30 WIB; 9. Dezember 2026
+            10. Dezember 2026, 08:00 WIB; 10. Dezember 2026
+            """);
+  }
+
+  @Test
+  void valueThatCannotBeFormattedIsNamedButNotQuoted() throws IOException {
+    writeKind("en/due", "{{#money}}{{data.due}}{{/money}}", "{{#date}}{{data.on}}{{/date}}");
+    GivenContent content = load();
+
+    Map.of(
+            "'due': 99.99, 'currency': 'EUR'", "data.due is not an integer in minor units",
+            "'due': 99", "data.due has no currency",
+            "'due': 99, 'currency': 'Euro'", "data.due has a currency that is not",
+            "'currency': 'EUR'", "data.due is missing",
+            "'due': 1, 'currency': 'EUR', 'on': '01/02/1999'", "data.on is not a date",
+            "'due': 1, 'currency': 'EUR', 'on': '1999-02-30'", "data.on is not a date")
+        .forEach(
+            (fields, error) ->
+                assertThatExceptionOfType(RenderFailed.class)
+                    .isThrownBy(() -> email(content, "due", data(fields)))
+                    .withMessageContaining(error)
+                    .withMessageNotContaining("99")
+                    .matches(RenderFailed::isPermanent));
+  }
+
+  @Test
+  void sectionNamedLikeAFormatKeepsItsMeaningInABuiltInKind() throws IOException {
+    write("en/receipt/body.txt", "At {{#data.slot}}{{#time}}{{time}}{{/time}}{{/data.slot}}");
+    assertThat(load().email("receipt", "{'data': {'slot': {'time': '10-12h'}}}").text())
+        .isEqualTo("At 10-12h");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"amountDue": 1, "rows": [{"a": 1}, {"b": 1}], "more": null}                                   | line 4: unknown variable data.amountDeu; use amountDue
+          {"kind": "due", "key": "k", "data": {"amountDue": 1, "rows": [{"a": 1, "b": 1}], "more": {}}}  | line 4: unknown variable data.amountDeu; use amountDue
+          {"amountDue": 1,}                                                                              | example.json, line 1: invalid JSON
+          """)
+  void exampleRevealsAMisspelledField(String example, String error) throws IOException {
+    writeKind(
+        "en/due",
+        "{{#data.rows}}{{a}}{{b}}{{/data.rows}}{{data.more.any}}",
+        "{{#money}}\n{{data.amountDue}}\n{{/money}}\n{{data.amountDeu}}");
+    write("id/due/example.json", example);
+    GivenContent content = load();
+
+    assertThatThrownBy(() -> email(content, "due", ORDER)).hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no-show, no-show", "Low_Stock, low_stock", "otp, otp", "FR/Ready, ready"})
+  void kindInOneOrNoLanguageServesEveryLocale(String directory, String kind) throws IOException {
+    writeKind(directory, "Hello", "Text");
+    write(directory + "/.DS_Store", "\0");
+    assertThat(email(load(), kind, "'customerLocale': 'ja'").subject()).isEqualTo("Hello");
+  }
+
+  @Test
+  void halfWrittenKindBlocksNeitherStartupNorOtherKinds() throws IOException {
+    write("en/half/subject.txt", "Half");
+    writeKind("en/Old receipt", "{{paidAt}}", "Text");
+    writeKind("newsletter/en", "News", "Text");
+    writeKind("en/ready", "Ready", "Text");
+    GivenContent content = load();
+
+    write("en/ready/subject.txt", "{{#broken");
+    write("id/ready/subject.txt", "Siap");
+    write("en/refund/subject.txt", "{{#broken");
+    writeKind("en/new", "New", "Text");
+    content.templates.reload();
+
+    assertThat(email(content, "new", ORDER).subject()).isEqualTo("New");
+    assertThat(email(content, "ready", "'customerLocale': 'id'").subject()).isEqualTo("Ready");
+    assertThatThrownBy(() -> email(content, "half", ORDER))
+        .hasMessage(
+            "Waiting for the templates of half: " + folder + "/en/half/body.txt is missing");
+    assertThat(content.templates.resolvedErrors())
+        .contains("Waiting for the templates of new")
+        .doesNotContain("Waiting for the templates of half");
+    assertThat(content.templates.run().toString())
+        .contains("Old receipt/ is not used", "newsletter/ is not used", "refund/subject.txt");
+  }
+
+  @Test
+  void followsTheLinksOfAConfigMap() throws IOException {
+    writeKind("..2026_12_01/en/ready", "Ready", "Text");
+    write("..2026_12_01/en/ready/attachments/map.png", "map");
+    Files.createSymbolicLink(folder.resolve("..data"), Path.of("..2026_12_01"));
+    Files.createSymbolicLink(folder.resolve("en"), Path.of("..data/en"));
+
+    assertThat(email(load(), "ready", ORDER).attachments())
+        .extracting(Attachment::name)
+        .containsExactly("map.png");
+  }
+
+  @Test
+  void requestedBuiltInKindTakesItsFieldsFromDataAndNeedsAnOrder() {
+    GivenContent content = load();
+    String paid = data("'paidAt': '2026-11-30T10:15:30Z', 'totalAmount': 1");
+
+    assertThat(email(content, "receipt", ORDER + ", " + paid).text())
+        .contains("Paid: 30 November 2026", "Total: €24.00");
+    assertThatExceptionOfType(UnreadableRecord.class)
+        .isThrownBy(() -> email(content, "receipt", paid))
+        .withMessageContaining("needs an order");
+    assertThatExceptionOfType(UnreadableRecord.class)
+        .isThrownBy(() -> email(content, "receipt", ORDER + ", 'dataExpired': true"))
+        .withMessageContaining("has expired");
+  }
+
+  @Test
+  void attachmentsFollowTheLanguageAndGoWithTheShopsCopy() throws IOException {
+    write("en/receipt/attachments/Terms.PDF", "terms");
+    write("de/receipt/Attachments/agb.pdf", "agb");
+    for (String ignored : new String[] {".DS_Store", "Thumbs.db", "~$terms.docx", "a.pdf.part"}) {
+      write("en/receipt/attachments/" + ignored, "x");
+    }
+    GivenContent content = load("kinds.receipt.copy-to", "books@example.com");
+    Envelope german = content.event("receipt", "{'customerLocale': 'de-AT'}");
+
+    assertThat(content.email(german).attachments())
+        .extracting(Attachment::name)
+        .containsExactly("agb.pdf");
+    assertThat(content.email("receipt", "{'customerLocale': 'id'}").attachments())
+        .singleElement()
+        .satisfies(
+            file -> {
+              assertThat(file.name()).isEqualTo("Terms.PDF");
+              assertThat(file.contentType()).isEqualTo("application/pdf");
+              assertThat(file.content()).asString(UTF_8).isEqualTo("terms");
+            });
+    assertThat(content.email(content.kinds.shopCopy(german).orElseThrow()).attachments())
+        .extracting(Attachment::name)
+        .containsExactly("Terms.PDF");
+    assertThat(content.email("refund", "{}").attachments()).isEmpty();
+    assertThat(content.composer(mock(OrderService.class)).fixedAttachmentBytes())
+        .isEqualTo(Map.of(EmailKinds.RECEIPT_TYPE, 5L, EmailKinds.requestedType("receipt"), 5L));
+  }
+
+  @Test
+  void neverSendsAnEmailWithoutAnAttachmentThatIsTooLarge() throws IOException {
+    write("en/receipt/attachments/catalog.pdf", "x".repeat(5 * 1024 * 1024 + 1));
+    GivenContent content = load();
+
+    assertThatThrownBy(() -> content.email("receipt", "{}"))
+        .hasMessageContainingAll("Waiting for the templates of receipt: ", "limit of 5 MB");
+    assertThat(content.templates.resolvedErrors()).noneMatch(error -> error.endsWith("receipt"));
+  }
+
+  @Test
+  void copiesAFolderKindWhoseNameHasSeveralWords() throws IOException {
+    var environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .addFirst(
+            new SystemEnvironmentPropertySource(
+                "systemEnvironment",
+                Map.of(
+                    "EMAIL_KINDS_LOW_STOCK_COPY_TO", "a@example.com",
+                    "EMAIL_KINDS_NOSHOW_COPYTO", "b@example.com")));
+    assertThat(new CopyRecipients(environment).of("low-stock")).contains("a@example.com");
+    assertThat(new CopyRecipients(environment).of("no_show")).contains("b@example.com");
+
+    GivenContent content = load("kinds.low-stock.copy-to", "a@example.com");
+    assertThat(content.templates.run().toString()).contains("low-stock.copy-to names no kind");
+    writeKind("en/low-stock", "Low", "Text");
+    content.templates.reload();
+    Envelope copy = content.kinds.shopCopy(request(content, "low-stock", data(""))).orElseThrow();
+    assertThat(content.email(copy).to()).isEqualTo("a@example.com");
+  }
+
+  private GivenContent load(String... settings) {
+    return new GivenContent(
+        Stream.concat(Stream.of("templates", folder.toString()), Stream.of(settings))
+            .toArray(String[]::new));
+  }
+
+  private static String data(String fields) {
+    return "'details': {'data': {" + fields + "}}";
+  }
+
+  private static Email email(GivenContent content, String kind, String fields) {
+    return content
+        .composer(mock(OrderService.class))
+        .compose(request(content, kind, fields))
+        .orElseThrow();
+  }
+
+  private static Envelope request(GivenContent content, String kind, String fields) {
+    String event =
+        "{'eventId': '%s', 'emailId': '%s', 'kind': '%s', 'key': 'k-1', 'customerEmail': 'to@example.com', %s}"
+            .formatted(UUID.randomUUID(), UUID.randomUUID(), kind, fields);
+    return content.kinds.read(EmailKinds.REQUESTED_TYPE, event.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  private void writeKind(String directory, String subject, String text) throws IOException {
+    write(directory + "/subject.txt", subject);
+    write(directory + "/body.txt", text);
+  }
+
+  /** Backdates the file, so that it counts as completely copied. */
+  private void write(String file, String text) throws IOException {
+    Path path = folder.resolve(file);
+    Files.createDirectories(path.getParent());
+    Files.setLastModifiedTime(Files.writeString(path, text), FileTime.fromMillis(0));
+  }
+}
