@@ -177,7 +177,7 @@ class RequestedEmailsIT {
     Response other =
         shop.report(
             "/emails",
-            "{'kind': 'pick', 'key': '%s', 'orderNumber': '%s', 'to': 'gudang@example.com'}",
+            "{'kind': 'pick', 'key': '%s', 'orderNumber': '%s', 'to': 'picker@example.com'}",
             key,
             number);
     shop.report(
@@ -186,10 +186,10 @@ class RequestedEmailsIT {
     assertThat(shop.inOutbox(id, "otherRecipient")).containsExactly(null, null, "true");
     assertThat(shop.inOutbox(id, "customerLocale")).containsExactly("id", "id", null);
     assertThat(recipientOf(id, own)).isEqualTo("new-" + customer);
-    assertThat(recipientOf(id, other)).isEqualTo("gudang@example.com");
+    assertThat(recipientOf(id, other)).isEqualTo("picker@example.com");
     assertThat(send(toCustomer).status()).isEqualTo(200);
     assertThat(send("'orderNumber': '%s'".formatted(number)).status()).isEqualTo(200);
-    assertThat(send(toCustomer.replace(customer, "gudang@example.com")).status()).isEqualTo(409);
+    assertThat(send(toCustomer.replace(customer, "picker@example.com")).status()).isEqualTo(409);
     assertThat(found("to", "NEW-" + customer)).containsExactly(own.text("id"));
     assertThat(found("key", key)).containsExactly(other.text("id"), own.text("id"));
   }
