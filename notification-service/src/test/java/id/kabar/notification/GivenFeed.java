@@ -17,7 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** An event feed with pages of three events, whose entries and failures the test sets. */
 public final class GivenFeed implements AutoCloseable {
 
-  private static final String TYPE = "id.kabar.OrderPaid.v1";
   private static final long FIRST_POSITION = Long.MAX_VALUE / 2;
 
   private final HttpServer server;
@@ -32,17 +31,18 @@ public final class GivenFeed implements AutoCloseable {
     public final UUID id = UUID.randomUUID();
     public final UUID order = UUID.randomUUID();
     public volatile Instant occurredAt = Instant.now();
+    public volatile String type = "id.kabar.OrderPaid.v1";
     public volatile boolean rebuildFails;
     public volatile String state = "PUBLISHED";
     public volatile String payload = OrderPaidRecords.json(id, order);
 
     public Map<String, String> headers() {
-      return Map.of("ce_type", TYPE, "ce_time", occurredAt.toString());
+      return Map.of("ce_type", type, "ce_time", occurredAt.toString());
     }
 
     private Map<String, Object> json() {
       return Map.of(
-          "eventId", id, "orderId", order, "type", TYPE, "occurredAt", occurredAt, "state", state);
+          "eventId", id, "orderId", order, "type", type, "occurredAt", occurredAt, "state", state);
     }
   }
 

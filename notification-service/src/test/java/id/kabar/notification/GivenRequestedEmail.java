@@ -2,6 +2,9 @@ package id.kabar.notification;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +44,16 @@ public final class GivenRequestedEmail {
         event.put("otherRecipient", true);
       }
     }
+  }
+
+  /** Adds the kind low-stock to a template folder, and returns the folder. */
+  public static Path withLowStock(Path templates) throws IOException {
+    Path kind = Files.createDirectories(templates.resolve("en/low-stock"));
+    if (Files.notExists(kind.resolve("body.txt"))) {
+      Files.writeString(kind.resolve("subject.txt"), "Low stock");
+      Files.writeString(kind.resolve("body.txt"), "Reorder {{data.product}}.");
+    }
+    return templates;
   }
 
   /** A low-stock email to the warehouse. */

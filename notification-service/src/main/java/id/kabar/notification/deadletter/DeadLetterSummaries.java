@@ -63,10 +63,13 @@ class DeadLetterSummaries {
   }
 
   private DeadLetterSummary lookUp(DeadLetterSummary known, UUID event, UUID aggregate) {
-    boolean requested = EmailKinds.isRequested(known.letter().type());
+    String type = known.letter().type(); // null once the ledger has pruned the email
+    boolean requested = EmailKinds.isRequested(type);
     // order-service does not know the id of a resend, which is stored under its aggregate's id.
     RequestedEmail email =
-        requested ? orders.email(event).or(() -> orders.email(aggregate)).orElse(null) : null;
+        requested || type == null
+            ? orders.email(event).or(() -> orders.email(aggregate)).orElse(null)
+            : null;
     if (email != null) {
       return new DeadLetterSummary(
           known.letter(),
@@ -89,12 +92,15 @@ class DeadLetterSummaries {
   private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
     StoredEvent event = StoredEvent.of(queries.content(deadLetter.id()).payload());
     String address = event.text("customerEmail");
+    boolean requested = event.uuid("emailId") != null;
+    String type =
+        requested
+            ? EmailKinds.qualifiedType(EmailKinds.REQUESTED_TYPE, event.text("kind"))
+            : Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE);
     return new DeadLetterSummary(
         deadLetter,
-        deadLetter.eventId() == null
-            ? null
-            : kinds.nameOf(Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE)),
-        event.uuid("emailId") == null ? null : event.text("key"),
+        deadLetter.eventId() == null ? null : kinds.nameOf(type),
+        requested ? event.text("key") : null,
         event.isStandalone(),
         event.text("orderNumber"),
         address == null || address.equals(OrderService.WITHHELD)

@@ -32,10 +32,11 @@ record EmailOrigins(
 
   /** Without its event, only the kind of an email is known, from the type that is stored. */
   Origin of(UUID email, String type) {
+    String stored = records.email(email).map(StoredEmail::type).orElse(type);
     return records
         .eventOf(email, events)
         .map(this::of)
-        .orElseGet(() -> new Origin(kinds.nameOf(type), null, null, List.of()));
+        .orElseGet(() -> new Origin(kinds.nameOf(stored), null, null, List.of()));
   }
 
   Origin of(OrderEvent event) {

@@ -5,7 +5,6 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.support.database.SqlFile;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,12 +33,12 @@ class HistoryQueries {
   }
 
   OrderRecords of(UUID order, List<OrderEvent> events) {
-    UUID[] eventIds =
-        events.stream().map(OrderEvent::eventId).filter(Objects::nonNull).toArray(UUID[]::new);
+    List<OrderEvent> identified = events.stream().filter(each -> each.eventId() != null).toList();
     List<StoredEmail> emails =
         jdbc.sql(EMAILS)
             .param("order", order)
-            .param("events", eventIds)
+            .param("events", identified.stream().map(OrderEvent::eventId).toArray(UUID[]::new))
+            .param("types", identified.stream().map(OrderEvent::type).toArray(String[]::new))
             .param("receipt", EmailKinds.RECEIPT_TYPE)
             .query(StoredEmail.class)
             .list();

@@ -1,5 +1,6 @@
 -- After a failover of order-service, an event may be stored under another order id.
-select event_id, coalesce(i.type, p.type, :receipt) as type, coalesce(i.copy_of, p.copy_of) as copy_of,
+-- A dead letter can outlive its ledger row; its type is then that of its event.
+select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.copy_of, p.copy_of) as copy_of,
        coalesce(p.paid_at, i.occurred_at) as occurred_at,
        coalesce(p.origin_at, i.origin_at, d.origin_at) as published_at,
        coalesce(p.origin_partition, i.origin_partition, d.origin_partition) as origin_partition,
@@ -21,4 +22,5 @@ left join processed_event p using (event_id)
 left join inbox i using (event_id)
 left join dead_letter d using (event_id)
 left join resend r using (event_id)
+left join unnest(cast(:events as uuid[]), cast(:types as text[])) o (id, type) on o.id = coalesce(r.original_id, event_id)
 order by r.at nulls first, coalesce(i.sequence, p.sequence, 1), copy_of nulls first, received_at

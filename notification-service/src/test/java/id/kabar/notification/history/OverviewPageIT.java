@@ -3,6 +3,7 @@ package id.kabar.notification.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.Browser;
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import java.io.IOException;
@@ -115,6 +116,34 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.click("#emails .resend");
     browser.find("#act-reason").sendKeys("not received", Keys.ENTER);
     browser.shows("#order-history", "agent resent the receipt");
+  }
+
+  @Test
+  void supportFindsAStandaloneEmailByKeyAndResendsItToAnotherAddress() throws IOException {
+    GivenRequestedEmail.withLowStock(TEMPLATES);
+    get("/email/preview?kind=low-stock"); // reloads the templates
+    GivenRequestedEmail stock = GivenRequestedEmail.standalone("<b>SKU/7");
+    ORDERS.requested(stock);
+    stock.publishTo(records());
+    awaitSent(stock.eventId);
+    browser.open("http://localhost:" + port + "/", "agent", "secret");
+
+    browser.find("#search input").sendKeys("<b>SKU/7", Keys.ENTER);
+    browser.shows("#order-summary", "low-stock email “<b>SKU/7” · g***@toko.example");
+    browser.click("#emails .resend");
+    browser.find("#act-to").sendKeys("budi@toko.example");
+    assertThat(browser.isVisible("#act-correct")).isFalse();
+    browser.find("#act-reason").sendKeys("on leave", Keys.ENTER);
+    browser.shows("#emails", "The resent low-stock email “<b>SKU/7”");
+
+    eventually().until(() -> browser.text("#order-history").split("accepted by", -1).length == 3);
+    stock.attach("<i>stock.csv", true);
+    ORDERS.requested(stock);
+    browser.click("#emails .preview");
+    browser.click("#act-do");
+    browser.shows("#preview-attachments", "<i>stock.csv");
+    browser.shows("#emails", "Attachments: <i>stock.csv");
+    browser.assertAccessible("standalone");
   }
 
   @Test

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.within;
 
 import id.kabar.notification.GivenFeed;
 import id.kabar.notification.GivenFeed.Entry;
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.TestKafka;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
@@ -50,13 +54,14 @@ class ReconciliationIT extends SeveralInstances {
   private Instant from;
 
   @BeforeAll
-  void startTwoInstances() throws IOException {
+  void startTwoInstances(@TempDir Path templates) throws IOException {
     feed = new GivenFeed();
     TestKafka.shared().createTopic(topic, 3);
     String[] settings = {
       "notification.orders.url=" + feed.url(),
       "notification.reconciliation.interval=100ms",
       "notification.reconciliation.max-clock-skew=0s",
+      "email.templates=" + GivenRequestedEmail.withLowStock(templates),
       "email.idempotency-keys=false",
       "email.retry-unknown-after=1ms", // must not apply to emails that a restore puts in doubt
       "email.timeout=30s",
@@ -100,6 +105,26 @@ class ReconciliationIT extends SeveralInstances {
                             .count())
                 .sum())
         .isGreaterThanOrEqualTo(10);
+  }
+
+  @Test
+  void recoversALostStandaloneEmailUnderItsKind() {
+    Entry lost =
+        feed.add(
+            each -> {
+              each.type = EmailKinds.REQUESTED_TYPE;
+              each.payload =
+                  GivenRequestedEmail.standalone("SKU-7")
+                      .event
+                      .put("eventId", each.id.toString())
+                      .put("emailId", each.order.toString())
+                      .toString();
+            });
+
+    awaitBalance(Map.of("expected", 1, "sent", 1, "recovered", 1));
+    assertThat(PROVIDER.callsFor(lost.id)).isOne();
+    assertThat(operator.get("/orders/" + lost.order).toString())
+        .contains("the low-stock event was missing and was recovered");
   }
 
   @Test

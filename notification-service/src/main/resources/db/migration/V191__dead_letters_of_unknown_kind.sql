@@ -1,0 +1,16 @@
+-- A dead letter can outlive its ledger row. Its kind is then unknown, and a filter by kind must not select it.
+create or replace function matching_dead_letters(
+    with_cause text, in_state text, of_order uuid, of_types text[], since timestamptz, until timestamptz, ids bigint[])
+returns table (id bigint, last_failed_at timestamptz) language sql stable as $$
+    select id, last_failed_at
+    from dead_letter d
+    where (with_cause is null or cause = with_cause)
+      and (in_state is null or state = in_state)
+      and (of_order is null or order_id = of_order)
+      -- Version 0.1.0 stored no type with its receipts.
+      and (of_types is null or (
+          select coalesce(p.type, 'id.kabar.OrderPaid.v1') from processed_event p where p.event_id = d.event_id) = any(of_types))
+      and (since is null or last_failed_at >= since)
+      and (until is null or last_failed_at < until)
+      and (ids is null or id = any(ids))
+$$;
