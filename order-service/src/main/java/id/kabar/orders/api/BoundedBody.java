@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.io.StringWriter;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ final class BoundedBody {
   static final String FIELD = "attachments";
 
   private static final int LONG_STRING = 256;
+  private static final int DIGEST_CHARS = 8192;
 
   private final byte[] json;
   private final Map<String, String> stringsByDigest;
@@ -51,12 +53,13 @@ final class BoundedBody {
     return body.length <= limit ? new BoundedBody(body, Map.of()) : split(body, limit, mapper);
   }
 
-  /** One body at a time, because the parser briefly needs four times the size of a string. */
+  /** One body at a time, because it briefly needs three times its size. */
   private static synchronized BoundedBody split(byte[] body, int limit, JsonMapper mapper) {
     ByteArrayOutputStream rest = new ByteArrayOutputStream();
     Map<String, String> strings = new HashMap<>();
     int copied = 0;
     boolean inFiles = false;
+    StringWriter buffer = new StringWriter(body.length);
     try (JsonParser parser = mapper.createParser(body)) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         int start = (int) parser.currentTokenLocation().getByteOffset(); // -1 unless UTF-8
@@ -67,8 +70,8 @@ final class BoundedBody {
           inFiles = FIELD.equals(parser.currentName());
         } else if (inFiles
             && token == JsonToken.VALUE_STRING
-            && parser.getStringLength() > LONG_STRING) {
-          String text = parser.getString();
+            && read(parser, buffer) > LONG_STRING) {
+          String text = buffer.toString();
           String digest = digest(text);
           strings.put(digest, text);
           rest.write(body, copied, start - copied);
@@ -88,10 +91,20 @@ final class BoundedBody {
     return new BoundedBody(rest.toByteArray(), strings);
   }
 
+  /** Returns the length. With {@code getString}, the parser would need four times the memory. */
+  private static long read(JsonParser parser, StringWriter buffer) {
+    buffer.getBuffer().setLength(0);
+    return parser.readString(buffer);
+  }
+
   private static String digest(String text) {
     try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      for (int from = 0; from < text.length(); from += DIGEST_CHARS) {
+        digest.update(
+            text.substring(from, Math.min(from + DIGEST_CHARS, text.length())).getBytes(UTF_8));
+      }
+      return HexFormat.of().formatHex(digest.digest());
     } catch (NoSuchAlgorithmException everyJdkHasIt) {
       throw new IllegalStateException(everyJdkHasIt);
     }

@@ -22,6 +22,8 @@ public final class Permits {
   }
 
   /**
+   * Waits for a permit.
+   *
    * @throws ErrorResponseException if no permit became free in time
    */
   public void acquire() {
