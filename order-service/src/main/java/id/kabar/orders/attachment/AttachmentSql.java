@@ -24,8 +24,6 @@ final class AttachmentSql {
       where event_id = :eventId and position = :position and content is not null
       """;
 
-  static final String ERASE = "select erase_attachments(:ids)";
-
   // Skip locked: several replicas expire files concurrently.
   static final String EXPIRE =
       """

@@ -4,7 +4,6 @@ import id.kabar.orders.outbox.Outbox;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.sql.Types;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -127,11 +126,6 @@ public class Attachments {
     return given.equals(stored.stream().map(AttachmentView::sha256).toList())
         ? null
         : "were dropped: an earlier request recorded this with other files or none; send new files with POST /emails";
-  }
-
-  /** Removes the names and contents of the files of these aggregates or events. */
-  public void erase(Collection<UUID> ids) {
-    jdbc.sql(AttachmentSql.ERASE).param("ids", ids.toArray(UUID[]::new)).query().singleRow();
   }
 
   /** Returns nothing once the file has expired or was erased. */

@@ -1,8 +1,8 @@
 package id.kabar.orders.order.web;
 
 import id.kabar.orders.api.InvalidField;
-import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.order.Recorded;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -17,8 +17,14 @@ public final class RecordedResponse {
     return ResponseEntity.status(result.created() ? HttpStatus.CREATED : HttpStatus.OK);
   }
 
+  /** All warnings of the response; null if there are none. */
   static @Nullable List<InvalidField> warnings(
       Recorded<?> result, @Nullable List<InvalidField> ofFields) {
-    return NewAttachments.warnings(ofFields, result.attachmentWarning());
+    if (result.attachmentWarning() == null) {
+      return ofFields;
+    }
+    List<InvalidField> all = new ArrayList<>(ofFields == null ? List.of() : ofFields);
+    all.add(new InvalidField("attachments", result.attachmentWarning()));
+    return all;
   }
 }
