@@ -3,6 +3,7 @@ package id.kabar.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+import id.kabar.orders.customer.CustomerSql;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.util.Collections;
@@ -63,6 +64,27 @@ class MigrationIT {
 
     assertThat(database.texts("select customer_email from orders order by 1 desc"))
         .containsExactly("ani@example.com", "Zoe\u0308@m\u00fcller.example");
+  }
+
+  @Test
+  void existingOrdersAreFoundByAddressThroughIndexes() {
+    Database database = TestPostgres.shared().freshDatabase("search", "order_service");
+    flyway(database, "outbox_relay").target("30").load().migrate();
+    database.execute(
+        """
+        insert into orders (id, customer_email, total_amount, currency, status, created_at, version)
+        select gen_random_uuid(), 'customer' || n || '@example.com', 1, 'IDR', 'PENDING', now(), 0
+        from generate_series(1, 3000) n
+        """);
+
+    migrate(database, "outbox_relay");
+
+    String condition =
+        CustomerSql.HAS_ADDRESS
+            .replace(":spellings", "'ani@example.com'")
+            .replace(":pattern", "'[aA]ni@example'");
+    assertThat(String.join("\n", database.texts("explain select * from orders where " + condition)))
+        .contains("orders_of_customer", "orders_with_international_address");
   }
 
   @Test
