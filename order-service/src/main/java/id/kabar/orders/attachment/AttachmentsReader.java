@@ -31,8 +31,8 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
   /** A field under the name that the client used. */
   private record Given(String path, String text) {
 
-    <T> @Nullable T read(Fields fields, Function<String, T> parser) {
-      return fields.read(path, text, parser::apply);
+    <T> @Nullable T read(Fields fields, Function<String, @Nullable T> parser) {
+      return fields.read(path, text, parser);
     }
   }
 
