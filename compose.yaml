@@ -178,6 +178,7 @@ services:
       EMAIL_URL: ${EMAIL_URL:-http://email-stub:8089}
       NOTIFICATION_ORDERS_URL: http://order-service:8080
       OPERATOR_PASSWORD: *operator-password
+      EMAIL_TEMPLATES: /templates
       # Passed through from .env or the shell if set. Put other settings into compose.override.yaml.
       EMAIL_FROM:
       EMAIL_REPLY_TO:
@@ -220,6 +221,8 @@ services:
       EMAIL_HTTP_PATH:
       EMAIL_HTTP_CREDENTIALS_HEADER:
       EMAIL_HTTP_CREDENTIALS:
+    volumes: # in this syntax, a missing folder is an error; in the short one, Docker would create it as root
+      - {type: bind, source: "${EMAIL_TEMPLATES:-./templates}", target: /templates, read_only: true}
     depends_on:
       notifications-db: {condition: service_healthy}
       kafka: {condition: service_healthy}

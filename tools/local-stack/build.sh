@@ -14,6 +14,7 @@ stale() {
   modules="$1 operator-access service-support tools/service-client tools/embedded-servers tools/aot-training"
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/local-stack" ;; esac
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
+  [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`
   # shellcheck disable=SC2086 # a list of words
   [ -n "$(cd "$checkout" && find $sources pom.xml -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
 }

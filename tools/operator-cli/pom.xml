@@ -46,4 +46,13 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<resources>
+			<resource> <!-- for `kabar email export` without a running service -->
+				<directory>../../notification-service/src/main/resources/email</directory>
+				<targetPath>id/kabar/operatorcli/emails/built-in</targetPath>
+			</resource>
+		</resources>
+	</build>
 </project>

@@ -38,6 +38,7 @@
 				<include>chaos/lib.sh</include>
 				<include>databases/*</include>
 				<include>observe/**</include>
+				<include>templates/README.txt</include>
 			</includes>
 			<fileMode>0644</fileMode>
 			<directoryMode>0755</directoryMode>

@@ -19,23 +19,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.util.FileSystemUtils;
 
 /** Runs the README's commands, and then each guide's commands on the stack that they started. */
 @Tag("slow")
 class ReadmeIT {
 
   private static final Path GUIDES = Script.CHECKOUT.resolve("docs/guides");
+
+  /** Stands in for the checkout's folder, which may hold a developer's own templates. */
+  private static final Path TEMPLATES = Path.of("target", "readme-templates").toAbsolutePath();
+
   private static final Map<String, String> ENVIRONMENT =
       Map.of(
           "KABAR_DATA",
           Path.of("target", "readme-stack").toAbsolutePath().toString(),
+          "EMAIL_TEMPLATES",
+          TEMPLATES.toString(),
           "KABAR_BUILD",
           "no");
 
   @BeforeAll
-  static void runReadme() throws Exception {
+  static void runReadme(@TempDir Path folder) throws Exception {
     assertThat(List.of(8080, 8089)).as("the README's ports are free").allMatch(Ports::isFree);
-    assertSucceeds(Script.CHECKOUT.resolve("README.md"), Script.CHECKOUT);
+    FileSystemUtils.deleteRecursively(TEMPLATES);
+    Files.createDirectories(TEMPLATES);
+    assertSucceeds(Script.CHECKOUT.resolve("README.md"), folder);
   }
 
   @AfterAll
@@ -54,14 +63,9 @@ class ReadmeIT {
                     .contains("INV/2026/0042", "Gayo coffee", "Ceramic mug"));
   }
 
-  /** In a temporary folder, because some guides create files. */
   @ParameterizedTest
   @MethodSource("guides")
   void commandsOfGuideSucceed(Path guide, @TempDir Path folder) throws Exception {
-    for (String name : List.of("kabar", "docs", "k8s")) {
-      Files.createSymbolicLink(folder.resolve(name), Script.CHECKOUT.resolve(name));
-    }
-
     assertSucceeds(GUIDES.resolve(guide), folder);
   }
 
@@ -77,7 +81,12 @@ class ReadmeIT {
     return guides;
   }
 
+  /** In a temporary folder, because some pages create files. */
   private static void assertSucceeds(Path page, Path folder) throws Exception {
+    for (String name : List.of("kabar", "docs", "examples", "k8s")) {
+      Files.createSymbolicLink(folder.resolve(name), Script.CHECKOUT.resolve(name));
+    }
+    Files.createSymbolicLink(folder.resolve("templates"), TEMPLATES);
     String script =
         "set -eu; cd \"$1\"; curl() { command curl --fail-with-body \"$@\"; }\n"
             + ShellBlocks.of(page);

@@ -134,6 +134,7 @@ final class Blueprint {
         serve(environment, name, ports, "notifications");
         environment.put("SPRING_KAFKA_BOOTSTRAP_SERVERS", stack.bootstrapServers());
         environment.putAll(provider());
+        environment.putAll(templates());
         // Used only if webhooks are configured. Instances cannot share the port.
         if (name.number() > 1) {
           environment.put("EMAIL_WEBHOOKS_PORT", "0");
@@ -175,6 +176,16 @@ final class Blueprint {
         .filter(name -> name.matches("ORDERS_SHOPOUTBOX_(URL|USERNAME|PASSWORD)"))
         .forEach(name -> sample.put(name, sample.get(name.replace("SHOPOUTBOX", "SHOP_OUTBOX"))));
     return sample;
+  }
+
+  private Map<String, String> templates() {
+    Map<String, String> user = userEnvironment;
+    if (user == null) { // a test stack must not inherit the developer's templates
+      return System.getenv(TemplateChoice.VARIABLE) == null
+          ? Map.of()
+          : Map.of(TemplateChoice.VARIABLE, "");
+    }
+    return new TemplateChoice(stack.folder(), user).variablesForStart();
   }
 
   /** Connects notification-service to the stub, unless the user has selected a provider. */

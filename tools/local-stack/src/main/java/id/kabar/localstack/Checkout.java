@@ -76,6 +76,11 @@ public final class Checkout {
     return (release ? ofThisUser() : root.resolve("target")).resolve(run);
   }
 
+  /** The default template folder: outside the data, which is wiped, and where Compose mounts it. */
+  Path templates() {
+    return (release && !Files.isWritable(root) ? ofThisUser() : root).resolve("templates");
+  }
+
   private static Path ofThisUser() {
     return Path.of(System.getProperty("user.home"), ".kabar");
   }

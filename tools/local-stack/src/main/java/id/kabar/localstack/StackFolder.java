@@ -161,6 +161,25 @@ public record StackFolder(Path home) {
     with("own-shop", file -> own ? Files.writeString(file, "") : Files.deleteIfExists(file));
   }
 
+  /** The template folder that notification-service watches; empty if the stack has set none. */
+  public Optional<Path> templates() {
+    return with(
+        "template-folder",
+        file ->
+            Files.exists(file) ? Optional.of(Path.of(Files.readString(file))) : Optional.empty());
+  }
+
+  /** Records that folder for later commands; null for none. */
+  void templates(@Nullable Path folder) {
+    claim();
+    with(
+        "template-folder",
+        file ->
+            folder == null
+                ? Files.deleteIfExists(file)
+                : Files.writeString(file, folder.toString()));
+  }
+
   /** Who issues the tokens of a stack that asks for them; null if it does not. */
   @Nullable TestIssuer issuer() {
     Path keys = home.resolve("issuer");

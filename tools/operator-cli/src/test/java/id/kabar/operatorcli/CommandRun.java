@@ -6,6 +6,7 @@ import id.kabar.operatorcli.deployment.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -26,6 +27,12 @@ public record CommandRun(int code, String output, String errors) {
           @Override
           public Deployment localDeployment(@Nullable Platform platform) {
             return Optional.ofNullable(local).orElseThrow(() -> new NotRunning("Not running."));
+          }
+
+          @Override
+          public Path templateFolder() {
+            return Path.of(environment.getOrDefault("EMAIL_TEMPLATES", "target/templates"))
+                .toAbsolutePath();
           }
         };
     return of(() -> cli.commandLine().execute(words));

@@ -6,6 +6,7 @@ import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.PortOffsets;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.TemplateChoice;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.localstack.servers.Programs;
@@ -74,6 +75,16 @@ public class LocalCli extends OperatorCli {
               .formatted(platform));
     }
     return new StackDeployment(runningStack());
+  }
+
+  @Override
+  public final Path templateFolder() {
+    LocalStack stack = stack();
+    return stack
+        .folder()
+        .templates()
+        .filter(_ -> stack.isRunning())
+        .orElseGet(new TemplateChoice(stack.folder(), environment())::ofNewStack);
   }
 
   @Override

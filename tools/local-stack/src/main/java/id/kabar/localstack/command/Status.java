@@ -134,6 +134,7 @@ final class Status implements Callable<Integer> {
     addresses.put("notificationsDatabase", stack.jdbcUrl("notifications"));
     addresses.put("kafka", stack.bootstrapServers());
     addresses.put("operatorPassword", stack.operatorPassword());
+    stack.folder().templates().ifPresent(folder -> addresses.put("templates", folder.toString()));
     return addresses;
   }
 

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.PortOffsets;
+import id.kabar.localstack.TemplateChoice;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.localstack.servers.ServerProcess;
@@ -30,7 +31,8 @@ import tools.jackson.databind.JsonNode;
     name = "up",
     description = {
       "Start all services and verify them with one test order.",
-      "Runs until Ctrl-C. In a checkout, it first builds what is missing or out of date. If the environment selects your own email provider, that provider is used and no test order is placed."
+      "Runs until Ctrl-C. In a checkout, it first builds what is missing or out of date. If the environment selects your own email provider, that provider is used and no test order is placed.",
+      "notification-service watches EMAIL_TEMPLATES, by default the folder templates beside compose.yaml (~/.kabar/templates for a read-only release)."
     })
 public final class Up implements Callable<Integer> {
 
@@ -108,6 +110,7 @@ public final class Up implements Callable<Integer> {
       stack.folder().askForTokens(secure);
       stack.folder().externalProvider(provider.orElse(null));
       stack.folder().readsOwnShop(false); // until order-service starts with such settings
+      new TemplateChoice(stack.folder(), kabar.environment()).reset();
       stack.start(
           instance ->
               Terminal.good(

@@ -29,11 +29,16 @@ public class DeploymentOption {
         : kabar().localDeployment(platform);
   }
 
+  /** Whether the user has named a deployment, instead of taking the one that is running. */
+  public final boolean isSelected() {
+    return platform != null || kabar().target().selectedBy(kabar().environment()).isPresent();
+  }
+
   protected final @Nullable Platform platform() {
     return platform;
   }
 
-  protected final GlobalOptions kabar() {
+  public final GlobalOptions kabar() {
     return (GlobalOptions) command.root().userObject();
   }
 }

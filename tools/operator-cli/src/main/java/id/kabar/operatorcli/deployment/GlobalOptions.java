@@ -1,5 +1,6 @@
 package id.kabar.operatorcli.deployment;
 
+import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,4 +19,7 @@ public interface GlobalOptions {
    * @throws NotRunning if it is not running
    */
   Deployment localDeployment(@Nullable Platform platform);
+
+  /** The absolute path of the template folder that the local stack watches, or will. */
+  Path templateFolder();
 }

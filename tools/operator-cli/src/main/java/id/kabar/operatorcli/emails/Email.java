@@ -20,8 +20,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-@Command(name = "email", description = "Preview emails, send a test email or export the templates.")
+@Command(
+    name = "email",
+    description = "Preview emails, send a test email or export the templates.",
+    subcommands = TemplateExport.class)
 public final class Email {
 
   /** Selects the example to render. */
@@ -35,16 +39,21 @@ public final class Email {
 
     @Option(
         names = "--kind",
-        description = "receipt (default), refund, shipment, cancellation or a custom kind.")
+        description =
+            "A built-in kind or one of your template folder. Default: the file's kind, or else receipt.")
     private @Nullable String kind;
 
     @Option(
         names = "--file",
-        description = "JSON file with the fields of an order or event, as sent to order-service.")
+        description =
+            "JSON file with a request's body, as sent to order-service. Default: the kind's example.json, or a built-in example.")
     private @Nullable Path file;
 
     @Option(names = "--locale", description = "The customer's locale, such as id or en-GB.")
     private @Nullable String locale;
+
+    /** The names of the files in the request's body. */
+    private final List<String> requestAttachments = new ArrayList<>();
 
     ExampleRequest request() {
       for (String argument : arguments) {
@@ -57,7 +66,15 @@ public final class Email {
       var request = new ExampleRequest();
       request.kind = kind;
       request.locale = locale;
-      request.fields = file == null ? null : read(file);
+      if (file != null) {
+        ObjectNode fields = read(file);
+        request.fields = fields;
+        request.kind = kind == null ? fields.path("kind").stringValue(null) : kind;
+        request.locale = locale == null ? fields.path("locale").stringValue(null) : locale;
+        if (fields.path("attachments").isArray()) { // they can exceed the operator API's limit
+          fields.remove("attachments").forEach(it -> requestAttachments.add(text(it, "name")));
+        }
+      }
       return request;
     }
   }
@@ -77,20 +94,32 @@ public final class Email {
           @Nullable Path html) {
     ExampleRequest request = example.request();
     if (request.fields == null) { // read-only accounts cannot POST
-      call.get("/email/preview" + request.query(), email -> show(email, html));
+      call.get("/email/preview" + request.query(), email -> show(email, example, html));
     } else {
-      call.post("/email/preview", request, email -> show(email, html));
+      call.post("/email/preview", request, email -> show(email, example, html));
     }
   }
 
-  private static void show(JsonNode email, @Nullable Path html) {
+  private static void show(JsonNode email, Example example, @Nullable Path html) {
     if (email.hasNonNull("templateError")) {
       throw new ServerFailed(
           text(email, "templateError")
               + "\nEmails use the previous templates until this is fixed.");
     }
+    if (email.path("fallback").asBoolean(false)) {
+      Terminal.caution(
+          "%s has no templates for %s; this email uses those for %s.",
+          text(email, "kind"), text(email, "requestedLocale"), text(email, "language"));
+    }
     Terminal.title("%s", text(email, "subject"));
     Terminal.info("%s", email.path("text").asString(""));
+    for (JsonNode file : email.path("attachments")) {
+      Terminal.info(
+          "Attachment: %s (%s, %s bytes)",
+          text(file, "name"), text(file, "contentType"), text(file, "size"));
+    }
+    example.requestAttachments.forEach(
+        name -> Terminal.info("Attachment: %s (from the request)", name));
     if (html != null) {
       write(html, email.path("html").asString(""));
       Terminal.info("Open %s", html.toAbsolutePath().toUri());
@@ -118,45 +147,24 @@ public final class Email {
           }
           Terminal.good(
               "The provider accepted the email%s", response.isEmpty() ? "." : ": " + response);
+          example.requestAttachments.forEach(
+              name ->
+                  Terminal.caution(
+                      "%s was not attached: a test email has only its kind's fixed attachments.",
+                      name));
         });
   }
 
-  @Command(description = "Copy the built-in templates into a folder, keeping existing files.")
-  void export(
-      @Mixin OperatorCall call,
-      @Parameters(paramLabel = "FOLDER", description = "Created if necessary.") Path folder) {
-    Path root = folder.toAbsolutePath().normalize();
-    call.get(
-        "/email/templates",
-        templates -> {
-          templates.forEachEntry((name, content) -> exportFile(root, name, content.asString()));
-          Terminal.good("Exported the templates. To use them, set EMAIL_TEMPLATES=%s", root);
-        });
-  }
-
-  private static void exportFile(Path root, String name, String content) {
-    Path file = root.resolve(name).normalize();
-    if (!file.startsWith(root)) {
-      throw new ServerFailed("notification-service returned an invalid file name: " + name);
-    }
-    // A receipt may also be directly in its language folder.
-    if (Files.exists(file) || Files.exists(root.resolve(name.replace("/receipt/", "/")))) {
-      Terminal.info("Skipped %s: it already exists", name);
-    } else {
-      write(file, content);
-    }
-  }
-
-  static JsonNode read(Path file) {
+  static ObjectNode read(Path file) {
     try {
       JsonNode json =
           JsonMapper.shared()
               .reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
               .readTree(Files.readAllBytes(file));
-      if (!json.isObject()) {
+      if (!(json instanceof ObjectNode object)) {
         throw new ServerFailed(file + " must contain one JSON object.");
       }
-      return json;
+      return object;
     } catch (JacksonException e) {
       String line = e.getLocation() == null ? "" : ", line " + e.getLocation().getLineNr();
       throw new ServerFailed(
@@ -166,7 +174,7 @@ public final class Email {
     }
   }
 
-  private static void write(Path file, String text) {
+  static void write(Path file, String text) {
     try {
       Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
       Files.writeString(file, text);

@@ -36,6 +36,31 @@ class EmailTest {
   }
 
   @Test
+  void previewOfARequestNamesItsFallbackLanguageAndAttachments() throws IOException {
+    Path file =
+        Files.writeString(
+            data.resolve("request.json"),
+            """
+            {"kind": "low-stock", "locale": "pt", "attachments": [{"name": "請求書.pdf", "content": "AA=="}]}
+            """);
+    try (var deployment =
+        new FakeDeployment(
+            """
+            {"kind": "low-stock", "requestedLocale": "pt", "language": "en", "fallback": true,
+             "attachments": [{"name": "terms.pdf", "contentType": "application/pdf", "size": 12}]}
+            """)) {
+      assertThat(deployment.kabar("email", "preview", file.toString()).output())
+          .contains("low-stock has no templates for pt; this email uses those for en.")
+          .contains("terms.pdf (application/pdf, 12 bytes)", "請求書.pdf (from the request)");
+      assertThat(deployment.requests())
+          .singleElement()
+          .asString()
+          .endsWith("},\"kind\":\"low-stock\",\"locale\":\"pt\"}")
+          .doesNotContain("AA==");
+    }
+  }
+
+  @Test
   void previewNamesTheLineOfAnInvalidFileOrTemplate() throws IOException {
     Path file = Files.writeString(data.resolve("order.json"), "{\n amount }");
     try (var deployment = new FakeDeployment("{\"templateError\":\"en/body.txt, line 3\"}")) {
@@ -56,18 +81,6 @@ class EmailTest {
       CommandRun run = deployment.kabar("email", "test", "--to=me@example.com");
       assertThat(run.code()).isNotZero();
       assertThat(run.errors()).contains(reply, "spring.mail.host");
-    }
-  }
-
-  @Test
-  void exportKeepsTheShopsFiles() throws IOException {
-    Path english = Files.createDirectories(data.resolve("templates/en"));
-    Files.writeString(english.resolve("body.txt"), "own");
-    try (var deployment =
-        new FakeDeployment("{\"en/receipt/body.txt\":\"a\",\"en/refund/body.txt\":\"b\"}")) {
-      deployment.kabar("email", "export", english.getParent().toString());
-      assertThat(english.resolve("refund/body.txt")).hasContent("b");
-      assertThat(english.resolve("receipt")).doesNotExist();
     }
   }
 }
