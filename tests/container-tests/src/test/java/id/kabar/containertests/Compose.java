@@ -47,6 +47,7 @@ final class Compose implements AutoCloseable {
     settings.remove("ORDERS_SHOP_OUTBOX_USERNAME");
     settings.replaceAll(
         (name, value) -> name.endsWith("_PORT") ? "" + Ports.free() : name + PECULIAR);
+    settings.put("EMAIL_TEMPLATES", "./examples/templates"); // never the developer's own
     settingsFile = written(settings);
     Runtime.getRuntime().addShutdownHook(cleanUp);
   }
@@ -120,9 +121,12 @@ final class Compose implements AutoCloseable {
 
   /** What failed for too long is sent again, as an operator would ask for it. */
   void replayDeadLetters() {
-    ServiceClient.asOperator(
-            URI.create(local("NOTIFICATION_SERVICE_PORT")), setting("OPERATOR_PASSWORD"))
-        .call("POST", "/dead-letters/replay", "{}");
+    notificationService().call("POST", "/dead-letters/replay", "{}");
+  }
+
+  ServiceClient notificationService() {
+    return ServiceClient.asOperator(
+        URI.create(local("NOTIFICATION_SERVICE_PORT")), setting("OPERATOR_PASSWORD"));
   }
 
   /** Sets the compression with which the broker stores new payments. */

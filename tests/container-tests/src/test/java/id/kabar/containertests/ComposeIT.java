@@ -143,6 +143,17 @@ class ComposeIT {
   }
 
   @Test
+  void serviceReadsTheMountedTemplateFolder() {
+    assertThat(
+            stack
+                .notificationService()
+                .get("/email/preview?kind=low-stock")
+                .path("subject")
+                .asString())
+        .startsWith("Low stock");
+  }
+
+  @Test
   void backlogOfTheLargestOrdersFitsTheMemoryLimits() {
     int paidBefore = stack.verdict().figures().payments();
     Shop shop = stack.shop();

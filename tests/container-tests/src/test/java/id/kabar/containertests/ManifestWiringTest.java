@@ -119,6 +119,7 @@ class ManifestWiringTest {
       Map<String, String> environment = kind.workload(service).environment();
       environment.remove("LOGGING_STRUCTURED_FORMAT_CONSOLE");
       Map<String, String> compose = ComposeFile.environment(service);
+      compose.remove("EMAIL_TEMPLATES"); // the cluster mounts no template folder
       if (service.equals("kafka")) { // in compose it has a listener for this machine as well
         Stream.of(environment, compose)
             .forEach(it -> it.keySet().removeIf(name -> name.contains("LISTENER")));
