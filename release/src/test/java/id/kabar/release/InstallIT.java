@@ -88,10 +88,22 @@ class InstallIT {
             if [ "$(id -u)" != 0 ] && touch "$(dirname "$kabar")/file" 2>/dev/null; then exit 9; fi
             "$kabar" status || test $? = 3
             ! "$kabar" bench
+            "$kabar" email export exported
+            test -s exported/en/receipt/body.html
             trap '"$kabar" down' EXIT
             "$kabar" up -d
             "$kabar" demo --orders 1
             test -d .kabar/stack
+            templates=$("$kabar" status | sed -n 's/^ *templates  *//p')
+            test "$(id -u)" = 0 || test "$templates" -ef .kabar/templates
+            mkdir "$templates/en"
+            cp -r "$(dirname "$kabar")/../examples/templates/en/low-stock" "$templates/en"
+            chmod -R u+w "$templates"
+            curl -fsS localhost:8080/emails -H 'Content-Type: application/json' -d @"$templates/en/low-stock/example.json"
+            until curl -fsS 'localhost:8089/__admin/inbox?address=warehouse@example.com' | grep 'Low stock'; do
+              test $((polls = ${polls:-0} + 1)) -lt 120
+              sleep 0.5
+            done
             END
             set -- env --ignore-environment HOME="$PWD/home" JAVA_HOME="$PWD/java" PATH=/usr/bin:/bin sh "$PWD/order"
             if [ "$ALONE" = true ]; then
@@ -109,7 +121,7 @@ class InstallIT {
 
     assertThat(installed.output())
         .contains("bin/kabar' up` starts one", "This needs Kabar's sources and a JDK 25")
-        .contains("was paid, and its email arrived");
+        .contains("was paid, and its email arrived", "Low stock: Gayo coffee");
     assertThat(installed.code()).as(installed.output()).isZero();
   }
 
@@ -118,6 +130,7 @@ class InstallIT {
     assertThat(run("tar xzf \"$ARCHIVE\" --strip-components=1 --exclude='*.jar'").code()).isZero();
 
     assertThat(folder.resolve("docs/guides/mail-server.md")).exists();
+    assertThat(folder.resolve("templates")).as("which Compose mounts").isDirectory();
     assertThat(MarkdownLinks.brokenIn(folder)).isEmpty();
   }
 
@@ -204,6 +217,7 @@ class InstallIT {
       environment.put(name, System.getProperty(name));
     }
     shell.environment().putAll(environment);
+    shell.environment().remove("EMAIL_TEMPLATES");
     try {
       Process process = shell.start();
       boolean ended = process.waitFor(PATIENCE);

@@ -50,6 +50,20 @@ record Databases(Sources sources) {
             .formatted(UUID.fromString(eventId)));
   }
 
+  /** Ends the claim of a killed instance, as the passing of its lifetime would. */
+  void expireClaim(String eventId) {
+    JdbcClient.create(source(sources.notifications()))
+        .sql(
+            """
+            with claim as (
+                update processed_event set claim_expires_at = now()
+                where event_id = :id and state = 'SENDING')
+            update inbox set due_at = now() where event_id = :id
+            """)
+        .param("id", UUID.fromString(eventId))
+        .update();
+  }
+
   private RowLock lock(String database, String select) {
     return new RowLock(
         new SingleConnectionDataSource(database, sources.user(), sources.password(), true), select);

@@ -1,0 +1,262 @@
+package id.kabar.systemtests;
+
+import static id.kabar.systemtests.Kabar.NOTIFICATION;
+import static id.kabar.systemtests.Kabar.ORDER_SERVICE;
+import static id.kabar.systemtests.Kabar.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.LocalStack;
+import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
+import id.kabar.localstack.TopicReader;
+import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.Mailpit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A shop sends emails of its own, and files, through a running stack to a real Mailpit. The stack
+ * is not shared, because the history check reads the stub's inbox.
+ */
+@Tag("slow")
+class RequestedEmailsIT {
+
+  private static final Path EXAMPLES = Script.CHECKOUT.resolve("examples/templates/en");
+
+  @TempDir private static Path folder;
+  @AutoClose private static Mailpit mailpit;
+  @AutoClose private static LocalStack stack;
+  private static Kabar kabar;
+  private static Path templates;
+
+  @BeforeAll
+  static void startWithAnEmptyTemplateFolder() throws IOException {
+    mailpit = new Mailpit(folder);
+    templates = Files.createDirectory(folder.resolve("templates"));
+    stack =
+        LocalStack.onFreePorts(Path.of("target", "stack-mailpit"))
+            .withEach(
+                Service.NOTIFICATION_SERVICE,
+                _ ->
+                    Map.of(
+                        "EMAIL_TEMPLATES", templates.toString(),
+                        "EMAIL_PROVIDER", "smtp",
+                        "EMAIL_FROM", "shop@toko.example",
+                        "SPRING_MAIL_HOST", "localhost",
+                        "SPRING_MAIL_PORT", Integer.toString(mailpit.smtpPort()),
+                        // so that a killed instance does not keep its partitions for long
+                        "SPRING_KAFKA_CONSUMER_HEARTBEATINTERVAL", "1s",
+                        "SPRING_KAFKA_CONSUMER_PROPERTIES_SESSION_TIMEOUT_MS", "4000"));
+    stack.wipe();
+    stack.start();
+    kabar = new Kabar(stack);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (kabar != null) {
+      kabar.close();
+    }
+  }
+
+  @Test
+  void readyForPickupTakesOneFolderAndOneRequest() throws Exception {
+    String customer = "sari@" + Shop.CUSTOMERS;
+    pay("INV/2026/0042", customer, List.of());
+    awaitExactly(1, customer);
+
+    String request = addExample("ready-for-pickup");
+    request(request).expect(201);
+    request(request).expect(200);
+
+    JsonNode email = awaitExactly(2, customer).getFirst();
+    assertThat(email.path("Subject").asString())
+        .isEqualTo("Your order INV/2026/0042 is ready for pickup");
+    assertThat(List.of(email.path("Text").asString(), email.path("HTML").asString()))
+        .allSatisfy(part -> assertThat(part).contains("Jl. Contoh No. 12", "31 December 2026"));
+  }
+
+  @Test
+  void lowStockStandsAloneAndIsFoundPreviewedAndResentWithTheCli() throws Exception {
+    String text = "Only 3 left of Gayo coffee, 250 g";
+    JsonNode recorded = request(addExample("low-stock")).expect(201).json();
+
+    assertThat(awaitExactly(1, "warehouse@example.com").getFirst().path("Text").asString())
+        .contains(text);
+
+    String key = recorded.required("key").asString();
+    assertThat(cli("order", key)).contains("low-stock", recorded.required("eventId").asString());
+    assertThat(cli("email", "preview", "low-stock", "--locale=id"))
+        .contains(text, "no templates for id");
+    String preview =
+        "/orders/%s/emails/%s/preview"
+            .formatted(recorded.required("id").asString(), recorded.required("eventId").asString());
+    assertThat(kabar.management(NOTIFICATION).get(preview).path("subject").asString())
+        .startsWith("Low stock");
+
+    cli("order", key, "--resend", "--reason=The warehouse deleted it");
+    assertThat(awaitExactly(2, "warehouse@example.com").getFirst().path("Text").asString())
+        .contains(text);
+  }
+
+  @Test
+  void kindWithoutAFolderIsADeadLetterUntilTheFolderExists() throws Exception {
+    String customer = "budi@" + Shop.CUSTOMERS;
+    String id =
+        request(Map.of("kind", "reminder", "key", "1", "to", customer))
+            .expect(201)
+            .json()
+            .required("id")
+            .asString();
+
+    JsonNode deadLetter =
+        patiently("the dead letter")
+            .until(
+                () ->
+                    kabar
+                        .management(NOTIFICATION)
+                        .get("/dead-letters?orderId=" + id)
+                        .at("/letters/0"),
+                JsonNode::isObject);
+    assertThat(deadLetter.path("detail").asString())
+        .contains(templates.resolve("en/reminder").toString());
+    assertThat(mailpit.messagesTo(customer)).isEmpty();
+
+    addKind("reminder", "Please pay");
+
+    assertThat(awaitExactly(1, customer).getFirst().path("Subject").asString())
+        .isEqualTo("Please pay");
+    patiently("the dead letter is resolved")
+        .until(() -> kabar.operator().letterOf(id).orElseThrow().state(), "RESOLVED"::equals);
+  }
+
+  @Test
+  void rowOfTheShopsOutboxArrives() throws Exception {
+    String customer = "dewi@" + Shop.CUSTOMERS;
+    addKind("welcome", "Welcome, {{data.name}}");
+
+    ShopDatabase.of(stack)
+        .commit(
+            ShopDatabase.Row.of(
+                "email",
+                Map.of(
+                    "kind",
+                    "welcome",
+                    "key",
+                    "7",
+                    "to",
+                    customer,
+                    "data",
+                    Map.of("name", "Dewi"))));
+
+    assertThat(awaitExactly(1, customer).getFirst().path("Subject").asString())
+        .isEqualTo("Welcome, Dewi");
+  }
+
+  @Test
+  void invoiceArrivesIntactAndOnceAlthoughTheServiceIsKilledWhileFetchingIt() throws Exception {
+    String customer = "ani@" + Shop.CUSTOMERS;
+    String name = "請求書 فاتورة №43.pdf";
+    byte[] invoice = new byte[4 << 20];
+    new Random(54).nextBytes(invoice);
+    String content = Base64.getEncoder().encodeToString(invoice);
+
+    String event;
+    try (var _ = kabar.databases().lockBuckets()) {
+      var file = Map.of("name", name, "contentType", "application/pdf", "content", content);
+      event =
+          kabar.databases().eventOf(pay("INV/2026/0043", customer, List.of(file))).orElseThrow();
+      kabar.freeze(ORDER_SERVICE); // before the event is published, so the file cannot be fetched
+    }
+    try {
+      kabar.awaitState(event, "SENDING");
+      kabar.kill(NOTIFICATION);
+    } finally {
+      kabar.thaw(ORDER_SERVICE);
+    }
+    assertThat(mailpit.messagesTo(customer)).isEmpty();
+    kabar.databases().expireClaim(event); // instead of waiting more than a minute
+    kabar.start(NOTIFICATION);
+
+    JsonNode email = awaitExactly(1, customer).getFirst();
+    assertThat(email.required("Attachments")).hasSize(1);
+    JsonNode attachment = email.at("/Attachments/0");
+    assertThat(attachment.path("FileName").asString()).isEqualTo(name);
+    assertThat(attachment.path("ContentType").asString()).isEqualTo("application/pdf");
+    assertThat(Arrays.mismatch(mailpit.content(email, attachment), invoice))
+        .as("the first byte that differs")
+        .isEqualTo(-1);
+    try (var topics = new TopicReader(stack.bootstrapServers())) {
+      assertThat(topics.records(topics.beginnings()))
+          .extracting(record -> record.value() + TopicReader.headers(record))
+          .anyMatch(record -> record.contains(event))
+          .noneMatch(
+              record -> record.length() > 10_000 || record.contains(content.substring(0, 40)));
+    }
+  }
+
+  /** Copies a kind from the examples, and returns its request. */
+  private static String addExample(String kind) throws IOException {
+    FileSystemUtils.copyRecursively(EXAMPLES.resolve(kind), templates.resolve("en").resolve(kind));
+    return Files.readString(EXAMPLES.resolve(kind).resolve("example.json"));
+  }
+
+  private static void addKind(String kind, String text) throws IOException {
+    Path kindFolder = Files.createDirectories(templates.resolve("en").resolve(kind));
+    Files.writeString(kindFolder.resolve("subject.txt"), text);
+    Files.writeString(kindFolder.resolve("body.txt"), text);
+  }
+
+  private static Response request(Object body) {
+    return kabar.shop().orders().call("POST", "/emails", body);
+  }
+
+  /** Returns the order's id. */
+  private static String pay(String number, String customer, List<Map<String, String>> files) {
+    Map<String, Object> payment =
+        Map.of(
+            "orderNumber",
+            number,
+            "customerEmail",
+            customer,
+            "totalAmount",
+            15_000_000,
+            "attachments",
+            files);
+    return kabar.shop().orders().post("/payments", payment).required("id").asString();
+  }
+
+  /** Returns the messages, newest first, when nothing is left that could add another. */
+  private static List<JsonNode> awaitExactly(int count, String address) {
+    patiently(count + " emails in Mailpit")
+        .until(() -> mailpit.messagesTo(address).size() >= count);
+    kabar.awaitConsumed();
+    List<JsonNode> messages = mailpit.messagesTo(address);
+    assertThat(messages).hasSize(count);
+    return messages;
+  }
+
+  private static String cli(String... words) throws IOException, InterruptedException {
+    Run run =
+        Script.run(
+            kabar, Stream.concat(Stream.of("./kabar"), Stream.of(words)).toArray(String[]::new));
+    assertThat(run.code()).as(run.output()).isZero();
+    return run.output();
+  }
+}
