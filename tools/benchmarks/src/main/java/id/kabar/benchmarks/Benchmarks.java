@@ -1,5 +1,6 @@
 package id.kabar.benchmarks;
 
+import id.kabar.benchmarks.payments.AttachmentBacklog;
 import id.kabar.benchmarks.outbox.BurnDown;
 import id.kabar.benchmarks.outbox.HeldSnapshot;
 import id.kabar.benchmarks.outbox.Steady;
@@ -48,6 +49,7 @@ final class Benchmarks implements Callable<Integer> {
           new HeldSnapshot(),
           new Pipeline(),
           new EmailBacklog(),
+          new AttachmentBacklog(),
           new ShopOutbox(),
           new ColdStart(),
           new Size());

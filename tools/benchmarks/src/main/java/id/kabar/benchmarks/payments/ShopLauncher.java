@@ -98,7 +98,7 @@ final class ShopLauncher {
         Map.of(),
         () -> {
           switch (variant) {
-            case KABAR, BEFORE -> launchKabar(Map.of());
+            case KABAR, BEFORE -> launchKabar(Map.of(), Map.of());
             case DEBEZIUM -> launchDebezium();
             case SIMPLE -> launchSimple();
           }
@@ -108,7 +108,14 @@ final class ShopLauncher {
   /** Kabar, with order-service reading a {@link ShopOutboxTable}. */
   Shop startWithShopOutbox() throws Exception {
     return start(
-        Map.of(), () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout())));
+        Map.of(), () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout()), Map.of()));
+  }
+
+  /** Kabar, sending to the stub through {@code http} or {@code smtp}. */
+  Shop startWithProvider(String name) throws Exception {
+    return start(
+        Map.of("EMAIL_STUB_SMTP_PORT", smtpPort),
+        () -> launchKabar(Map.of(), merged(mailServer(), Map.of("EMAIL_PROVIDER", name))));
   }
 
   /** Without relays and a consumer, and with a provider that ignores idempotency keys. */
@@ -143,15 +150,17 @@ final class ShopLauncher {
         processes.stream().filter(each -> each.name().equals("consumer")).toList();
     ServerProcess.stopAll(old);
     processes.removeAll(old);
-    Map<String, Object> mailServer =
-        Map.of(
+    launchNotificationService(merged(mailServer(), settings));
+    awaitReady();
+  }
+
+  private Map<String, Object> mailServer() {
+    return Map.of(
             "SPRING_MAIL_HOST", "localhost",
             "SPRING_MAIL_PORT", smtpPort,
             "SPRING_MAIL_USERNAME", "kabar",
             "SPRING_MAIL_PASSWORD", "kabar",
             "SPRING_MAIL_PROPERTIES_MAIL_SMTP_SSL_TRUST", "localhost");
-    launchNotificationService(merged(mailServer, settings));
-    awaitReady();
   }
 
   String bootstrapServers() {
@@ -174,7 +183,7 @@ final class ShopLauncher {
     execute("postgres", "create extension pg_stat_statements");
   }
 
-  private void launchKabar(Map<String, Object> orderServiceSettings) {
+  private void launchKabar(Map<String, Object> orderServiceSettings, Map<String, Object> consumerSettings) {
     startOrderService(orderServiceSettings);
     for (int replica = 0; replica < 2; replica++) {
       launchJava(
@@ -183,7 +192,7 @@ final class ShopLauncher {
           Map.of("SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders")),
           programOf("outbox-relay"));
     }
-    launchNotificationService(Map.of());
+    launchNotificationService(consumerSettings);
   }
 
   private void launchNotificationService(Map<String, Object> settings) {
