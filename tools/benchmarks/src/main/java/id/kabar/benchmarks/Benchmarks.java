@@ -1,9 +1,9 @@
 package id.kabar.benchmarks;
 
-import id.kabar.benchmarks.payments.AttachmentBacklog;
 import id.kabar.benchmarks.outbox.BurnDown;
 import id.kabar.benchmarks.outbox.HeldSnapshot;
 import id.kabar.benchmarks.outbox.Steady;
+import id.kabar.benchmarks.payments.AttachmentBacklog;
 import id.kabar.benchmarks.payments.ColdStart;
 import id.kabar.benchmarks.payments.EmailBacklog;
 import id.kabar.benchmarks.payments.Pipeline;
@@ -24,12 +24,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Measures the chosen loads and variants in one run, and writes one report of it. */
@@ -70,6 +72,9 @@ final class Benchmarks implements Callable<Integer> {
       paramLabel = "NAME",
       description = "Run only these workloads; see --list.")
   private List<String> workloads = List.of();
+
+  @Parameters(paramLabel = "WORKLOAD", description = "The same as --workloads.")
+  private List<String> namedWorkloads = List.of();
 
   @Option(
       names = {"--variants", "--arms"},
@@ -192,14 +197,15 @@ final class Benchmarks implements Callable<Integer> {
 
   /** The loads to be measured, each with its variants. */
   private Map<Workload, List<String>> chosen() {
-    List<String> unknown = new ArrayList<>(workloads);
+    List<String> named = Stream.concat(workloads.stream(), namedWorkloads.stream()).toList();
+    List<String> unknown = new ArrayList<>(named);
     unknown.removeAll(ALL.stream().map(Workload::name).toList());
     if (!unknown.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(), "Unknown workload '%s'. See --list.".formatted(unknown.getFirst()));
     }
     List<String> wanted =
-        full || !workloads.isEmpty() || !variants.isEmpty() ? workloads : QUICK; // empty for all
+        full || !named.isEmpty() || !variants.isEmpty() ? named : QUICK; // empty for all
     Map<Workload, List<String>> chosen = new LinkedHashMap<>();
     for (Workload load : ALL) {
       List<String> some =

@@ -26,6 +26,7 @@ public final class AttachmentBacklog implements Workload {
 
   private static final int LARGE_EMAILS = 200;
   private static final int FILE_BYTES = 5 * 1024 * 1024;
+  private static final String LARGE_RECIPIENT = "large@example.com";
   private static final int UPLOADS_AT_ONCE = 4;
   private static final int WARM_UP_EMAILS = 300;
   private static final int PROVIDER_MILLIS = 100;
@@ -126,12 +127,12 @@ public final class AttachmentBacklog implements Workload {
     ServiceClient orders = ServiceClient.of(shop.orders()).withTimeout(Duration.ofMinutes(1));
     IntStream.range(0, payments)
         .mapToObj(
-            customer ->
+            _ ->
                 Map.of(
                     "orderNumber",
                     UUID.randomUUID().toString(),
                     "customerEmail",
-                    "customer" + customer + "@example.com",
+                    files.isEmpty() ? "small@example.com" : LARGE_RECIPIENT,
                     "totalAmount",
                     15_000_000,
                     "attachments",
@@ -143,7 +144,8 @@ public final class AttachmentBacklog implements Workload {
   }
 
   private static long waitingBefore(Instant time, Statement sql) {
-    try (ResultSet count = sql.executeQuery("select count(*) from inbox where since < '" + time + "'")) {
+    try (ResultSet count =
+        sql.executeQuery("select count(*) from inbox where since < '" + time + "'")) {
       count.next();
       return count.getLong(1);
     } catch (SQLException e) {
@@ -152,7 +154,10 @@ public final class AttachmentBacklog implements Workload {
   }
 
   private static long emailsWithFile(Shop shop) {
-    return shop.provider().get("/__admin/inbox").required("messages").valueStream()
+    return shop.provider()
+        .get("/__admin/inbox?address=" + LARGE_RECIPIENT)
+        .required("messages")
+        .valueStream()
         .filter(message -> message.at("/attachments/0/size").asInt(0) == FILE_BYTES)
         .count();
   }

@@ -108,7 +108,8 @@ final class ShopLauncher {
   /** Kabar, with order-service reading a {@link ShopOutboxTable}. */
   Shop startWithShopOutbox() throws Exception {
     return start(
-        Map.of(), () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout()), Map.of()));
+        Map.of(),
+        () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout()), Map.of()));
   }
 
   /** Kabar, sending to the stub through {@code http} or {@code smtp}. */
@@ -156,11 +157,11 @@ final class ShopLauncher {
 
   private Map<String, Object> mailServer() {
     return Map.of(
-            "SPRING_MAIL_HOST", "localhost",
-            "SPRING_MAIL_PORT", smtpPort,
-            "SPRING_MAIL_USERNAME", "kabar",
-            "SPRING_MAIL_PASSWORD", "kabar",
-            "SPRING_MAIL_PROPERTIES_MAIL_SMTP_SSL_TRUST", "localhost");
+        "SPRING_MAIL_HOST", "localhost",
+        "SPRING_MAIL_PORT", smtpPort,
+        "SPRING_MAIL_USERNAME", "kabar",
+        "SPRING_MAIL_PASSWORD", "kabar",
+        "SPRING_MAIL_PROPERTIES_MAIL_SMTP_SSL_TRUST", "localhost");
   }
 
   String bootstrapServers() {
@@ -183,7 +184,8 @@ final class ShopLauncher {
     execute("postgres", "create extension pg_stat_statements");
   }
 
-  private void launchKabar(Map<String, Object> orderServiceSettings, Map<String, Object> consumerSettings) {
+  private void launchKabar(
+      Map<String, Object> orderServiceSettings, Map<String, Object> consumerSettings) {
     startOrderService(orderServiceSettings);
     for (int replica = 0; replica < 2; replica++) {
       launchJava(
