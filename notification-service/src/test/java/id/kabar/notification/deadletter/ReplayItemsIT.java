@@ -1,16 +1,20 @@
 package id.kabar.notification.deadletter;
 
 import static id.kabar.notification.store.GivenStore.receipt;
-import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
@@ -58,7 +62,7 @@ class ReplayItemsIT {
     assertThat(shown).extracting(DeadLetter.Action::job).containsExactly(job);
     assertThat(queries.actions(ids.getLast())).as("not due yet").isEmpty();
 
-    failFirstAgain(store);
+    failFirst(store);
     audit.auditReachedItems();
     audit.auditReachedItems();
     store.run("delete from replay_job");
@@ -70,7 +74,7 @@ class ReplayItemsIT {
   @Test
   void prunesAJobOnlyAfterItsItemsAreAudited() {
     long job = start(Version.CURRENT);
-    failFirstAgain(store);
+    failFirst(store);
     store.run("update replay_job set ended_at = now() - interval '10 years'");
 
     store.pruning.pruneDeadLetters();
@@ -97,7 +101,7 @@ class ReplayItemsIT {
   @CsvSource({"CURRENT, CURRENT", "CURRENT, RELEASED", "RELEASED, CURRENT", "RELEASED, RELEASED"})
   void eitherVersionCancelsTheJobOfEitherVersion(Version starts, Version cancels) {
     long job = start(starts);
-    failFirstAgain(store);
+    failFirst(store);
     assertThat(progress(replays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
 
     if (cancels == Version.CURRENT) {
@@ -126,7 +130,7 @@ class ReplayItemsIT {
       var oldReplays = new GivenReplays(old);
       long job = oldReplays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
       replayAsReleased(old, deadLetters(old), job);
-      failFirstAgain(old);
+      failFirst(old);
       List<String> allThree = audited(old);
 
       migrate(database, "latest");
@@ -183,13 +187,20 @@ class ReplayItemsIT {
   private static List<Long> deadLetters(GivenStore store) {
     for (NewEmail email : Stream.generate(() -> receipt()).limit(3).toList()) {
       store.enqueue(email);
-      store.deadLetter(store.claimOnly(email), Cause.REJECTED);
+      failFirst(store);
     }
     return store.jdbc.sql("select id from dead_letter order by id").query(Long.class).list();
   }
 
-  private static void failFirstAgain(GivenStore store) {
-    store.deadLetter(store.claims.claim(upTo(1)).getFirst(), Cause.REJECTED);
+  /** Without today's claim statement, which needs the latest schema. */
+  private static void failFirst(GivenStore store) {
+    String claim =
+        "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null)";
+    UUID event = store.jdbc.sql(claim).query(UUID.class).single();
+    var envelope = new Envelope(event, event, "any", new byte[0]);
+    store.deadLetter(
+        new ClaimedEmail(envelope, "claim", Map.of(), 0, null, false, false, Lane.SMALL, null, 0),
+        Cause.REJECTED);
   }
 
   private static String progress(GivenReplays replays, long id) {
