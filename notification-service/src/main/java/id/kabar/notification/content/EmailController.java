@@ -183,12 +183,18 @@ class EmailController {
     }
     ObjectNode fields =
         JsonMapper.shared().valueToTree(requireNonNullElse(request.fields(), Map.of()));
+    String hint = "";
     try {
-      ObjectNode event =
-          kind instanceof FolderKind
-              ? RequestExample.event(
-                  kind, templates.select(kind, locale).template().example(), fields)
-              : ofOrder(kind, fields);
+      ObjectNode event;
+      if (kind instanceof FolderKind) {
+        ObjectNode example = templates.select(kind, locale).template().example();
+        if (example == null && fields.isEmpty()) {
+          hint = ". A preview needs data: add example.json to the kind's folder";
+        }
+        event = RequestExample.event(kind, example, fields);
+      } else {
+        event = ofOrder(kind, fields);
+      }
       if (request.to() != null) {
         event.put("customerEmail", request.to().strip()).remove(EmailKinds.COPY_OF);
       }
@@ -206,7 +212,8 @@ class EmailController {
       Email email = renderer.render(kind, data, selection);
       return new Example(kind.name(), email, requested, selection.template().language());
     } catch (UnreadableRecord | RenderFailed e) {
-      throw Problems.badRequest("Cannot render the " + kind.name() + " email: " + e.getMessage());
+      throw Problems.badRequest(
+          "Cannot render the " + kind.name() + " email: " + e.getMessage() + hint);
     }
   }
 

@@ -158,6 +158,16 @@ class FolderKindTest {
     assertThatThrownBy(() -> email(content, "due", ORDER)).hasMessageContaining(error);
   }
 
+  @Test
+  void sharedPartialMayUseDataThatTheExampleLacks() throws IOException {
+    write("partials/footer.txt", "{{data.giftNote}}");
+    writeKind("en/ready", "Ready", "{{data.store}} {{>footer}}");
+    write("en/ready/example.json", "{\"store\": \"Solo\"}");
+
+    assertThat(email(load(), "ready", data("'store': 'A', 'giftNote': 'B'")).text())
+        .isEqualTo("A B");
+  }
+
   @ParameterizedTest
   @CsvSource({"no-show, no-show", "Low_Stock, low_stock", "otp, otp", "FR/Ready, ready"})
   void kindInOneOrNoLanguageServesEveryLocale(String directory, String kind) throws IOException {

@@ -107,6 +107,12 @@ class TemplatesTest {
   }
 
   @Test
+  void folderNamedAfterAPosixLocaleIsALanguage() throws IOException {
+    writeEmail("de_DE.UTF-8", "Bezahlt");
+    assertThat(receipt(load(), "de").subject()).isEqualTo("Bezahlt");
+  }
+
+  @Test
   void ignoresOtherFiles() throws IOException {
     for (String file :
         List.of(

@@ -25,10 +25,13 @@ record Languages(Locale defaultLanguage) {
     return Locale.forLanguageTag(folder.replace('_', '-'));
   }
 
-  /** Distinguishes a language such as {@code pt_BR} from a kind such as {@code no-show}. */
+  /** Distinguishes a language such as {@code pt_br} from a kind such as {@code no-show}. */
   static boolean isLanguage(String folder) {
     Locale locale = parse(folder);
-    return TAG.matcher(folder.replace('_', '-').toLowerCase(Locale.ROOT)).matches()
+    if (!TemplateCatalog.isKindName(folder)) { // such as de_DE.UTF-8
+      return isKnown(locale);
+    }
+    return TAG.matcher(folder.replace('_', '-')).matches()
         && isKnown(locale)
         && (locale.getScript().isEmpty()
             || !locale.getDisplayScript(Locale.ENGLISH).equals(locale.getScript()));

@@ -1,6 +1,7 @@
 package id.kabar.notification.content.templates;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,16 @@ record Scope(Object value, @Nullable Scope parent) {
       case List<?> list -> new Scope(list.isEmpty() ? TemplateCatalog.ANY : list.getFirst(), this);
       default -> new Scope(section, this);
     };
+  }
+
+  /** Partials serve all kinds, so they may use fields of the data that one kind's example lacks. */
+  Scope withAnyData() {
+    if (parent != null) {
+      return new Scope(value, parent.withAnyData());
+    }
+    Map<Object, Object> variables = new HashMap<>((Map<?, ?>) value);
+    variables.put("data", TemplateCatalog.ANY);
+    return new Scope(variables, null);
   }
 
   /** Returns the example value of a variable, or null if there is no such variable. */

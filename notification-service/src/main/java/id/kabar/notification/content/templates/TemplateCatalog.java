@@ -104,8 +104,12 @@ public final class TemplateCatalog {
         EmailTemplate template;
         try {
           template = compile(source, folder);
-        } catch (InvalidTemplate e) {
-          errors.putIfAbsent(folder.kind(), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) { // whatever a file contains, the other kinds must load
+          errors.putIfAbsent(
+              folder.kind(),
+              e instanceof InvalidTemplate
+                  ? String.valueOf(e.getMessage())
+                  : folder.location() + ": " + e);
           template = previous.getOrDefault(folder.kind(), Map.of()).get(folder.language());
         }
         if (template != null) {

@@ -50,9 +50,10 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
       }
       throw invalidAt("", 0, "expected a JSON object, such as {\"store\": \"Bandung\"}");
     } catch (JacksonException e) {
+      String cause =
+          String.valueOf(e.getOriginalMessage()).split(": ", 2)[0]; // omits Jackson's advice
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-      throw new InvalidTemplate(
-          location + ", line " + line + ": invalid JSON: " + e.getOriginalMessage());
+      throw new InvalidTemplate(location + ", line " + line + ": invalid JSON: " + cause);
     }
   }
 

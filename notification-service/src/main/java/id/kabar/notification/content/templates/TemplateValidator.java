@@ -84,7 +84,7 @@ final class TemplateValidator {
     if (including.contains(partial)) {
       throw invalid(tag, "the partial " + tag.name() + " includes itself");
     }
-    return validate(partial, scope);
+    return validate(partial, scope.withAnyData());
   }
 
   private void requireBlock(Tag tag, @Nullable Section parent) {
