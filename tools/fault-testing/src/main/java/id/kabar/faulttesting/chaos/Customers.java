@@ -25,14 +25,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Concurrent clients that place, pay, ship and refund orders. Most retry until they get a final
- * response; some give up, send a request twice at once, pay and cancel at once, or never pay. Every
- * request is recorded with its response. A quarter of the orders go through the {@link Shop}.
+ * Concurrent clients that place, pay, ship and refund orders, and request emails. Most retry until
+ * they get a final response; some give up, send a request twice at once, pay and cancel at once, or
+ * never pay. Every request is recorded with its response. A quarter of the orders go through the
+ * {@link Shop}.
  */
 final class Customers {
 
   /** Of all their addresses; it belongs into emails and payloads, and nowhere else. */
   static final String DOMAIN = "@customers.example";
+
+  /** The key of an order's email is this step, a hyphen and the order number. */
+  private static final String EMAIL_OF_ORDER = "email";
 
   private static final int MAX_RETRIES = 40;
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -84,7 +88,11 @@ final class Customers {
     int flow = random.nextInt(6);
     String order;
     if (flow < 2) {
-      order = retry(givesUp, place.next(Action.PLACE_AND_PAY, "payment", null));
+      Call payment = place.next(Action.PLACE_AND_PAY, "payment", null);
+      order = retry(givesUp, payment);
+      if (order != null && !releasedApiOnly && random.nextInt(3) == 0) {
+        requestEmail(payment.next(Action.EMAIL, EMAIL_OF_ORDER, order), givesUp, random);
+      }
     } else if (flow == 2 && !releasedApiOnly) {
       order = cashOnDelivery(place, givesUp);
     } else {
@@ -100,6 +108,17 @@ final class Customers {
       } else {
         retry(givesUp, change);
       }
+    }
+    if (!releasedApiOnly && random.nextInt(10) == 0) {
+      requestEmail(place.next(Action.EMAIL, "standalone", null), givesUp, random);
+    }
+  }
+
+  private void requestEmail(Call email, boolean givesUp, Random random) {
+    if (random.nextInt(10) == 0) {
+      atOnce(email, email);
+    } else {
+      retry(givesUp, email);
     }
   }
 
@@ -166,6 +185,7 @@ final class Customers {
       return switch (action) {
         case PLACE, PLACE_TO_PAY_LATER -> "/orders";
         case PLACE_AND_PAY -> "/payments";
+        case EMAIL -> "/emails";
         case REFUND -> "/orders/" + order + "/refunds";
         case SHIP -> "/orders/" + order + "/shipments";
         default -> "/orders/" + order + "/" + action.name().toLowerCase(Locale.ROOT);
@@ -174,8 +194,8 @@ final class Customers {
 
     Map<String, String> headers() {
       return switch (action) {
-        case PLACE_TO_PAY_LATER, PLACE_AND_PAY, REFUND, SHIP ->
-            Map.of(); // idempotent by order number or reference
+        case PLACE_TO_PAY_LATER, PLACE_AND_PAY, REFUND, SHIP, EMAIL ->
+            Map.of(); // idempotent by order number, reference or key
         default -> Map.of("Idempotency-Key", key);
       };
     }
@@ -210,6 +230,9 @@ final class Customers {
                 List.of(Map.of("name", "Coffee", "quantity", 1, "unitAmount", amount)));
         case REFUND -> Map.of("reference", key, "amount", amount / 4);
         case SHIP -> Map.of("reference", key);
+        case EMAIL ->
+            EmailRequests.body(
+                key, order == null ? null : key.substring(EMAIL_OF_ORDER.length() + 1));
         default -> null;
       };
     }

@@ -101,6 +101,11 @@ public final class Experiment {
    * @throws ServerFailed also if a log contains a customer's address
    */
   public Verdict run(URI orders, Runnable event) {
+    if (!releasedApiOnly) { // the last release rejects a folder for which it has no class
+      Path templates = stack.home().resolve("templates").toAbsolutePath();
+      EmailRequests.writeTemplates(templates);
+      stack.with(Service.NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
+    }
     stack.with(Service.NOTIFICATION_SERVICE, Schedule.USUAL).start();
     Instant begun = Instant.now();
     Instant healed;

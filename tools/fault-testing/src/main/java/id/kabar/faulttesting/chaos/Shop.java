@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shop that reports orders through its outbox and never retries. Some of its transactions commit
@@ -36,7 +37,7 @@ final class Shop {
     this.notes = notes;
   }
 
-  /** Reports a payment, and sometimes a duplicate of it, a refund or a shipment. */
+  /** Reports a payment, and sometimes a duplicate of it, a shipment, an email or a refund. */
   void sell(Random random) {
     Entry payment = payment();
     List<Entry> first = new ArrayList<>(List.of(payment));
@@ -45,6 +46,9 @@ final class Shop {
     }
     if (random.nextInt(4) == 0) {
       first.add(change(payment, Action.SHIP));
+    }
+    if (random.nextInt(4) == 0) {
+      first.add(email(payment, random.nextBoolean() ? payment.key() : null));
     }
     // A refund without a committed payment would rightly fail.
     if (transaction(first, random) == Outcome.OK && random.nextInt(4) == 0) {
@@ -118,8 +122,22 @@ final class Shop {
             ? Row.of(
                 "refund",
                 Map.of("orderNumber", payment.key(), "reference", reference, "amount", 1_000))
-            : Row.of("shipment", Map.of("orderNumber", payment.key(), "reference", reference));
+            : Row.of(
+                "shipment",
+                Map.of(
+                    "orderNumber",
+                    payment.key(),
+                    "reference",
+                    reference,
+                    "attachments",
+                    EmailRequests.files(reference, 1)));
     return new Entry(action, reference, payment.amount(), row);
+  }
+
+  private static Entry email(Entry payment, @Nullable String orderNumber) {
+    String key = "email-" + payment.key();
+    Row row = Row.of("email", EmailRequests.body(key, orderNumber));
+    return new Entry(Action.EMAIL, key, payment.amount(), row);
   }
 
   private static List<Row> rows(List<Entry> entries) {
