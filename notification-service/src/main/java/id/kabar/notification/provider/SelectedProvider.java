@@ -2,9 +2,12 @@ package id.kabar.notification.provider;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A provider in use, with its name and the settings applied. Every call has a deadline. */
 public final class SelectedProvider {
@@ -77,7 +80,22 @@ public final class SelectedProvider {
 
   /** See {@link EmailProvider#send(UUID, Email, Handover)}. */
   public String send(UUID key, Email email, Handover handover) {
-    return Deadline.within(maxCallTime(email), () -> provider.send(key, email, handover));
+    try {
+      return Deadline.within(maxCallTime(email), () -> provider.send(key, email, handover));
+    } catch (EmailNotSent e) {
+      throw email.attachments().isEmpty() ? e : withoutFileNames(e.report(), email);
+    }
+  }
+
+  /** A file name is personal data, and erasure does not reach logs or the text of a failure. */
+  private static EmailNotSent withoutFileNames(FailureReport report, Email email) {
+    String names =
+        email.attachments().stream()
+            .map(Attachment::name)
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .map(Pattern::quote)
+            .collect(Collectors.joining("|", "(?U)(?<!\\w)(?:", ")(?!\\w)"));
+    return new EmailNotSent(report.withText(report.text().replaceAll(names, "***")));
   }
 
   /** See {@link EmailProvider#checkLogin()}. */
