@@ -1,15 +1,11 @@
 package id.kabar.notification.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.provider.Email;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.ExternalProgram;
-import java.net.URI;
+import id.kabar.testservers.Mailpit;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -32,33 +28,18 @@ class HtmlCompatibilityTest {
 
   @Test
   void mailClientsSupportTheBuiltInTemplates(@TempDir Path folder) throws Exception {
-    String address = "127.0.0.1:" + Ports.free();
-    Process process =
-        new ProcessBuilder(
-                ExternalProgram.require("mailpit").toString(),
-                "--listen=" + address,
-                "--smtp=127.0.0.1:" + Ports.free(),
-                "--database=" + folder.resolve("mailpit.db"),
-                "--disable-version-check",
-                "--block-remote-css-and-fonts")
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("mailpit.log").toFile())
-            .start();
-    try {
-      ServiceClient mailpit = ServiceClient.of(URI.create("http://" + address));
-      await().atMost(Duration.ofMinutes(2)).until(() -> mailpit.isHealthy("/readyz"));
+    try (var mailpit = new Mailpit(folder)) {
       for (EmailKind kind : SHOP.kinds.all()) {
         for (String language : List.of("en", "id")) {
           JsonNode result =
-              check(mailpit, SHOP.email(kind.name(), "{'customerLocale': '" + language + "'}"));
+              check(
+                  mailpit.api(), SHOP.email(kind.name(), "{'customerLocale': '" + language + "'}"));
           String description = language + "/" + kind.name() + " " + result.get("Total");
           System.out.println("Mailpit HTML check: " + description);
           assertThat(result.at("/Total/Supported").doubleValue()).as(description).isGreaterThan(90);
           assertThat(result.at("/Total/Unsupported").doubleValue()).as(description).isLessThan(5);
         }
       }
-    } finally {
-      process.destroyForcibly().waitFor();
     }
   }
 
