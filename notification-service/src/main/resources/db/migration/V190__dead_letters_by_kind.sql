@@ -9,9 +9,9 @@ returns table (id bigint, last_failed_at timestamptz) language sql stable as $$
     where (with_cause is null or cause = with_cause)
       and (in_state is null or state = in_state)
       and (of_order is null or order_id = of_order)
-      -- An unreadable record has no kind, and version 0.1.0 stored no type with its receipts.
-      and (of_types is null or (d.event_id is not null and coalesce(
-          (select p.type from processed_event p where p.event_id = d.event_id), 'id.kabar.OrderPaid.v1') = any(of_types)))
+      -- Without a ledger row, the kind is unknown and matches no filter. Version 0.1.0 stored no type with its receipts.
+      and (of_types is null or (
+          select coalesce(p.type, 'id.kabar.OrderPaid.v1') from processed_event p where p.event_id = d.event_id) = any(of_types))
       and (since is null or last_failed_at >= since)
       and (until is null or last_failed_at < until)
       and (ids is null or id = any(ids))
