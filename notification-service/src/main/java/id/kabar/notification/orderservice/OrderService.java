@@ -176,7 +176,7 @@ public class OrderService {
         case 400 -> Problems.badRequest("to: must be one plain address, such as ani@example.com");
         case 403 ->
             new OrderLookupFailed(
-                "order-service returned HTTP 403; to correct addresses, grant notification-service's token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
+                "order-service returned HTTP 403; to correct addresses, grant notification-service's API key or token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
                 false);
         case 404 ->
             new OrderLookupFailed("order-service has no such order, or is older than 0.3.0", true);

@@ -8,12 +8,14 @@ import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.settings.SslBundleSetting;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +46,10 @@ public class OrderServiceClient {
   private static final Logger log = LoggerFactory.getLogger(OrderServiceClient.class);
 
   private static final Duration ISSUER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** RFC 6750. An HTTP client that rejects a header quotes its value. */
+  private static final Pattern BEARER_TOKEN = Pattern.compile("[\\w.~+/-]+=*");
+
   private static final int MAX_CONNECTIONS = 64;
   private static final int MAX_PROBLEM_BYTES = 8192;
 
@@ -183,12 +189,25 @@ public class OrderServiceClient {
     if (credentials != null) {
       headers.setBearerAuth(credentials.token(timeout));
     } else if (settings.tokenFile() != null) {
-      try {
-        headers.setBearerAuth(Files.readString(settings.tokenFile()).strip());
-      } catch (IOException e) {
+      headers.setBearerAuth(readToken(settings.tokenFile()));
+    }
+  }
+
+  private static String readToken(Path file) {
+    try {
+      String token = Files.readString(file).strip();
+      if (!BEARER_TOKEN.matcher(token).matches()) {
         throw new OrderServiceException(
-            0, "notification.orders.token-file cannot be read (" + e + ")");
+            0, "notification.orders.token-file must contain one API key or token and nothing else");
       }
+      return token;
+    } catch (IOException e) {
+      // The message of a missing file is its name, which may be a key in the wrong setting.
+      throw new OrderServiceException(
+          0,
+          "notification.orders.token-file cannot be read ("
+              + e.getClass().getSimpleName()
+              + "); set it to the path of a readable file");
     }
   }
 
@@ -203,7 +222,7 @@ public class OrderServiceClient {
     String advice =
         switch (status) {
           case 401 -> "; " + adviceOnToken();
-          case 403 -> "; the token needs the scopes orders:read and orders:all";
+          case 403 -> "; an API key needs the scope orders:read, and a token also orders:all";
           default -> "";
         };
     return new OrderServiceException(
@@ -222,8 +241,8 @@ public class OrderServiceClient {
       return "check that notification.orders.oauth2.* yields a JWT with the issuer and audience that order-service expects";
     }
     return settings.tokenFile() == null
-        ? "it requires a token: set notification.orders.oauth2.token-uri and .client-secret"
-        : "the token in notification.orders.token-file is expired or invalid";
+        ? "it requires an API key or a token: set notification.orders.token-file, or notification.orders.oauth2.token-uri and .client-secret"
+        : "the token in notification.orders.token-file is expired or invalid; an API key needs its hash in order-service's orders.access.keys";
   }
 
   private void recordSuccess() {

@@ -14,9 +14,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * address.
  *
  * @param url Base URL of order-service, such as {@code http://order-service:8080}.
- * @param tokenFile File with a bearer token that has the scopes {@code orders:read} and {@code
- *     orders:all}. It is read for every request, so another process can renew it. Ignored if client
- *     credentials are set.
+ * @param tokenFile File with an API key that has the scope {@code orders:read}, or with a token
+ *     that also has {@code orders:all}. It is read for every request, so it can be replaced without
+ *     a restart. Ignored if client credentials are set.
  * @param sslBundle Name of the SSL bundle that trusts the certificate of order-service. If unset,
  *     the JVM's trust store applies.
  */

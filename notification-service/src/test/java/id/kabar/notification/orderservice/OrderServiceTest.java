@@ -106,6 +106,20 @@ class OrderServiceTest {
   }
 
   @Test
+  void misplacedApiKeyIsReportedWithoutQuotingIt() {
+    Envelope event = event("receipt", OrderService.WITHHELD);
+    var keyAsPath =
+        Map.of("orders.url", orderService.baseUrl(), "orders.token-file", "kabar_secret");
+
+    assertThatThrownBy(() -> composer("kabar_secret\nkabar_second").compose(event))
+        .hasMessageContaining("must contain one API key or token")
+        .hasMessageNotContaining("kabar_secret");
+    assertThatThrownBy(() -> composer(keyAsPath).compose(event))
+        .hasMessageContaining("path of a readable file")
+        .hasMessageNotContaining("kabar_secret");
+  }
+
+  @Test
   void fetchesThePersonalFieldsOfAStandaloneEmail() {
     GivenRequestedEmail email = GivenRequestedEmail.standalone("SKU-7");
     String fields = "{\"customerEmail\":\"gudang@example.com\"}";

@@ -29,9 +29,9 @@ class ApiDescription {
           new SecurityScheme()
               .type(SecurityScheme.Type.HTTP)
               .scheme("bearer")
-              .bearerFormat("JWT")
+              .bearerFormat("API key or JWT")
               .description(
-                  "Required if an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all, emails:send."));
+                  "An API key from `kabar key create`, or an access token. Required once a key or an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all, emails:send."));
       api.getPaths()
           .forEach(
               (path, item) -> {

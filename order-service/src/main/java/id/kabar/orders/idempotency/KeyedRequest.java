@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthentication;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
@@ -67,8 +68,10 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
       String line =
           "%s %s?%s\n"
               .formatted(request.getMethod(), request.getRequestURI(), request.getQueryString());
-      digest.update(line.getBytes(UTF_8));
       Principal caller = request.getUserPrincipal();
+      // An API key is not the same caller as a token whose subject equals the key's name.
+      digest.update(
+          (caller instanceof BearerTokenAuthentication ? "key " + line : line).getBytes(UTF_8));
       if (caller != null) { // a guessed key must not return another caller's response
         digest.update((caller.getName() + "\n").getBytes(UTF_8));
       }

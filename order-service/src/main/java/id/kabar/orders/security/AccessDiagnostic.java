@@ -9,6 +9,7 @@ import id.kabar.operators.diagnostics.Severity;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,13 +72,33 @@ class AccessDiagnostic implements Diagnostic, InitializingBean {
   }
 
   private List<Finding> checkSettings() {
-    if (decoder == null) {
+    if (settings.leavesApiOpen(decoder)) {
       return List.of(
           Finding.warning(
-              "The API requires no token: anyone who can reach it can read and change all orders.",
-              "Set " + JWT + "issuer-uri and " + JWT + "audiences."));
+              "The API requires no key or token: anyone who can reach it can read and change all orders.",
+              "Run `kabar key create shop` and apply the settings that it prints, or set "
+                  + JWT
+                  + "issuer-uri and "
+                  + JWT
+                  + "audiences."));
     }
-    return List.of(checkAudience(), checkCustomers());
+    List<Finding> findings = new ArrayList<>();
+    new TreeMap<>(settings.keys()).forEach((name, key) -> findings.add(describe(name, key)));
+    if (decoder != null) {
+      findings.add(checkAudience());
+      findings.add(checkCustomers());
+    }
+    return findings;
+  }
+
+  private static Finding describe(String name, AccessSettings.Key key) {
+    int count = key.hashes().size();
+    return Finding.ok(
+        "The caller %s has %s with the scopes %s."
+            .formatted(
+                name,
+                count == 1 ? "an API key" : count + " API keys",
+                String.join(", ", key.scopes())));
   }
 
   private Finding checkAudience() {

@@ -1,21 +1,29 @@
 package id.kabar.orders.security;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
 
 /**
- * What a token may do. These settings apply only if an issuer or a public key is configured.
+ * The API keys, and what an issuer's tokens may do.
  *
+ * @param keys API keys by the name of their caller.
  * @param customerClaim Claim that holds a customer's email address, usually {@code email}. A token
  *     without the scope {@code orders:all} is then limited to the orders of that address. If unset,
- *     every token can access all orders.
+ *     every token can access all orders. It does not apply to API keys.
  * @param customerPayments Whether a customer's token may mark its own orders paid. Set it to false
  *     in production, together with {@code orders.access.customer-claim}.
  */
 @ConfigurationProperties("orders.access")
 record AccessSettings(
-    @Nullable String customerClaim, @DefaultValue("true") boolean customerPayments) {
+    @DefaultValue Map<String, Key> keys,
+    @Nullable String customerClaim,
+    @DefaultValue("true") boolean customerPayments) {
 
   AccessSettings {
     customerClaim = customerClaim == null || customerClaim.isBlank() ? null : customerClaim;
@@ -23,5 +31,74 @@ record AccessSettings(
       throw new IllegalArgumentException(
           "orders.access.customer-payments=false requires orders.access.customer-claim, which identifies customers' tokens");
     }
+    keys.forEach((name, key) -> key.check("orders.access.keys." + name));
+    requireOneNamePerHash(keys);
+  }
+
+  /** The decoder exists if an issuer or its public key is configured. */
+  boolean leavesApiOpen(@Nullable JwtDecoder decoder) {
+    return decoder == null && keys.isEmpty();
+  }
+
+  /**
+   * The keys of one caller. No message quotes a value, because it may be a misplaced key.
+   *
+   * @param hashes Hashes of this caller's API keys, as {@code kabar key create} prints them; two
+   *     during a rotation. Once a key is configured, the API requires a key or a token.
+   * @param scopes Scopes of this caller's API keys, such as {@code orders:read,orders:write}.
+   *     Required.
+   */
+  record Key(@DefaultValue List<String> hashes, @DefaultValue List<String> scopes) {
+
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    Key {
+      hashes = words(hashes);
+      scopes = words(scopes);
+    }
+
+    /** OAuth separates scopes with spaces, Spring Boot with commas. */
+    private static List<String> words(List<String> entries) {
+      return entries.stream()
+          .flatMap(SPACES::splitAsStream)
+          .filter(word -> !word.isEmpty())
+          .toList();
+    }
+
+    private void check(String setting) {
+      String fix =
+          " Set it to the hash that `kabar key create` printed: sha256: and 64 hexadecimal digits.";
+      if (hashes.isEmpty()) {
+        throw new IllegalArgumentException(setting + ".hashes is missing or empty." + fix);
+      }
+      if (hashes.stream().anyMatch(hash -> hash.contains(ApiKeys.PREFIX))) {
+        throw new IllegalArgumentException(setting + ".hashes contains a key, not its hash." + fix);
+      }
+      if (!hashes.stream().allMatch(ApiKeys.HASH.asMatchPredicate())) {
+        throw new IllegalArgumentException(setting + ".hashes contains an invalid hash." + fix);
+      }
+      String choice = " Choose from " + String.join(", ", Scope.names()) + ".";
+      if (scopes.isEmpty()) {
+        throw new IllegalArgumentException(setting + ".scopes is missing or empty." + choice);
+      }
+      if (!Scope.names().containsAll(scopes)) {
+        throw new IllegalArgumentException(setting + ".scopes contains an unknown scope." + choice);
+      }
+    }
+  }
+
+  private static void requireOneNamePerHash(Map<String, Key> keys) {
+    Map<String, String> names = new HashMap<>();
+    keys.forEach(
+        (name, key) -> {
+          for (String hash : key.hashes()) {
+            String other = names.put(hash, name);
+            if (other != null && !other.equals(name)) {
+              throw new IllegalArgumentException(
+                  "orders.access.keys.%s and orders.access.keys.%s have the same hash. Create a key for each name."
+                      .formatted(other, name));
+            }
+          }
+        });
   }
 }

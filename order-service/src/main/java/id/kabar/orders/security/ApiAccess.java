@@ -5,9 +5,9 @@ import id.kabar.operators.OperatorAuthentication;
 import id.kabar.orders.api.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -24,11 +24,9 @@ import org.springframework.security.config.annotation.web.configurers.AbstractHt
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.config.observation.SecurityObservationSettings;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
-import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
-import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.JwtTypeValidator;
+import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationConverter;
 import org.springframework.security.oauth2.server.resource.web.BearerTokenAuthenticationEntryPoint;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
 import org.springframework.security.web.AuthenticationEntryPoint;
@@ -42,7 +40,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 
 /**
  * Authentication of the API. It requires bearer tokens if {@code
- * spring.security.oauth2.resourceserver.jwt} names an issuer or a key, and is open otherwise.
+ * spring.security.oauth2.resourceserver.jwt} names an issuer or a public key, or if {@code
+ * orders.access.keys} has an API key. It is open otherwise.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(OperatorAccess.class)
@@ -99,10 +98,12 @@ class ApiAccess {
   @Bean
   @Order(2)
   SecurityFilterChain callersOfTheApi(
-      HttpSecurity http, AccessRules rules, ObjectProvider<JwtDecoder> tokens) {
-    JwtDecoder decoder = tokens.getIfAvailable();
-    if (decoder == null) {
-
+      HttpSecurity http,
+      AccessRules rules,
+      AccessSettings settings,
+      @Nullable JwtDecoder decoder,
+      @Nullable JwtAuthenticationConverter converter) {
+    if (settings.leavesApiOpen(decoder)) {
       return new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE); // nothing to filter
     }
     http.csrf(AbstractHttpConfigurer::disable)
@@ -111,12 +112,13 @@ class ApiAccess {
         .requestCache(AbstractHttpConfigurer::disable)
         .sessionManagement(
             sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS));
+    var tokens = new BearerTokens(new ApiKeys(settings.keys()), decoder, converter);
     AuthenticationEntryPoint challenge = challenge();
     return http.authorizeHttpRequests(rules::apply)
         .oauth2ResourceServer(
             server ->
                 server
-                    .jwt(jwt -> jwt.decoder(token -> decode(decoder, token)))
+                    .authenticationManagerResolver(_ -> tokens)
                     .authenticationEntryPoint(challenge)
                     .withObjectPostProcessor(handleIssuerOutage(challenge)))
         .exceptionHandling(
@@ -143,17 +145,8 @@ class ApiAccess {
           Problem.TOKEN_MISSING.exception(
               failure instanceof OAuth2AuthenticationException invalid
                   ? "The token is invalid: " + invalid.getError().getDescription()
-                  : "Send an access token in the header Authorization: Bearer."));
+                  : "Send an API key or an access token in the header Authorization: Bearer."));
     };
-  }
-
-  /** The issuer's keys are fetched when the first token arrives. */
-  private static Jwt decode(JwtDecoder decoder, String token) {
-    try {
-      return decoder.decode(token);
-    } catch (JwtDecoderInitializationException e) {
-      throw new JwtException("Failed to fetch the issuer's keys", e);
-    }
   }
 
   /** An unavailable issuer is a 503, because the token may well be valid. */
@@ -190,10 +183,13 @@ class ApiAccess {
     }
   }
 
-  /** Shows whether the API requires tokens; neither status is unhealthy. */
+  /**
+   * Shows whether the API requires bearer tokens, which API keys are too; neither status is
+   * unhealthy.
+   */
   @Bean
-  HealthIndicator accessHealthIndicator(ObjectProvider<JwtDecoder> tokens) {
-    String access = tokens.getIfAvailable() == null ? "OPEN" : "TOKENS";
+  HealthIndicator accessHealthIndicator(AccessSettings settings, @Nullable JwtDecoder decoder) {
+    String access = settings.leavesApiOpen(decoder) ? "OPEN" : "TOKENS";
     return () -> Health.status(access).build();
   }
 }

@@ -45,15 +45,15 @@ public class Caller {
     }
   }
 
-  /** The subject of the caller's token; null if the API is open. */
+  /** The name of the caller's API key or the subject of its token; null if the API is open. */
   public @Nullable String name() {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();
     return caller == null ? null : caller.getName();
   }
 
   /**
-   * Whether the caller acts for the whole shop, as a thread without a request does. Unlike {@link
-   * #customer()}, it never throws.
+   * Whether the caller acts for the whole shop, as an API key and a thread without a request do.
+   * Unlike {@link #customer()}, it never throws.
    */
   public boolean isShop() {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();

@@ -1,11 +1,14 @@
 package id.kabar.orders.security;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 
-/** The OAuth 2.0 scopes of the orders API. */
+/** The scopes of the orders API, for tokens and API keys. */
 enum Scope {
   READ,
   /** Every change to orders; includes {@link #PLACE}, {@link #PAY} and {@link #CORRECT}. */
@@ -38,8 +41,15 @@ enum Scope {
     return value;
   }
 
+  static List<String> names() {
+    return Stream.of(values()).map(Scope::value).toList();
+  }
+
+  static GrantedAuthority authority(String scope) {
+    return new SimpleGrantedAuthority("SCOPE_" + scope);
+  }
+
   boolean isGrantedTo(@Nullable Authentication caller) {
-    return caller != null
-        && caller.getAuthorities().contains(new SimpleGrantedAuthority("SCOPE_" + value));
+    return caller != null && caller.getAuthorities().contains(authority(value));
   }
 }

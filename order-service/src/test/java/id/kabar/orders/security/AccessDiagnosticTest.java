@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,7 @@ class AccessDiagnosticTest {
   @ParameterizedTest
   @CsvSource({
     "false, , , true, jwt.issuer-uri",
+    "false, , , true, kabar key create",
     "true, , email, false, jwt.audiences",
     "true, orders, email, true, customer-payments=false",
     "true, orders, , true, customer-claim=email"
@@ -43,7 +46,7 @@ class AccessDiagnosticTest {
     server.getJwt().setAudiences(Stream.ofNullable(audience).toList());
     var diagnostic =
         new AccessDiagnostic(
-            tokens ? DECODER : null, server, new AccessSettings(claim, customerPayments));
+            tokens ? DECODER : null, server, new AccessSettings(Map.of(), claim, customerPayments));
 
     diagnostic.afterPropertiesSet();
 
@@ -57,8 +60,26 @@ class AccessDiagnosticTest {
   }
 
   @Test
+  void apiKeysWithoutAnIssuerCauseNoWarning(CapturedOutput log) {
+    var key =
+        new AccessSettings.Key(
+            List.of(GivenKeys.OLD_HASH, GivenKeys.NEW_HASH), List.of("orders:pay"));
+    var diagnostic =
+        new AccessDiagnostic(
+            null,
+            new OAuth2ResourceServerProperties(),
+            new AccessSettings(Map.of("shop", key), null, true));
+
+    diagnostic.afterPropertiesSet();
+
+    assertThat(log).doesNotContain("requires no key");
+    assertThat(diagnostic.run())
+        .containsExactly(Finding.ok("The caller shop has 2 API keys with the scopes orders:pay."));
+  }
+
+  @Test
   void denyingCustomerPaymentsRequiresAWayToIdentifyCustomers() {
-    assertThatThrownBy(() -> new AccessSettings(" ", false))
+    assertThatThrownBy(() -> new AccessSettings(Map.of(), " ", false))
         .hasMessageContaining("requires orders.access.customer-claim");
   }
 }

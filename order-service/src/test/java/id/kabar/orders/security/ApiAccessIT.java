@@ -24,7 +24,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
@@ -32,7 +37,7 @@ import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** The API of a shop that asks for tokens, of which some belong to one customer. */
+/** The API of a shop with API keys and tokens, of which some belong to one customer. */
 @WholeService
 class ApiAccessIT {
 
@@ -56,6 +61,9 @@ class ApiAccessIT {
         "spring.security.oauth2.resourceserver.jwt.public-key-location",
         () -> key.toUri().toString());
     properties.add("orders.access.customer-claim", () -> "email");
+    properties.add(
+        "orders.access.keys.shop.hashes", () -> GivenKeys.OLD_HASH + "," + GivenKeys.NEW_HASH);
+    properties.add("orders.access.keys.shop.scopes", () -> "orders:read,orders:write");
   }
 
   private static KeyPair keys() {
@@ -264,6 +272,53 @@ class ApiAccessIT {
     String[] unverified =
         token("orders:read", Map.of("email", "ani@one.example", "email_verified", false));
     assertThat(shop.get("/orders", unverified).status()).isEqualTo(403);
+  }
+
+  @Test
+  void apiKeyActsForTheShopAndARetrySurvivesItsRotation() {
+    String[] old = {"Authorization", "Bearer " + GivenKeys.OLD};
+    String order = order("ani@keys.example", old).text("id");
+    String[] namesake = token("orders:write", Map.of("email", "budi@keys.example", "sub", "shop"));
+
+    assertThat(shop.get("/orders/" + order + "/event", old).status()).isEqualTo(200);
+    assertThat(shop.post("/emails", "{}", old).text("detail")).contains("scope emails:send");
+    assertThat(shop.pay(order, "Idempotency-Key", order, old[0], old[1]).status()).isEqualTo(200);
+    assertThat(
+            shop.pay(order, "Idempotency-Key", order, old[0], "Bearer " + GivenKeys.NEW)
+                .header("Idempotency-Replayed"))
+        .hasValue("true");
+    assertThat(shop.pay(order, "Idempotency-Key", order, namesake[0], namesake[1]).type())
+        .isEqualTo("idempotency-key-reused");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void apiKeyIsInNoLogOrResponse(CapturedOutput log, @Autowired LoggingSystem logging) {
+    String key = GivenKeys.OLD;
+    List<Shop.Response> responses;
+    logging.setLogLevel("org.springframework.security", LogLevel.TRACE);
+    try {
+      responses =
+          Stream.of(key, GivenKeys.UNKNOWN, key + "x", key + " x", '"' + key + '"', "x" + key)
+              .map(token -> shop.get("/orders?limit=1", "Authorization", "Bearer " + token))
+              .toList();
+    } finally {
+      logging.setLogLevel("org.springframework.security", null);
+    }
+
+    assertThat(responses)
+        .extracting(Shop.Response::status)
+        .containsExactly(200, 401, 401, 401, 401, 401);
+    assertThat(responses.get(1).text("detail")).contains("The API key is unknown");
+    assertThat(responses)
+        .allSatisfy(
+            it ->
+                assertThat(it.body() + it.header("WWW-Authenticate"))
+                    .doesNotContain(GivenKeys.SHARED_PART));
+    assertThat(log)
+        .contains("BearerTokenAuthenticationFilter")
+        .doesNotContain(GivenKeys.SHARED_PART);
+    assertThat(shop.manage("/actuator/prometheus").body()).doesNotContain(GivenKeys.SHARED_PART);
   }
 
   @Test

@@ -40,6 +40,9 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       Pattern.compile(
           "(?i)debug|trace|(java|jdk|sun|user|line)\\..*|logging.pattern.*|.*identification.algorithm");
 
+  /** Kept if blank, so that startup fails: without them, order-service's API would be open. */
+  private static final Pattern NEVER_UNSET = Pattern.compile("(?i)orders.access.keys.*");
+
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:${}]+)}");
   private static final Path RAW_ENVIRONMENT = Path.of("/proc/self/environ");
   private static final char UNDECODABLE = 0xFFFD;
@@ -153,7 +156,8 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
     for (String name : source.getPropertyNames()) {
       String changed = changes.get(name);
       Object value = changed == null ? source.getProperty(name) : changed;
-      if (value != null && (changed == null || !changed.isBlank())) {
+      boolean unset = changed != null && changed.isBlank() && !NEVER_UNSET.matcher(name).matches();
+      if (value != null && !unset) {
         values.put(name, value);
       }
     }

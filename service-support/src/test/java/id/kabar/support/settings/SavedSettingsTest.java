@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -27,6 +29,7 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /** Starts an application with settings as they arrive from env files, editors and secrets. */
@@ -81,6 +84,19 @@ class SavedSettingsTest {
 
     assertThat(start(Map.of("SHOP_POOL_SIZE", ""), file, "--shop.name="))
         .isEqualTo(new Shop("default", 3, Duration.ofSeconds(3), null));
+  }
+
+  @Test
+  void aBlankApiKeySettingStaysSet() {
+    var environment = new StandardEnvironment();
+    Map<String, Object> variables =
+        Map.of("ORDERS_ACCESS_KEYS_SHOP_HASHES", "''", "SHOP_NAME", "''");
+    environment.getPropertySources().addFirst(new MapPropertySource("variables", variables));
+
+    new SettingsCleaner(Supplier::get).postProcessEnvironment(environment, new SpringApplication());
+
+    assertThat(environment.getProperty("ORDERS_ACCESS_KEYS_SHOP_HASHES")).isEmpty();
+    assertThat(environment.getProperty("SHOP_NAME")).isNull();
   }
 
   @Test

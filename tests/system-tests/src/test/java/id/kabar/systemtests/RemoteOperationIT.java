@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The runbooks, run through the remote CLI against standalone jars that require tokens. */
@@ -37,12 +39,18 @@ class RemoteOperationIT {
 
   private static OidcIssuer issuer;
   private static StandaloneDeployment deployment;
+  private static String apiKey;
 
   @BeforeAll
   static void deploy() throws Exception {
     issuer = OidcIssuer.start(folder, Duration.ofSeconds(10));
     deployment = new StandaloneDeployment(folder, issuer);
-    deployment.start();
+    JsonNode created = JsonMapper.shared().readTree(kabar("key create shop --json"));
+    apiKey = created.required("key").asString();
+    deployment.start(
+        JsonMapper.shared()
+            .convertValue(
+                created.required("settings"), new TypeReference<Map<String, String>>() {}));
     Path password =
         Files.writeString(folder.resolve("password"), StandaloneDeployment.PASSWORD + "\n");
     kabar(
@@ -74,6 +82,7 @@ class RemoteOperationIT {
 
     assertThat(report)
         .contains(
+            "The caller shop has an API key",
             "Tokens must have the audience",
             "No standby is connected",
             "order.paid has replication factor 1",
@@ -146,6 +155,13 @@ class RemoteOperationIT {
     issuer.process().stop();
     try {
       eventually("doctor", "no token for order-service");
+      assertThat(
+              ServiceClient.of(deployment.url(Service.ORDER_SERVICE))
+                  .with("Authorization", "Bearer " + apiKey)
+                  .get("/orders?customerEmail=budi@example.com")
+                  .required("orders"))
+          .as("a key of the CLI is the shop's, and needs no issuer")
+          .hasSize(1);
       kabar("outbox resume");
       assertThat(eventually("notifications status", "Waiting emails: 1"))
           .contains("no token for order-service");

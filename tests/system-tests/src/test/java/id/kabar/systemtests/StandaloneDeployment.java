@@ -43,7 +43,8 @@ final class StandaloneDeployment implements AutoCloseable {
             folder.resolve("kafka"), Ports.free(), Ports.free(), folder.resolve("kafka.log"));
   }
 
-  void start() throws SQLException {
+  /** Starts everything; order-service also gets the settings of an API key. */
+  void start(Map<String, String> keySettings) throws SQLException {
     postgres.diesWithThisJvm();
     kafka.diesWithThisJvm();
 
@@ -53,9 +54,8 @@ final class StandaloneDeployment implements AutoCloseable {
       Provisioning.all(superuser);
     }
     start(Service.EMAIL_STUB, "", Map.of());
-    start(
-        Service.ORDER_SERVICE,
-        "orders",
+    Map<String, String> orderSettings = new HashMap<>(keySettings);
+    orderSettings.putAll(
         Map.of(
             "MANAGEMENT_SERVER_PORT",
             "-1",
@@ -70,6 +70,7 @@ final class StandaloneDeployment implements AutoCloseable {
             // every email then depends on notification-service's token
             "ORDERS_EVENTS_ADDRESSES",
             "false"));
+    start(Service.ORDER_SERVICE, "orders", orderSettings);
     start(Service.OUTBOX_RELAY, "orders", Map.of());
     start(
         Service.NOTIFICATION_SERVICE,

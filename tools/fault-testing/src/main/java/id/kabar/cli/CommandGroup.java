@@ -12,7 +12,7 @@ enum CommandGroup {
       "up down status demo pay start stop scale logs token psql topic where"),
   OPERATE(
       "Operate (local or remote)",
-      "doctor order notifications dead-letters outbox reconcile rejected shop-outbox email erase context"),
+      "doctor order notifications dead-letters outbox reconcile rejected shop-outbox email erase context key"),
   INJECT_FAULTS("Inject faults (local only)", "kill freeze thaw stub inject chaos"),
   MEASURE("Measure and verify (local only)", "check bench soak prove");
 

@@ -8,6 +8,7 @@ import id.kabar.operatorcli.deployment.TargetOptions;
 import id.kabar.operatorcli.emails.DeadLetters;
 import id.kabar.operatorcli.emails.Email;
 import id.kabar.operatorcli.emails.Notifications;
+import id.kabar.operatorcli.keys.Key;
 import id.kabar.operatorcli.orders.Erase;
 import id.kabar.operatorcli.orders.Order;
 import id.kabar.operatorcli.orders.Reconcile;
@@ -50,6 +51,7 @@ import picocli.CommandLine.TypeConversionException;
     subcommands = {
       Doctor.class,
       Context.class,
+      Key.class,
       DeadLetters.class,
       Notifications.class,
       Email.class,

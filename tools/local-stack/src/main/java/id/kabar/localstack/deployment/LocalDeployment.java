@@ -68,7 +68,7 @@ public interface LocalDeployment extends Deployment {
 
   String operatorPassword();
 
-  /** A token for the orders API; null if it requires none. */
+  /** An API key or a token for the orders API; null if it requires none. */
   default @Nullable String token() {
     return System.getenv("KABAR_TOKEN");
   }

@@ -40,7 +40,8 @@ public record StackDeployment(LocalStack stack) implements LocalDeployment {
 
   @Override
   public @Nullable String token() {
-    return stack.folder().token(null);
+    String issued = stack.folder().token(null);
+    return issued == null ? LocalDeployment.super.token() : issued;
   }
 
   @Override
