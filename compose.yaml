@@ -180,6 +180,8 @@ services:
       OPERATOR_PASSWORD: *operator-password
       EMAIL_TEMPLATES: /templates
       # Passed through from .env or the shell if set. Put other settings into compose.override.yaml.
+      NOTIFICATION_ALERTS_WEBHOOK_URL:
+      NOTIFICATION_ALERTS_OPERATOR_URL:
       EMAIL_FROM:
       EMAIL_REPLY_TO:
       EMAIL_SHOP_NAME:

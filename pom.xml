@@ -86,6 +86,7 @@
 		<okhttp-tls.version>5.3.2</okhttp-tls.version>
 		<postmark.version>1.13.0</postmark.version>
 		<sendgrid.version>4.10.3</sendgrid.version>
+		<slack.version>1.45.3</slack.version>
 		<bcprov.version>1.78.1</bcprov.version>
 		<subethasmtp.version>7.2.0</subethasmtp.version>
 		<picocli.version>4.7.7</picocli.version>
@@ -256,6 +257,11 @@
 				<groupId>com.sendgrid</groupId>
 				<artifactId>sendgrid-java</artifactId>
 				<version>${sendgrid.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>com.slack.api</groupId>
+				<artifactId>slack-api-client</artifactId>
+				<version>${slack.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.github.davidmoten</groupId>

@@ -148,6 +148,18 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>com.slack.api</groupId>
+			<artifactId>slack-api-client</artifactId>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<!-- only the payload classes are used -->
+					<groupId>com.squareup.okhttp3</groupId>
+					<artifactId>okhttp</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>com.sendgrid</groupId>
 			<artifactId>sendgrid-java</artifactId>
 			<scope>test</scope>

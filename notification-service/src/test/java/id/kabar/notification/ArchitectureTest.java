@@ -26,6 +26,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(
               "id.kabar.notification.provider..",
+              "id.kabar.notification.alerts",
               "id.kabar.notification.oauth",
               "id.kabar.notification.orderservice")
           .should()

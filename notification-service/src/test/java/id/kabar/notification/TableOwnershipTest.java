@@ -37,6 +37,7 @@ class TableOwnershipTest {
           update dead_letter;                        deadletter erasure history inbox maintenance webhooks
           delete from (processed_event|dead_letter); maintenance
           (update|delete from) dead_letter_audit;    erasure
+          (insert into|update) incident;             alerts
           """)
   void onlyThesePackagesContainTheStatement(String statement, String packages) throws IOException {
     Pattern pattern = Pattern.compile("(?i)\\b" + statement.replace(" ", "\\s+") + "\\b");

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the {@code Retry-After} header, which holds seconds or a date. */
-final class RetryAfter {
+public final class RetryAfter {
 
   private static final Pattern SECONDS = Pattern.compile("\\d+(\\.\\d+)?");
   private static final Duration MAXIMUM = Duration.ofMinutes(5);
@@ -17,7 +17,7 @@ final class RetryAfter {
   private RetryAfter() {}
 
   /** Returns a pause of at most five minutes, or null if the header is absent or malformed. */
-  static @Nullable Duration parse(@Nullable String header, Clock clock) {
+  public static @Nullable Duration parse(@Nullable String header, Clock clock) {
     if (header == null) {
       return null;
     }

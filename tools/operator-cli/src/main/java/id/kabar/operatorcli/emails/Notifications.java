@@ -7,6 +7,7 @@ import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.RequiredReason;
+import java.util.Map;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,6 +75,11 @@ public final class Notifications {
         "/waiting-emails/" + event + "/discard",
         reason,
         _ -> Terminal.info("Discarded the email of event %s.", event));
+  }
+
+  @Command(name = "test-alert", description = "Post a test message to the alert webhook.")
+  void testAlert(@Mixin OperatorCall call) {
+    call.post("/alerts/test", Map.of(), _ -> Terminal.info("The webhook accepted the message."));
   }
 
   private static void command(OperatorCall call, String command, RequiredReason reason) {

@@ -1,0 +1,89 @@
+package id.kabar.notification.alerts;
+
+import java.time.Duration;
+
+/**
+ * The kinds of incident. Each has the delay of a Prometheus rule in {@code docs/*-alerts.yaml},
+ * which {@code AlertTest} verifies. The names are stored.
+ */
+enum Alert {
+  DEAD_LETTERS_OPEN(
+      15,
+      "Emails need an operator",
+      "Open the dead letters, and replay or discard each one.",
+      "No email needs an operator"),
+  SENDING_SUSPENDED(
+      2,
+      "Sending is suspended",
+      "Run `kabar notifications status` for the cause and the fix.",
+      "Sending is no longer suspended"),
+  LEDGER_NOT_VERIFIED(
+      2,
+      "Sending is suspended until the ledger is verified",
+      "Verification requires Kafka. Start Kafka, or run `kabar doctor` for the cause.",
+      "The ledger is verified"),
+  REPORTS_REJECTED(
+      5,
+      "Kabar rejected reports from the shop, so customers got no email",
+      "Run `kabar rejected` and `kabar shop-outbox`, then fix and repeat each report, or dismiss it.",
+      "No rejected report is open"),
+  OUTBOX_LATE(
+      1,
+      "Kabar's outbox is late, so emails are delayed",
+      "Check that Kafka and outbox-relay are running. `kabar outbox status` shows a pause and parked events.",
+      "Kabar's outbox is no longer late"),
+  SHOP_OUTBOX_LATE(
+      2,
+      "The shop's outbox is late, so emails are delayed",
+      "Run `kabar shop-outbox` and `kabar doctor` for the cause.",
+      "The shop's outbox is no longer late"),
+  SHOP_OUTBOX_UNREADABLE(
+      2,
+      "The shop's outbox cannot be read, so its rows cause no emails",
+      "Run `kabar doctor` for the cause. The rows are applied automatically after the fix.",
+      "The shop's outbox can be read again"),
+  EVENTS_MISSING(
+      2,
+      "Events are missing, so customers got no email",
+      "Run `kabar reconcile` to list them and to see why they are not recovered.",
+      "No event is missing"),
+  ORDER_SERVICE_UNAVAILABLE(
+      5,
+      "Requests to order-service fail",
+      "Start order-service, or run `kabar doctor` for the cause.",
+      "Requests to order-service succeed again");
+
+  private final int delayMinutes;
+  private final String problem;
+  private final String advice;
+  private final String resolution;
+
+  Alert(int delayMinutes, String problem, String advice, String resolution) {
+    this.delayMinutes = delayMinutes;
+    this.problem = problem;
+    this.advice = advice;
+    this.resolution = resolution;
+  }
+
+  /** How long the condition must hold before an incident begins. */
+  Duration delay() {
+    return Duration.ofMinutes(delayMinutes);
+  }
+
+  String problem() {
+    return problem;
+  }
+
+  String advice() {
+    return advice;
+  }
+
+  String resolution() {
+    return resolution;
+  }
+
+  /** The path of the operator page that shows the condition. */
+  String page() {
+    return this == DEAD_LETTERS_OPEN ? "dead-letters/" : "";
+  }
+}

@@ -1,0 +1,42 @@
+package id.kabar.notification.alerts;
+
+import id.kabar.notification.operator.Problems;
+import io.swagger.v3.oas.annotations.Operation;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lets an operator try the webhook without causing an incident. */
+@RestController
+class AlertController {
+
+  record TestAlert(boolean posted) {}
+
+  private final ChatWebhook webhook;
+  private final AlertCheck check;
+
+  AlertController(ChatWebhook webhook, AlertCheck check) {
+    this.webhook = webhook;
+    this.check = check;
+  }
+
+  @Operation(summary = "Post a test message to the alert webhook")
+  @PostMapping("/alerts/test")
+  TestAlert postTestAlert() {
+    if (!webhook.isConfigured()) {
+      throw Problems.of(
+          HttpStatus.CONFLICT,
+          "alert-webhook-not-set",
+          "No webhook is set. Set " + ChatWebhook.SETTING + " and restart notification-service.");
+    }
+    try {
+      check.postTestMessage();
+      return new TestAlert(true);
+    } catch (PostFailed e) {
+      throw Problems.of(
+          HttpStatus.BAD_GATEWAY,
+          "alert-webhook-failed",
+          "The message could not be posted: " + e.getMessage() + ". " + AlertCheck.FIX);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package id.kabar.notification.alerts;
+
+import id.kabar.notification.alerts.Incidents.Message;
+import id.kabar.notification.store.DatabaseErrors;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
+
+/**
+ * Observes the conditions and posts each message at least once. The tasks are separate, so that a
+ * slow order-service or webhook delays only its own.
+ */
+@Component
+class Alerts {
+
+  private static final Logger log = LoggerFactory.getLogger(Alerts.class);
+
+  private final Conditions conditions;
+  private final Incidents incidents;
+  private final ChatWebhook webhook;
+  private final Set<String> failingTasks = ConcurrentHashMap.newKeySet();
+
+  Alerts(Conditions conditions, Incidents incidents, ChatWebhook webhook) {
+    this.conditions = conditions;
+    this.incidents = incidents;
+    this.webhook = webhook;
+  }
+
+  @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
+  void observeEmails() {
+    run("check the alerts about emails", () -> conditions.ofEmails().forEach(incidents::record));
+  }
+
+  @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
+  void observeOrders() {
+    run("check the alerts about orders", () -> conditions.ofOrders().forEach(incidents::record));
+  }
+
+  /** One message per run, because Slack accepts about one per second. */
+  @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
+  void postNext() {
+    run("post alerts", () -> incidents.claim().ifPresent(this::post));
+  }
+
+  /** Posted before recorded: a crash in between repeats the message; the reverse would lose it. */
+  private void post(Message message) {
+    try {
+      webhook.post(message.text());
+      incidents.markPosted(message);
+      log.info("Posted a message of alert {}", message.alert());
+    } catch (PostFailed e) {
+      if (!incidents.failure().equals(Optional.ofNullable(e.getMessage()))) {
+        log.warn("Failed to post alert {}: {}; retrying", message.alert(), e.getMessage());
+      }
+      incidents.retryLater(message, e);
+    }
+  }
+
+  private void run(String name, Runnable task) {
+    if (!webhook.isConfigured()) {
+      return;
+    }
+    try {
+      task.run();
+      failingTasks.remove(name);
+    } catch (DataAccessException | TransactionException e) {
+      if (failingTasks.add(name)) {
+        log.warn("Failed to {}: {}; retrying", name, DatabaseErrors.describe(e));
+      }
+    }
+  }
+}

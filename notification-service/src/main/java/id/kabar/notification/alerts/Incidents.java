@@ -1,0 +1,105 @@
+package id.kabar.notification.alerts;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.support.database.SqlFile;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The incidents that all instances share, and their unposted messages. */
+@Component
+class Incidents {
+
+  /** Longer than a post can take. */
+  private static final Duration CLAIM_LIFETIME = Duration.ofMinutes(1);
+
+  private static final String LOCK = SqlFile.read(Incidents.class, "lock-incident.sql");
+  private static final String SAVE = SqlFile.read(Incidents.class, "save-incident.sql");
+  private static final String CLAIM = SqlFile.read(Incidents.class, "claim-message.sql");
+  private static final String RECORD_POST = SqlFile.read(Incidents.class, "record-post.sql");
+  private static final String FAILURE =
+      "select failure from incident where failure is not null order by post_after desc limit 1";
+
+  /** The alert is a string, because a later version may have stored one that this one lacks. */
+  record Message(String alert, String text) {}
+
+  private record Row(
+      boolean open,
+      @Nullable Instant differsSince,
+      Instant observedAt,
+      boolean unposted,
+      Instant now) {}
+
+  private final JdbcClient jdbc;
+  private final TransactionTemplate transaction;
+  private final Messages messages;
+
+  Incidents(JdbcClient jdbc, TransactionTemplate transaction, Messages messages) {
+    this.jdbc = jdbc;
+    this.transaction = transaction;
+    this.messages = messages;
+  }
+
+  /** Stores a change and its message together, so that exactly one instance creates the message. */
+  void record(Observation observation) {
+    Alert alert = observation.alert();
+    transaction.executeWithoutResult(
+        _ -> {
+          Row row = jdbc.sql(LOCK).param("alert", alert.name()).query(Row.class).single();
+          Incident incident =
+              new Incident(row.open(), row.differsSince(), row.observedAt(), row.unposted())
+                  .observe(observation.holds(), row.now());
+          if (incident.isDueToChange(alert.delay())) {
+            Instant since = requireNonNull(incident.differsSince());
+            save(alert, incident.change(), messages.about(observation, since));
+          } else {
+            save(alert, incident, null);
+          }
+        });
+  }
+
+  private void save(Alert alert, Incident incident, @Nullable String newMessage) {
+    jdbc.sql(SAVE)
+        .param("alert", alert.name())
+        .param("open", incident.open())
+        .param("differsSince", Objects.toString(incident.differsSince(), null))
+        .param("message", newMessage)
+        .update();
+  }
+
+  /** Empty if no message waits, another instance is posting, or a retry is not yet due. */
+  Optional<Message> claim() {
+    return jdbc.sql(CLAIM)
+        .param("lifetime", CLAIM_LIFETIME.toString())
+        .query(Message.class)
+        .optional();
+  }
+
+  void markPosted(Message message) {
+    recordPost(message, null, Duration.ZERO);
+  }
+
+  void retryLater(Message message, PostFailed failure) {
+    recordPost(message, failure.getMessage(), failure.pause());
+  }
+
+  private void recordPost(Message message, @Nullable String failure, Duration pause) {
+    jdbc.sql(RECORD_POST)
+        .param("alert", message.alert())
+        .param("message", message.text())
+        .param("failure", failure)
+        .param("pause", pause.toString())
+        .update();
+  }
+
+  /** Why the latest attempt at an unposted message failed. */
+  Optional<String> failure() {
+    return jdbc.sql(FAILURE).query(String.class).optional();
+  }
+}

@@ -1,0 +1,53 @@
+package id.kabar.notification.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.yaml.snakeyaml.Yaml;
+
+/** Keeps the thresholds equal to those of the Prometheus rules. */
+class AlertTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void hasTheDelayOfItsPrometheusRule(Alert alert) throws IOException {
+    Map<String, Object> rule =
+        switch (alert) {
+          case DEAD_LETTERS_OPEN -> rule("notification", "DeadLettersOpen");
+          case SENDING_SUSPENDED -> rule("notification", "ProviderNotCalled");
+          case LEDGER_NOT_VERIFIED -> rule("notification", "LedgerNotVerified");
+          case EVENTS_MISSING -> rule("notification", "EventsMissing");
+          case ORDER_SERVICE_UNAVAILABLE -> rule("notification", "ReconciliationFailing");
+          case REPORTS_REJECTED -> rule("order", "ReportsRejected");
+          case SHOP_OUTBOX_LATE -> rule("order", "ShopOutboxLate");
+          case SHOP_OUTBOX_UNREADABLE -> rule("order", "ShopOutboxUnreadable");
+          case OUTBOX_LATE -> rule("outbox", "OutboxNotPublishing");
+        };
+
+    assertThat(rule).containsEntry("for", alert.delay().toMinutes() + "m");
+  }
+
+  @Test
+  void anEventIsLateAtTheAgeOfThePrometheusRule() throws IOException {
+    assertThat(rule("outbox", "OutboxNotPublishing").get("expr"))
+        .asString()
+        .contains("age_seconds) > " + Conditions.OUTBOX_LATE_AFTER.toSeconds() + " ");
+  }
+
+  private static Map<String, Object> rule(String file, String name) throws IOException {
+    Map<String, List<Map<String, List<Map<String, Object>>>>> yaml =
+        new Yaml().load(Files.readString(Path.of("../docs", file + "-alerts.yaml")));
+    return yaml.get("groups").stream()
+        .flatMap(group -> group.get("rules").stream())
+        .filter(rule -> name.equals(rule.get("alert")))
+        .findFirst()
+        .orElseThrow();
+  }
+}

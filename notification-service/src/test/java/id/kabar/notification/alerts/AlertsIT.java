@@ -1,0 +1,177 @@
+package id.kabar.notification.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.RunningService;
+import id.kabar.notification.SeveralInstances;
+import id.kabar.notification.reconciliation.OverdueEvents;
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
+import id.kabar.serviceclient.ServiceClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+
+/** Two instances on one database. The tests run the tasks, and move the stored times back. */
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class AlertsIT extends SeveralInstances {
+
+  @AutoClose private final GivenChannel channel = new GivenChannel();
+
+  private ServiceClient operator;
+
+  @BeforeAll
+  void startBoth() {
+    String[] settings = {
+      "notification.alerts.webhook-url=" + channel.url(), "email.shop.name=Toko Ani"
+    };
+    operator = start(settings);
+    start(settings);
+    eventually().until(() -> jdbc.sql("select from incident").query().listOfRows().size() >= 4);
+    var tasks =
+        instances.stream()
+            .flatMap(each -> each.getBean(ScheduledTaskHolder.class).getScheduledTasks().stream())
+            .filter(task -> task.toString().startsWith(Alerts.class.getName()))
+            .toList();
+    assertThat(tasks).hasSize(6);
+    tasks.forEach(task -> task.cancel(false));
+  }
+
+  @BeforeEach
+  void noIncident() {
+    operator.post("/provider/resume", Map.of("reason", "test"));
+    jdbc.sql("delete from incident").update();
+    channel.respondsWith(200);
+    channel.messages.clear();
+    channel.requests.set(0);
+  }
+
+  @Test
+  void postsOneMessageWhenAnIncidentBeginsAndOneWhenItEnds() throws Exception {
+    operator.post("/provider/pause", Map.of("reason", "asked by ani@example.com"));
+    runForMinutes(1);
+    assertThat(channel.messages).isEmpty();
+
+    runForMinutes(3);
+    assertThat(channel.messages)
+        .singleElement()
+        .asString()
+        .startsWith("[Kabar, Toko Ani] Problem: Sending is suspended")
+        .contains("An operator paused it. Waiting emails: 0.")
+        .doesNotContain("ani@example.com");
+
+    operator.post("/provider/resume", Map.of("reason", "test"));
+    runForMinutes(7);
+    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: Sending");
+  }
+
+  @Test
+  void retriesAfterThePauseThatTheWebhookRequests(CapturedOutput log) throws Exception {
+    channel.respondsWith(429);
+    operator.post("/provider/pause", Map.of("reason", "test"));
+    runForMinutes(2);
+    assertThat(channel.requests).hasValue(1);
+    assertThat(finding(1).message()).contains("HTTP 429");
+
+    channel.respondsWith(200);
+    passes(Duration.ofMinutes(1));
+    runTasks();
+    assertThat(channel.requests).hasValue(1);
+
+    runForMinutes(2);
+    assertThat(channel.messages).hasSize(1);
+    assertThat(finding(1).severity()).isEqualTo(Severity.OK);
+    assertThat(log.getAll() + operator.call("GET", "/actuator/prometheus", null).text())
+        .contains("Failed to post alert", "notification_alert_posts_total")
+        .doesNotContain(GivenChannel.SECRET);
+  }
+
+  @Test
+  void postsTheMessageOfAnInstanceThatDiedAfterClaimingIt() throws Exception {
+    jdbc.sql("insert into incident (alert, message) values ('OF_A_LATER_VERSION', 'text')")
+        .update();
+    assertThat(instances.getFirst().getBean(Incidents.class).claim()).isPresent();
+    runTasks();
+    assertThat(channel.messages).isEmpty();
+
+    runForMinutes(2);
+    assertThat(channel.messages).containsExactly("text");
+  }
+
+  @Test
+  void reportsTheResultOfATestMessage() {
+    channel.respondsWith(404);
+    var failed = operator.call("POST", "/alerts/test", null);
+    assertThat(failed.status()).isEqualTo(502);
+    assertThat(failed.text()).contains("HTTP 404").doesNotContain(GivenChannel.SECRET);
+    assertThat(finding(0).severity()).isEqualTo(Severity.ERROR);
+
+    channel.respondsWith(200);
+    operator.post("/alerts/test", Map.of());
+    assertThat(channel.messages).singleElement().asString().contains("Test:");
+    assertThat(finding(0).severity()).isEqualTo(Severity.OK);
+  }
+
+  /** The shop's time of an event may be long past when it reports the event. */
+  @Test
+  void anEventIsLateByItsTimeInTheOutbox() {
+    jdbc.sql(
+            """
+            insert into expected_event (event_id, order_id, type, status, occurred_at, status_at)
+            select gen_random_uuid(), gen_random_uuid(), 'paid', 'UNPUBLISHED', now() - interval '1 day', now() - waited
+            from unnest(array[interval '0', interval '2 hours']) as waited
+            """)
+        .update();
+
+    assertThat(
+            instances.getFirst().getBean(OverdueEvents.class).unpublishedFor(Duration.ofHours(1)))
+        .hasValue(1);
+  }
+
+  private void runForMinutes(int minutes) throws Exception {
+    runTasks();
+    for (int i = 0; i < minutes; i++) {
+      passes(Duration.ofMinutes(1));
+      runTasks();
+    }
+  }
+
+  private void runTasks() throws Exception {
+    AtomicInteger next = new AtomicInteger();
+    RunningService.inParallel(
+        6,
+        () -> {
+          Alerts alerts = instances.get(next.getAndIncrement() % 2).getBean(Alerts.class);
+          alerts.observeEmails();
+          alerts.postNext();
+          return alerts;
+        });
+  }
+
+  /** The ledger's incident is reset, because its verification takes real time. */
+  private void passes(Duration time) {
+    jdbc.sql("delete from incident where alert = 'LEDGER_NOT_VERIFIED'").update();
+    jdbc.sql(
+            """
+            update incident
+            set differs_since = differs_since - t, observed_at = observed_at - t, post_after = post_after - t
+            from cast(? as interval) as t
+            """)
+        .param(time.toString())
+        .update();
+  }
+
+  private Finding finding(int instance) {
+    return instances.get(instance).getBean(AlertCheck.class).run().getFirst();
+  }
+}
