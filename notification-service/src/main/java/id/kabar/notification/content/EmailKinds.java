@@ -45,6 +45,9 @@ public class EmailKinds {
   /** Field of a resent email whose recipient is not the order's customer. */
   static final String OTHER_RECIPIENT = "otherRecipient";
 
+  /** Field of a resent email that has another recipient, although the original had not. */
+  static final String REDIRECTED = "redirected";
+
   private static final Set<Class<?>> BUILT_IN =
       Set.of(
           ConfirmationEmail.class,
@@ -204,9 +207,10 @@ public class EmailKinds {
       event.put(RESEND_OF, original.eventId().toString());
     }
     if (to != null) {
-      if (!StoredAddress.fold(to)
-          .equals(StoredAddress.fold(event.path("customerEmail").asString("")))) {
-        event.put(OTHER_RECIPIENT, true);
+      if (!event.hasNonNull(OTHER_RECIPIENT)
+          && !StoredAddress.fold(to)
+              .equals(StoredAddress.fold(event.path("customerEmail").asString("")))) {
+        event.put(OTHER_RECIPIENT, true).put(REDIRECTED, true);
       }
       event.put(event.has(COPY_OF) ? COPY_TO : "customerEmail", to);
     }

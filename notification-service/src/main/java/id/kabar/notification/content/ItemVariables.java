@@ -28,9 +28,14 @@ final class ItemVariables {
         : List.of();
   }
 
-  /** The items of this parcel or refund, whose prices are optional. */
+  /**
+   * The items of this parcel or refund, whose prices are optional. A requested email has them in
+   * its data.
+   */
   static List<Map<String, Object>> ofDetails(EventData event) {
-    return of(event.raw("details").path("items"), event.currency());
+    JsonNode details = event.raw("details");
+    JsonNode owner = event.isRequested() ? details.path("data") : details;
+    return of(owner.path("items"), event.currency());
   }
 
   /** For previews, where omitting invalid items would hide a mistake. */

@@ -23,8 +23,8 @@ final class TemplateVariables {
     variables.put("kind", kind.name());
     variables.put("key", requested ? event.text("key") : "");
     variables.put("hasOrder", event.hasOrder());
-    variables.put(
-        "toCustomer", event.hasOrder() && !(requested && event.has(EmailKinds.OTHER_RECIPIENT)));
+    boolean forOther = event.has(EmailKinds.OTHER_RECIPIENT) && !event.has(EmailKinds.REDIRECTED);
+    variables.put("toCustomer", event.hasOrder() && !(requested && forOther));
     variables.put("shop", branding.variables());
     variables.put("copy", event.has(EmailKinds.COPY_OF));
     variables.putAll(requested ? fromData(kind, event) : kind.variables(event));

@@ -15,11 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.apache.hc.client5.http.classic.ExecChainHandler;
-import org.apache.hc.client5.http.config.RequestConfig;
-import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.util.TimeValue;
-import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
@@ -39,7 +35,7 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls a provider's HTTP API. Every call is exactly one request: no retries, no redirects. */
+/** Calls a provider's HTTP API. Every call submits its body once: no retries, no redirects. */
 @Component
 public final class HttpApi {
 
@@ -100,34 +96,14 @@ public final class HttpApi {
         .withDefaultRequestConfigCustomizer(config -> config.setConnectionKeepAlive(MAX_IDLE_TIME))
         .withHttpClientCustomizer(
             client ->
-                client
-                    .disableAutomaticRetries()
-                    .disableContentCompression()
-                    .addExecInterceptorFirst("large-body", forLargeBodies(readTimeout)))
+                LargeBodies.configure(
+                    client.disableAutomaticRetries().disableContentCompression(), readTimeout))
         .build(
             HttpClientSettings.defaults()
                 .withTimeouts(connectTimeout, readTimeout)
                 .withSslBundle(ssl)
                 .withCookieHandling(HttpCookieHandling.DISABLE)
                 .withRedirects(HttpRedirects.DONT_FOLLOW));
-  }
-
-  /**
-   * A server that rejects a body by its length may close the connection during the upload, and its
-   * response would be lost; {@code Expect: 100-continue} lets it respond first.
-   */
-  private static ExecChainHandler forLargeBodies(Duration readTimeout) {
-    return (request, scope, chain) -> {
-      HttpEntity body = request.getEntity();
-      if (body != null && RequestBody.isLarge(body.getContentLength())) {
-        scope.clientContext.setRequestConfig(
-            RequestConfig.copy(scope.clientContext.getRequestConfigOrDefault())
-                .setExpectContinueEnabled(true)
-                .setResponseTimeout(Timeout.of(readTimeout.plus(SelectedProvider.MAX_UPLOAD_TIME)))
-                .build());
-      }
-      return chain.proceed(request, scope);
-    };
   }
 
   /** Appends a path to a base URL, with exactly one slash between them. */

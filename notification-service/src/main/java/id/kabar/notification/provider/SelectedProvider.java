@@ -55,6 +55,11 @@ public final class SelectedProvider {
 
   /** The time limit for sending this email, which attachments extend by 8 s per MB. */
   public Duration maxCallTime(Email email) {
+    return maxCallTime(maxCallTime, email);
+  }
+
+  /** As above, for a provider that has this limit without attachments. */
+  public static Duration maxCallTime(Duration maxCallTime, Email email) {
     long bytes = email.attachments().stream().mapToLong(file -> file.content().length).sum();
     Duration extended = maxCallTime.plusMillis(bytes * 1000 / UPLOAD_BYTES_PER_SECOND);
     return Collections.max(

@@ -170,7 +170,11 @@ class EmailSender {
   }
 
   private static Outcome withoutAttachments(ClaimedEmail email, String detail) {
-    return new Outcome("unattached", RepeatPolicy.deadLetterWithoutCall(email, detail), false);
+    return deadLetter("unattached", email, Cause.UNEXPECTED, detail);
+  }
+
+  private static Outcome deadLetter(String tag, ClaimedEmail email, Cause cause, String detail) {
+    return new Outcome(tag, RepeatPolicy.deadLetterWithoutCall(email, cause, detail), false);
   }
 
   private Outcome notComposed(ClaimedEmail email, Route route, RuntimeException thrown) {
@@ -181,18 +185,13 @@ class EmailSender {
         var attempt = new FailedAttempt(Cause.UNEXPECTED, message, null, null, false);
         Result result =
             e.isPermanent()
-                ? new Failed(email, attempt)
+                ? RepeatPolicy.deadLetterWithoutCall(email, Cause.UNEXPECTED, message)
                 : new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY);
         yield new Outcome("unaddressed", result, false);
       }
-      case UnreadableRecord e -> {
-        var attempt = new FailedAttempt(Cause.POISON, e.reason(), null, null, false);
-        yield new Outcome("unreadable", new Failed(email, attempt), false);
-      }
-      case RenderFailed e when e.isPermanent() -> {
-        var attempt = new FailedAttempt(Cause.UNEXPECTED, message, null, null, false);
-        yield new Outcome("unexpected", new Failed(email, attempt), false);
-      }
+      case UnreadableRecord e -> deadLetter("unreadable", email, Cause.POISON, e.reason());
+      case RenderFailed e when e.isPermanent() ->
+          deadLetter("unexpected", email, Cause.UNEXPECTED, message);
       case RenderFailed _ ->
           new Outcome(
               "unexpected", retries.afterError(email, route.provider(), message, false), false);

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,84 @@ class FolderKindTest {
         .contains("Total: €24.00", "placed an order");
     assertThat(email(content, "ready", ORDER + ", 'otherRecipient': true").html())
         .doesNotContain("Dear", "placed an order");
+  }
+
+  @Test
+  void linksOnlyTheTemplatesOwnUrlsAndFieldsThatAreNamedAsLinks() throws IOException {
+    writeKind(
+        "en/ready",
+        "Ready",
+        """
+        {{>greeting}}{{data.note}} {{{data.note}}} {{#data.note}}{{.}}{{/data.note}}
+        https://own.example/{{data.note}}
+        {{data.payURL}}
+        {{#data.map_link}}{{.}}{{/data.map_link}} {{data.badUrl}}
+        """);
+    String fields =
+        data(
+            """
+            'note': 'https://note.example', 'payURL': 'https://pay.example',
+            'map_link': 'https://map.example', 'badUrl': 'see https://bad.example'
+            """);
+
+    String html =
+        email(load(), "ready", ORDER.replace("Sari", "https://name.example") + ", " + fields)
+            .html();
+
+    assertThat(Pattern.compile("href=\"(.*?)\"").matcher(html).results().map(url -> url.group(1)))
+        .containsExactly(
+            "https://own.example/https%3A%2F%2Fnote.example",
+            "https://pay.example", "https://map.example");
+    assertThat(html).contains("Dear https://name.example", "pay.example</a><br>");
+  }
+
+  @Test
+  void resendToAnotherAddressKeepsTheWordingOfTheOriginal() throws IOException {
+    writeKind("en/ready", "Ready", "{{toCustomer}}");
+    GivenContent content = load();
+    Envelope toCustomer = resent(content, request(content, "ready", ORDER));
+    Envelope toOther = request(content, "ready", ORDER + ", 'otherRecipient': true");
+
+    assertThat(content.email(toCustomer).text()).isEqualTo("true");
+    assertThat(content.email(resent(content, toCustomer)).text()).isEqualTo("true");
+    assertThat(content.email(resent(content, toOther)).text()).isEqualTo("false");
+  }
+
+  @Test
+  void formatNeverTakesAnElementsMissingValueFromOutsideIt() throws IOException {
+    String money = "{{#money}}{{amount}}{{/money}}";
+    writeKind("en/due", "Due", "{{#data.rows}}" + money + "{{/data.rows}}");
+    writeKind(
+        "en/optional",
+        "{{#items}}" + money + "{{/items}}",
+        "{{#data.rows}}{{#this.amount}}"
+            + money
+            + "{{/this.amount}}/{{#money}}{{data.fee}}{{/money}};{{/data.rows}}");
+    GivenContent content = load();
+    String fields =
+        ORDER
+            + ", 'items': [{'quantity': 1, 'unitAmount': 1}], "
+            + data("'fee': 5, 'rows': [{'amount': 100}, {'name': 'Tea'}]");
+
+    assertThatExceptionOfType(RenderFailed.class)
+        .isThrownBy(() -> email(content, "due", fields))
+        .withMessageContaining("amount is missing");
+    assertThat(email(content, "optional", fields).subject()).isEqualTo("€24.00");
+    assertThat(email(content, "optional", fields).text()).isEqualTo("€1.00/€0.05;/€0.05;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shipment", "tracking", "refund"})
+  void requestedParcelOrRefundShowsTheItemsOfItsData(String kind) throws IOException {
+    String items = kind.equals("refund") ? "refundItems" : "shipmentItems";
+    write("en/" + kind + "/body.txt", "Items: {{#" + items + "}}{{name}}{{/" + items + "}}");
+    GivenContent content = load();
+    String own = data("'amount': 1, 'items': [{'name': 'Mug', 'quantity': 1}]");
+
+    assertThat(
+            email(content, kind, ORDER + ", 'occurredAt': '2026-12-01T00:00:00Z', " + own).text())
+        .isEqualTo("Items: Mug");
+    assertThat(content.email(kind, "{" + own + "}").text()).doesNotContain("Mug");
   }
 
   @Test
@@ -294,6 +373,11 @@ class FolderKindTest {
     return new GivenContent(
         Stream.concat(Stream.of("templates", folder.toString()), Stream.of(settings))
             .toArray(String[]::new));
+  }
+
+  private static Envelope resent(GivenContent content, Envelope original) {
+    UUID id = UUID.randomUUID();
+    return content.kinds.forResend(original, id, id + "@example.com");
   }
 
   private static String data(String fields) {

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -30,6 +31,7 @@ class LargeBodyTest {
 
   private static final int LENGTH = "{\"content\":\"\"}".length() + 16_000_000;
   private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
+  private static final String OK = "HTTP/1.1 200 \r\nContent-Length: 0\r\n\r\n";
 
   @AutoClose
   private static final ConfigurableApplicationContext CONTEXT =
@@ -52,6 +54,42 @@ class LargeBodyTest {
     assertThat(failure.describe()).contains("too large");
     assertThat(begun).isFalse();
     assertThat(served.get()).isZero();
+  }
+
+  @Test
+  void successBeforeTheBodyIsNotAnAcceptedEmail() throws Exception {
+    var served = serve(OK, LENGTH);
+
+    var notSent = catchThrowableOfType(EmailNotSent.class, () -> submit(() -> begun.set(true)));
+
+    assertThat(notSent).hasMessageContaining("HTTP 200 before");
+    assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(FailureKind.UNAVAILABLE);
+    assertThat(begun).isFalse();
+    assertThat(served.get()).isZero();
+  }
+
+  @Test
+  void repeatsWithoutTheExpectationThatAProxyRejects() throws Exception {
+    var rejected = serve("HTTP/1.1 417 \r\nContent-Length: 0\r\n\r\n", LENGTH);
+    var accepted =
+        new FutureTask<>(
+            () -> {
+              rejected.get();
+              try (Socket client = server.accept();
+                  BufferedReader in = reader(client)) {
+                List<String> head = head(in);
+                assertThat(skip(in, LENGTH)).isEqualTo(LENGTH);
+                client.getOutputStream().write(OK.getBytes(ISO_8859_1));
+                return head;
+              }
+            });
+    Thread.ofVirtual().start(accepted);
+
+    assertThat(submit(() -> begun.set(true)).status()).isEqualTo(200);
+
+    assertThat(rejected.get()).isZero();
+    assertThat(accepted.get()).noneMatch(line -> line.startsWith("Expect"));
+    assertThat(begun).isTrue();
   }
 
   @Test
@@ -103,17 +141,22 @@ class LargeBodyTest {
         new FutureTask<>(
             () -> {
               try (Socket client = server.accept();
-                  var in =
-                      new BufferedReader(
-                          new InputStreamReader(client.getInputStream(), ISO_8859_1))) {
-                assertThat(in.lines().takeWhile(line -> !line.isEmpty()).toList())
-                    .contains("Expect: 100-continue", "Content-Length: " + LENGTH);
+                  BufferedReader in = reader(client)) {
+                assertThat(head(in)).contains("Expect: 100-continue", "Content-Length: " + LENGTH);
                 client.getOutputStream().write(response.getBytes(ISO_8859_1));
                 return skip(in, bytes);
               }
             });
     Thread.ofVirtual().start(task);
     return task;
+  }
+
+  private static BufferedReader reader(Socket client) throws IOException {
+    return new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1));
+  }
+
+  private static List<String> head(BufferedReader in) {
+    return in.lines().takeWhile(line -> !line.isEmpty()).toList();
   }
 
   private static int skip(BufferedReader in, int bytes) throws IOException {

@@ -2,6 +2,7 @@ package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.reset;
@@ -11,6 +12,8 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Erased;
@@ -21,6 +24,7 @@ import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.inbox.UnknownAttempts;
+import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -184,6 +188,22 @@ class EmailSenderTest {
     assertThat(inDoubt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
     assertThat(inDoubt.detail()).startsWith("expired").endsWith("may have been accepted");
     assertThat(received).isEmpty();
+  }
+
+  @Test
+  void emailThatCannotBeComposedShowsAnEarlierUnknownOutcome() {
+    RenderFailed waiting = mock();
+    when(waiting.isPermanent()).thenReturn(true);
+    OrderLookupFailed lookup = mock();
+    when(lookup.isPermanent()).thenReturn(true);
+    UnknownAttempts earlier = GivenEmails.unknown("ses", 1, Duration.ofMinutes(1), true);
+
+    for (RuntimeException thrown : List.of(waiting, lookup, new UnreadableRecord("expired"))) {
+      doThrow(thrown).when(composer).compose(any());
+      FailedAttempt attempt = ((Failed) send(accepting, withFile(earlier))).attempt();
+      assertThat(attempt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+      assertThat(attempt.detail()).endsWith("may have been accepted");
+    }
   }
 
   @Test

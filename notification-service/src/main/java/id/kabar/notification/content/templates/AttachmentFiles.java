@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.MediaTypeFactory;
+import org.springframework.util.StringUtils;
 
 /**
  * Loads fixed attachments: each version of a file once, and only after it has stopped changing. Not
@@ -45,6 +46,9 @@ public final class AttachmentFiles {
 
   private static final Pattern UNSAFE_IN_NAME =
       Pattern.compile("[\\p{Cc}\\\\\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
+
+  private static final String LAYOUT =
+      "put the files directly into LANGUAGE/KIND/attachments/, as in en/receipt/attachments/terms.pdf";
 
   private record Version(@Nullable Object inode, long size, FileTime modified) {}
 
@@ -74,6 +78,9 @@ public final class AttachmentFiles {
     Map<Path, Version> observed = observe(shop);
     Map<Path, Loaded> current = new HashMap<>();
     Map<KindFolder, FixedAttachments.Folder> folders = new HashMap<>();
+    shop.unreadableFolders()
+        .forEach(
+            (folder, error) -> folders.put(folder, new FixedAttachments.Folder(List.of(), error)));
     shop.attachmentFolders()
         .forEach(
             (folder, directory) -> {
@@ -83,7 +90,7 @@ public final class AttachmentFiles {
                   folders.put(folder, new FixedAttachments.Folder(files, null));
                 }
               } catch (IOException e) {
-                String error = "Failed to read " + directory + ": " + e;
+                String error = TemplateFolder.failure(directory, e);
                 folders.put(folder, new FixedAttachments.Folder(List.of(), error));
               } catch (InvalidTemplate e) {
                 folders.put(folder, new FixedAttachments.Folder(List.of(), e.getMessage()));
@@ -99,7 +106,7 @@ public final class AttachmentFiles {
     for (Path directory : shop.attachmentFolders().values()) {
       try {
         observed.putAll(list(directory));
-      } catch (IOException e) {
+      } catch (IOException | InvalidTemplate e) {
         // reading the folder reports it
       }
     }
@@ -179,12 +186,20 @@ public final class AttachmentFiles {
 
   /** Returns the files in the order of their names. */
   private static Map<Path, Version> list(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new InvalidTemplate(directory + " is not a folder or is a broken link; " + LAYOUT);
+    }
     Map<Path, Version> versions = new TreeMap<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+    try (DirectoryStream<Path> entries =
+        Files.newDirectoryStream(directory, TemplateFolder::isVisible)) {
       for (Path entry : entries) {
-        if (!Files.isDirectory(entry) && !SYSTEM_FILE.matcher(name(entry)).matches()) {
-          versions.put(entry, version(entry));
+        if (SYSTEM_FILE.matcher(name(entry)).matches()) {
+          continue;
         }
+        if (Files.isDirectory(entry)) {
+          throw new InvalidTemplate(entry + " is a folder; " + LAYOUT);
+        }
+        versions.put(entry, version(entry));
       }
     }
     return versions;
@@ -197,7 +212,7 @@ public final class AttachmentFiles {
 
   /** The URI yields a UTF-8 name even in the C locale. macOS stores accents decomposed. */
   private static String name(Path file) {
-    String path = file.toUri().getPath();
+    String path = StringUtils.trimTrailingCharacter(file.toUri().getPath(), '/');
     return Normalizer.normalize(path.substring(path.lastIndexOf('/') + 1), Normalizer.Form.NFC);
   }
 }

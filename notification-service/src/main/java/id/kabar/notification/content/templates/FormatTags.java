@@ -106,7 +106,7 @@ public final class FormatTags {
     return (fragment, out) -> {
       String[] parts = fragment.execute().split("\\|", -1);
       String field = parts[1];
-      Object value = Objects.requireNonNullElse(lookUp(fragment, field), "");
+      Object value = Objects.requireNonNullElse(valueOf(fragment, field), "");
       String currency;
       if (!parts[2].equals(NONE)) {
         currency = parts[2];
@@ -129,13 +129,43 @@ public final class FormatTags {
         .findFirst();
   }
 
+  /**
+   * Inside an object of the data, a name without a dot is a field of that object: a row without
+   * {@code amount} must not show the order's.
+   */
+  private static @Nullable Object valueOf(Template.Fragment fragment, String field) {
+    if (!field.contains(".") && !field.equals("this")) {
+      for (int level = 0; !isOutermost(fragment.context(level)); level++) {
+        if (fragment.context(level) instanceof Map<?, ?> object
+            && (object.containsKey(field) || contains(lookUp(fragment, "data"), object))) {
+          return object.get(field);
+        }
+      }
+    }
+    return lookUp(fragment, field);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // an item may equal an object of the data
+  private static boolean contains(@Nullable Object value, Map<?, ?> object) {
+    return switch (value) {
+      case Map<?, ?> map ->
+          map == object || map.values().stream().anyMatch(each -> contains(each, object));
+      case List<?> list -> list.stream().anyMatch(each -> contains(each, object));
+      case null, default -> false;
+    };
+  }
+
+  private static boolean isOutermost(Object context) {
+    return child(context, VARIABLE) instanceof Mustache.Lambda;
+  }
+
   private static @Nullable Object lookUp(Template.Fragment fragment, String name) {
     String[] path = (name.equals(".") ? "this" : name).split("\\.", -1);
     Object found = path[0].equals("this") ? fragment.context() : null;
     for (int level = 0; found == null; level++) {
       Object context = fragment.context(level);
       found = child(context, path[0]);
-      if (child(context, VARIABLE) instanceof Mustache.Lambda) { // the outermost
+      if (isOutermost(context)) {
         break;
       }
     }

@@ -31,9 +31,16 @@ public final class Links {
   /** A link keeps its equals signs, for programs that extract it without decoding the entity. */
   private static final Map<String, Mustache.Lambda> ESCAPERS =
       Map.of(
-          "-url", escaper(value -> Escapers.HTML.escape(httpUrl(value)).replace("&#x3D;", "=")),
-          "-urlPart", escaper(value -> UriUtils.encode(value, UTF_8)),
-          "-mailbox", escaper(value -> UriUtils.encode(value, UTF_8).replace("%40", "@")));
+          "-url",
+          escaper(value -> Escapers.HTML.escape(httpUrl(value)).replace("&#x3D;", "=")),
+          "-urlPart",
+          escaper(value -> UriUtils.encode(value, UTF_8)),
+          "-mailbox",
+          escaper(value -> UriUtils.encode(value, UTF_8).replace("%40", "@")),
+          TextInLayout.LINK,
+          escaper(TextInLayout::asLink),
+          TextInLayout.NO_LINK,
+          escaper(TextInLayout::withoutLinks));
 
   private Links() {}
 

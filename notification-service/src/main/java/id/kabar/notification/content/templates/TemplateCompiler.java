@@ -65,12 +65,17 @@ final class TemplateCompiler {
             .withEscaper(TextInLayout::withoutLinks)
             .withLoader(
                 name ->
-                    fileName(name, TEXT).equals("footer.txt")
-                        ? new StringReader("")
-                        : load(name, TEXT, example))
-            .compile(Links.escapeIn(withFormats(text, example), false));
+                    new StringReader(
+                        fileName(name, TEXT).equals("footer.txt")
+                            ? ""
+                            : withMarkedLinks(partial(name, TEXT).orElseThrow(), example)))
+            .compile(withMarkedLinks(text, example));
     return new TextInLayout(
         subject, body, compiler(HTML, example).compile(TextInLayout.source(blocks)));
+  }
+
+  private String withMarkedLinks(TemplateFile file, Map<String, Object> example) {
+    return TextInLayout.markLinks(file.withText(Links.escapeIn(withFormats(file, example), false)));
   }
 
   private Template compilePart(TemplateFile file, String extension, Map<String, Object> example) {

@@ -1,8 +1,11 @@
 package id.kabar.notification.content.templates;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.io.Resource;
@@ -41,6 +45,8 @@ public final class TemplateFolder {
           "([^/]+/){1,2}" + PART + "|([^/]+/)?partials/[^/]+\\.(txt|html)|[^/]+/" + LABELS,
           Pattern.CASE_INSENSITIVE);
 
+  private static final Set<String> SYSTEM_FOLDERS = Set.of("lost+found", "__MACOSX", "@eaDir");
+
   private static final String CLASSPATH = "email/";
   private static final int MAX_DEPTH = 3;
 
@@ -48,6 +54,7 @@ public final class TemplateFolder {
   private final Map<String, TemplateFile> files;
 
   private final Map<KindFolder, Path> attachments = new LinkedHashMap<>();
+  private final Map<KindFolder, String> unreadable = new LinkedHashMap<>();
   private final Set<String> warnings = new TreeSet<>();
 
   private TemplateFolder(Map<String, TemplateFile> files) {
@@ -84,22 +91,31 @@ public final class TemplateFolder {
   /**
    * Reads a shop's folder.
    *
-   * @throws InvalidTemplate if it or a folder directly in it cannot be listed
+   * @throws InvalidTemplate if it, or a folder that several kinds share, cannot be listed
    */
   public static TemplateFolder read(Path root) {
+    return read(root, Files::isExecutable);
+  }
+
+  /** A folder that can be listed but not entered would seem to have no subfolders. */
+  static TemplateFolder read(Path root, Predicate<Path> canEnter) {
     if (!Files.isDirectory(root)) {
       throw new InvalidTemplate(root + " does not exist or is not a folder");
     }
     var folder = new TemplateFolder(new TreeMap<>());
     try {
-      folder.addAll(root, "", 1);
+      folder.addAll(root, "", 1, canEnter);
     } catch (IOException e) {
-      throw new InvalidTemplate("Failed to read " + root + ": " + e);
+      throw new InvalidTemplate(failure(root, e));
     }
     return folder;
   }
 
-  private void addAll(Path directory, String prefix, int depth) throws IOException {
+  private void addAll(Path directory, String prefix, int depth, Predicate<Path> canEnter)
+      throws IOException {
+    if (!canEnter.test(directory)) {
+      throw new AccessDeniedException(directory.toString());
+    }
     List<Path> entries;
     try (Stream<Path> listed = Files.list(directory)) {
       entries = listed.filter(TemplateFolder::isVisible).sorted().toList();
@@ -109,35 +125,61 @@ public final class TemplateFolder {
     for (Path entry : entries) {
       String name = String.valueOf(entry.getFileName());
       String path = prefix + name;
-      if (!Files.isDirectory(entry)) {
+      if (name.equalsIgnoreCase(ATTACHMENTS)) { // if it is no folder, reading it reports that
+        addAttachments(prefix, entry);
+      } else if (!Files.isDirectory(entry)) {
         if (TEMPLATE.matcher(path).matches()) {
           addFile(path, entry);
         } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
           warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
         }
-      } else if (name.equalsIgnoreCase(ATTACHMENTS)) {
-        addAttachments(prefix, entry);
-      } else if (depth == 2 && !Files.isReadable(entry)) {
-        addFile(path + "/" + KindFiles.SUBJECT, entry.resolve(KindFiles.SUBJECT));
       } else if (depth < MAX_DEPTH) {
-        addAll(entry, path + "/", depth + 1);
+        try {
+          addAll(entry, path + "/", depth + 1, canEnter);
+        } catch (IOException e) {
+          if (isShared(name, depth)) {
+            throw e;
+          }
+          addUnreadable(path + "/", entry, e);
+        }
       }
     }
   }
 
+  /** Whether this is the name of a language or of the partials, rather than of a kind. */
+  private static boolean isShared(String name, int depth) {
+    return name.equalsIgnoreCase(PARTIALS)
+        || (depth == 1 && Languages.isLanguage(name.toLowerCase(Locale.ROOT)));
+  }
+
+  /** The folder may contain attachments, so its emails must not be sent with earlier templates. */
+  private void addUnreadable(String path, Path directory, IOException cause) {
+    addUnreadableFile(
+        path + KindFiles.SUBJECT, directory.resolve(KindFiles.SUBJECT), failure(directory, cause));
+    kindFolder(path, directory).ifPresent(kind -> unreadable.put(kind, failure(directory, cause)));
+  }
+
+  static String failure(Path path, IOException cause) {
+    return "Failed to read " + path + ": " + cause;
+  }
+
   /** Volumes contain folders of their own, such as {@code ..data} on Kubernetes. */
-  private static boolean isVisible(Path entry) {
+  static boolean isVisible(Path entry) {
     String name = String.valueOf(entry.getFileName());
-    return !name.startsWith(".") && !name.equals("lost+found") && !name.equals("__MACOSX");
+    return !name.startsWith(".") && !SYSTEM_FOLDERS.contains(name);
   }
 
   private void addFile(String path, Path file) {
     try {
       add(path, file.toString(), Files.readAllBytes(file));
     } catch (IOException e) {
-      var unreadable = TemplateFile.unusable(file.toString(), "Failed to read " + file + ": " + e);
-      normalize(path, file.toString()).ifPresent(key -> files.put(key, unreadable));
+      addUnreadableFile(path, file, failure(file, e));
     }
+  }
+
+  private void addUnreadableFile(String path, Path file, String error) {
+    normalize(path, file.toString())
+        .ifPresent(key -> files.put(key, TemplateFile.unusable(file.toString(), error)));
   }
 
   private void add(String path, String location, byte[] content) {
@@ -179,15 +221,24 @@ public final class TemplateFolder {
   }
 
   private void addAttachments(String parent, Path directory) {
-    String[] parts = parent.toLowerCase(Locale.ROOT).split("/", -1); // the last is empty
-    String location = directory.getParent() + directory.getFileSystem().getSeparator();
+    kindFolder(parent, requireNonNull(directory.getParent()))
+        .ifPresentOrElse(
+            kind -> attachments.put(kind, directory),
+            () ->
+                warnings.add(
+                    directory
+                        + " is not used: it belongs in a kind's folder, such as en/receipt/"));
+  }
+
+  private static Optional<KindFolder> kindFolder(String path, Path directory) {
+    String[] parts = path.toLowerCase(Locale.ROOT).split("/", -1); // the last is empty
+    String location = directory + directory.getFileSystem().getSeparator();
     if (parts.length == MAX_DEPTH && Languages.mayBeLanguage(parts[0])) {
-      attachments.put(new KindFolder(Languages.parse(parts[0]), parts[1], location), directory);
-    } else if (parts.length == 2 && !Languages.isLanguage(parts[0])) {
-      attachments.put(new KindFolder(Locale.ROOT, parts[0], location), directory);
-    } else {
-      warnings.add(directory + " is not used: it belongs in a kind's folder, such as en/receipt/");
+      return Optional.of(new KindFolder(Languages.parse(parts[0]), parts[1], location));
     }
+    return parts.length == 2 && !Languages.isLanguage(parts[0])
+        ? Optional.of(new KindFolder(Locale.ROOT, parts[0], location))
+        : Optional.empty();
   }
 
   /** Returns the {@code example.json} of a folder, else that of another language of its kind. */
@@ -204,6 +255,11 @@ public final class TemplateFolder {
   /** Returns each {@code attachments} folder by the folder that contains it. */
   Map<KindFolder, Path> attachmentFolders() {
     return attachments;
+  }
+
+  /** Returns the error of each kind's folder that cannot be listed. */
+  Map<KindFolder, String> unreadableFolders() {
+    return unreadable;
   }
 
   /** Describes files that look like templates but are in the wrong place. */

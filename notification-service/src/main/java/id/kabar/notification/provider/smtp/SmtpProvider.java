@@ -9,6 +9,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
@@ -118,7 +119,7 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
 
   @Override
   public String send(UUID key, Email email, Handover handover) {
-    Handover inTime = onlyWithTimeForReply(handover);
+    Handover inTime = onlyWithTimeForReply(handover, SelectedProvider.maxCallTime(timeout, email));
     MimeEmail message = compose(key, email);
     // Each repeat discards a used connection, so the last try is normally on a new one.
     for (int repeats = settings.maxConnections(); ; repeats--) {
@@ -185,8 +186,8 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
   }
 
   /** A final dot just before the timeout would turn a slow dialogue into an unknown outcome. */
-  private Handover onlyWithTimeForReply(Handover handover) {
-    long latest = System.nanoTime() + timeout.minus(timeout.dividedBy(5)).toNanos();
+  private static Handover onlyWithTimeForReply(Handover handover, Duration limit) {
+    long latest = System.nanoTime() + limit.minus(limit.dividedBy(5)).toNanos();
     return () -> {
       if (System.nanoTime() - latest > 0) {
         throw new EmailNotSent(

@@ -68,11 +68,11 @@ public class RepeatPolicy {
     return Optional.of(deadLetter(email, unknown, earlier, obstacle));
   }
 
-  /** Gives up on an email before a call. Its cause still shows an earlier unknown outcome. */
-  public static Failed deadLetterWithoutCall(ClaimedEmail email, String detail) {
+  /** Gives up on an email before a call. An earlier unknown outcome replaces the given cause. */
+  public static Failed deadLetterWithoutCall(ClaimedEmail email, Cause cause, String detail) {
     UnknownAttempts unknown = email.unknown();
     if (unknown == null) {
-      return new Failed(email, new FailedAttempt(Cause.UNEXPECTED, detail, null, null, false));
+      return new Failed(email, new FailedAttempt(cause, detail, null, null, false));
     }
     String doubt =
         ". An earlier attempt, at or after " + unknown.since() + ", may have been accepted";

@@ -12,10 +12,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AttachmentFilesTest {
 
@@ -68,6 +71,53 @@ class AttachmentFilesTest {
     Files.move(
         terms, Path.of(URI.create(terms.getParent().toUri() + "%E8%A6%8F%20e%CC%81%0A.pdf")));
     assertThat(read().name()).isEqualTo("規 é_.pdf");
+  }
+
+  @Test
+  void subfolderIsAnErrorUnlessItIsHiddenOrOfTheSystem() throws IOException {
+    for (String name : List.of(".git", "__MACOSX", "lost+found", "@eaDir")) {
+      Files.createDirectory(terms.resolveSibling(name));
+    }
+    assertThat(read().name()).isEqualTo("terms.pdf");
+
+    Files.createDirectory(terms.resolveSibling("de"));
+    assertThatThrownBy(this::read)
+        .hasMessageContainingAll("attachments/de is a folder", "LANGUAGE/KIND/attachments/");
+  }
+
+  @Test
+  void danglingLinkInPlaceOfTheFolderIsAnError() throws IOException {
+    Files.delete(terms);
+    Files.delete(terms.getParent());
+    Files.createSymbolicLink(terms.getParent(), Path.of("gone"));
+
+    assertThatThrownBy(this::read)
+        .hasMessageContainingAll("attachments is not a folder", "LANGUAGE/KIND/attachments/");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en/receipt, receipt", "low-stock, low-stock"})
+  void unreadableKindHasNeitherTemplatesNorAttachments(String path, String kind)
+      throws IOException {
+    Path denied = Files.createDirectories(folder.resolve(path));
+    TemplateFolder shop = readDenying(denied);
+
+    assertThatThrownBy(() -> files.read(shop).select(kind, null, Locale.ENGLISH))
+        .hasMessageStartingWith("Failed to read " + denied);
+    assertThat(shop.kindFolders()).extracting(KindFolder::kind).containsExactly(kind);
+    assertThatThrownBy(shop::sources).hasMessageStartingWith("Failed to read " + denied);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en", "partials", "en/partials"})
+  void unreadableFolderThatKindsShareFailsTheWholeRead(String path) throws IOException {
+    Path denied = Files.createDirectories(folder.resolve(path));
+    assertThatThrownBy(() -> readDenying(denied)).hasMessageEndingWith(denied.toString());
+  }
+
+  /** Permissions have no effect if the tests run as root. */
+  private TemplateFolder readDenying(Path denied) {
+    return TemplateFolder.read(folder, directory -> !directory.equals(denied));
   }
 
   private Attachment read() {

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
@@ -185,6 +186,17 @@ class SmtpProviderTest {
 
     assertThat(failureOf(provider, BUDI).text()).contains("email.smtp.timeout");
     assertThat(server.received()).isZero();
+  }
+
+  @Test
+  void attachmentsExtendTheTimeBeforeTheFinalDot() {
+    EmailProvider provider =
+        provider("email.smtp.timeout=1ms", "spring.mail.properties.mail.smtp.timeout=0");
+    var file = new Attachment("a.pdf", "application/pdf", new byte[3_000_000]);
+
+    provider.send(key, emailTo(BUDI).withAttachments(List.of(file)));
+
+    assertThat(server.received()).isOne();
   }
 
   @Test
