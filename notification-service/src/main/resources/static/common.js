@@ -10,7 +10,7 @@ const CAUSES = {
   BOUNCED: 'Bounced',
   NOT_SENT_BY_PROVIDER: 'Not delivered',
   WITHDRAWN: 'Discarded while waiting',
-  UNEXPECTED: 'Internal error',
+  UNEXPECTED: 'Template or other error',
 };
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 

@@ -13,6 +13,7 @@ const orderLink = ({ orderId, orderNumber, key, standalone }) => orderId ? link(
 function retryOf(letter) {
   if (letter.state !== 'OPEN') return '';
   if (!letter.redrivesItself) return letter.quarantined ? 'No automatic retry; every replay failed' : 'No automatic retry';
+  if (!letter.nextRetryAt) return 'Automatic retry when the templates are valid';
   return new Date(letter.nextRetryAt) > Date.now() ? `Automatic retry from ${formatTime(letter.nextRetryAt)}` : 'Automatic retry when the provider recovers';
 }
 

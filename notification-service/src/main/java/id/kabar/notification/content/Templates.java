@@ -37,6 +37,12 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class Templates implements Diagnostic {
 
+  /**
+   * Starts the error of an email without usable templates. Dead letters store it, so it must not
+   * change.
+   */
+  public static final String WAITING = "Waiting for the templates of ";
+
   private static final Logger log = LoggerFactory.getLogger(Templates.class);
 
   /** The example order has none, and validation needs the fields of one. */
@@ -179,9 +185,8 @@ public class Templates implements Diagnostic {
     return RenderFailed.permanently(waitingFor(kind) + ": " + reason);
   }
 
-  /** Dead letters store this text, so it must not change. */
   private static String waitingFor(String kind) {
-    return "Waiting for the templates of " + kind;
+    return WAITING + kind;
   }
 
   /** Returns, for each kind that is usable now, the text before the colon in its earlier errors. */

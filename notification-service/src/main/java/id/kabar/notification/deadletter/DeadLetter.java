@@ -2,6 +2,7 @@ package id.kabar.notification.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.notification.content.Templates;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param redrives automatic retries that count toward the limit
  * @param quarantined whether only force replays it
  * @param redrivesAutomatically whether it will be retried automatically
- * @param nextRetryAt the earliest time of that retry, provided that the provider is available
+ * @param nextRetryAt the earliest time of that retry, provided that the provider is available; null
+ *     while it waits for templates
  * @param refusal what a replay would be refused for; null if nothing
  */
 public record DeadLetter(
@@ -41,6 +43,15 @@ public record DeadLetter(
     @JsonIgnore int originPartition,
     @JsonIgnore long originOffset,
     @JsonIgnore @Nullable Instant originAt) {
+
+  /** The query knows only the retries after an outage, not those of {@link TemplateRedrives}. */
+  public DeadLetter {
+    redrivesAutomatically |=
+        state == State.OPEN
+            && cause == Cause.UNEXPECTED
+            && detail.startsWith(Templates.WAITING)
+            && (refusal == null || refusal == Refusal.TOO_MANY_REPLAYS);
+  }
 
   /** The life cycle. */
   public enum State {

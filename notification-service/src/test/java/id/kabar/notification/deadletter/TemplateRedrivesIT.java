@@ -33,6 +33,8 @@ class TemplateRedrivesIT extends RunningService {
         .endsWith("/en/late/ with subject.txt and body.txt");
     assertThat(one(Integer.class, "select attempts from dead_letter where event_id = ?", waiting))
         .isOne();
+    assertThat(get("/dead-letters/" + idOf(waiting)).toString())
+        .contains("\"redrivesItself\":true");
 
     Path kind = Files.createDirectories(TEMPLATES.resolve("en/late"));
     Files.writeString(kind.resolve("subject.txt"), "Better late");
