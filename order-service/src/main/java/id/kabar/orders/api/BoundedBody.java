@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.core.JacksonException;
@@ -31,6 +32,11 @@ final class BoundedBody {
   static final int MAX_ENCODED_BYTES = 8 * 1024 * 1024;
 
   static final String FIELD = "attachments";
+
+  /** Also matches the usual misspellings. */
+  static final Pattern LIKE_FIELD = Pattern.compile("(?i)attachments?");
+
+  private static final Pattern QUOTED_FIELD = Pattern.compile("\"" + LIKE_FIELD.pattern() + "\"");
 
   private static final int LONG_STRING = 256;
   private static final int DIGEST_CHARS = 8192;
@@ -131,7 +137,7 @@ final class BoundedBody {
 
   /** A guess, for a body that is incomplete or malformed. */
   static boolean mentionsFiles(byte[] body) {
-    return new String(body, ISO_8859_1).contains('"' + FIELD + '"');
+    return QUOTED_FIELD.matcher(new String(body, ISO_8859_1)).find();
   }
 
   static ErrorResponseException tooLarge(int limit) {

@@ -25,9 +25,11 @@ final class DataRepair {
   private static final Pattern NOT_STORABLE = Pattern.compile("[\\x00\\p{Cs}]");
 
   private final Consumer<String> warn;
+  private final boolean mayDrop;
 
-  private DataRepair(Consumer<String> warn) {
+  private DataRepair(Consumer<String> warn, boolean mayDrop) {
     this.warn = warn;
+    this.mayDrop = mayDrop;
   }
 
   /**
@@ -37,21 +39,48 @@ final class DataRepair {
    * @throws InvalidValue if it is not an object
    */
   static @Nullable JsonNode of(JsonNode given, Consumer<String> warn) {
+    return new DataRepair(warn, true).repair(given);
+  }
+
+  /**
+   * The same for data that is an email's content.
+   *
+   * @throws InvalidValue also if a value would be dropped
+   */
+  static @Nullable JsonNode whole(JsonNode given, Consumer<String> warn) {
+    ScalarFields.require(
+        !given.isString(),
+        "must be a JSON object, not a string; encode it only once, with the rest of the body");
+    ScalarFields.require(
+        !given.isArray() || given.isEmpty(),
+        "must be a JSON object, not an array; put the array into a field");
+    return new DataRepair(warn, false).repair(given);
+  }
+
+  private @Nullable JsonNode repair(JsonNode given) {
     if (!given.isObject() && !(given.isArray() && given.isEmpty())) {
       throw new InvalidValue("must be a JSON object");
     }
-    var repair = new DataRepair(warn);
-    JsonNode data = given.isEmpty() ? given : repair.withinSize(repair.storable(given, 1));
+    JsonNode data = given.isEmpty() ? given : withinSize(storable(given, 1));
     return data.isEmpty() ? null : data;
+  }
+
+  private void dropOrReject(String warning, String error) {
+    ScalarFields.require(mayDrop, error);
+    warn.accept(warning);
   }
 
   private JsonNode storable(JsonNode node, int level) {
     if (node.isContainer() && level > MAX_LEVELS) {
-      warn.accept("had values deeper than " + MAX_LEVELS + " levels, which were dropped");
+      dropOrReject(
+          "had values deeper than " + MAX_LEVELS + " levels, which were dropped",
+          "must have at most " + MAX_LEVELS + " levels; flatten it");
       return NullNode.getInstance();
     }
     if (node.isNumber() && hasTooManyDigits(node.decimalValue())) {
-      warn.accept("had numbers of more than " + MAX_DIGITS + " digits, which were dropped");
+      dropOrReject(
+          "had numbers of more than " + MAX_DIGITS + " digits, which were dropped",
+          "must not have numbers of more than " + MAX_DIGITS + " digits; send them as strings");
       return NullNode.getInstance();
     }
     if (node.isObject()) {
@@ -86,7 +115,9 @@ final class DataRepair {
     if (bytesOf(data) <= MAX_BYTES) {
       return data;
     }
-    warn.accept("was larger than 32 KB, so its largest fields were dropped");
+    dropOrReject(
+        "was larger than 32 KB, so its largest fields were dropped",
+        "must be at most 32 KB; send only what the templates use, and the rest as an attachment");
     Map<String, Integer> sizes = new LinkedHashMap<>();
     data.forEachEntry(
         (name, value) ->

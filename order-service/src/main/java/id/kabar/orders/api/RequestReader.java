@@ -186,6 +186,9 @@ final class RequestReader {
       require(node.isBoolean(), "must be true or false");
       return node.booleanValue();
     }
+    if (type == JsonNode.class) {
+      return DataRepair.whole(node, warning -> fields.warn(path, warning));
+    }
     if (type == List.class) {
       return list(node, component, path, fields);
     }

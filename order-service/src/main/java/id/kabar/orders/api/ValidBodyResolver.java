@@ -1,15 +1,18 @@
 package id.kabar.orders.api;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -23,6 +26,15 @@ import tools.jackson.databind.node.MissingNode;
 /** Resolves {@link ValidBody} parameters. */
 @Component
 class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigurer {
+
+  /** A browser sends an empty name if no file was chosen. */
+  private static final Pattern FILE_PART =
+      Pattern.compile("(?im)^content-disposition:.*\\bfilename\\*?=(?!\"\")");
+
+  private static final InvalidField MULTIPART =
+      new InvalidField(
+          BoundedBody.FIELD,
+          "must not be a multipart upload; send a JSON body with \"attachments\": [{\"name\": ..., \"content\": ...}], and the content in Base64");
 
   private final JacksonJsonHttpMessageConverter converter;
   private final JsonMapper json;
@@ -74,16 +86,30 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
     }
   }
 
-  /** A malformed body is ignored, unless its files would be lost. */
+  /** A malformed body and unknown fields are ignored, unless files would be lost. */
   private JsonNode bodyIfJson(HttpServletRequest http) throws IOException {
     byte[] body = BodyLimit.bodyOf(http);
+    if (StringUtils.startsWithIgnoreCase(http.getContentType(), "multipart/")
+        && FILE_PART.matcher(new String(body, ISO_8859_1)).find()) {
+      throw new InvalidRequest(List.of(MULTIPART));
+    }
     try {
-      return json.readTree(body);
+      return rejectMisnamedFiles(json.readTree(body));
     } catch (JacksonException | NumberFormatException notJson) {
       if (BoundedBody.mentionsFiles(body)) {
         return wholeBody(http);
       }
       return MissingNode.getInstance();
     }
+  }
+
+  private static JsonNode rejectMisnamedFiles(JsonNode body) {
+    for (String name : body.propertyNames()) {
+      if (!name.equals(BoundedBody.FIELD) && BoundedBody.LIKE_FIELD.matcher(name).matches()) {
+        throw new InvalidRequest(
+            List.of(new InvalidField(name, "must be named attachments, and be an array of files")));
+      }
+    }
+    return body;
   }
 }

@@ -1,6 +1,7 @@
 package id.kabar.orders.email;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.Addressee;
@@ -40,7 +41,7 @@ class EmailRequest implements Persistable<UUID> {
   /** 1.5 equals 1.50, because the column does not keep every number's spelling. */
   private static final Comparator<JsonNode> BY_VALUE =
       (a, b) ->
-          a.isNumber() && b.isNumber()
+          (a.isNumber() && b.isNumber())
               ? a.decimalValue().compareTo(b.decimalValue())
               : a.equals(b) ? 0 : 1;
 
@@ -67,15 +68,19 @@ class EmailRequest implements Persistable<UUID> {
   protected EmailRequest() {}
 
   /**
-   * A request that a failover lost gets the same ids when the shop repeats it.
+   * A request that a failover lost gets the same ids when the shop repeats it, even if a correction
+   * was lost too. A lost key that the shop reuses for another recipient or order gets other ids.
    *
    * @param namespace distinguishes this installation's ids
    */
-  EmailRequest(SendEmail request, UUID namespace, Instant now) {
+  EmailRequest(SendEmail request, @Nullable Order order, UUID namespace, Instant now) {
     this.kind = request.kind().value();
     this.key = request.key();
-    this.id = EventIds.named(namespace, "email", kind, key);
-    this.eventId = EventIds.named(namespace, "email event", kind, key);
+    String mailbox =
+        request.to() == null ? requireNonNull(order).firstMailbox() : request.to().mailbox();
+    String orderNumber = requireNonNullElse(request.orderNumber(), "");
+    this.id = EventIds.named(namespace, "email", kind, key, mailbox, orderNumber);
+    this.eventId = EventIds.named(namespace, "email event", kind, key, mailbox, orderNumber);
     this.recipient = request.to() == null ? null : request.to().value();
     this.locale = request.language();
     this.data = request.data();
@@ -132,7 +137,7 @@ class EmailRequest implements Persistable<UUID> {
     }
     JsonNode given = request.data();
     if (!dataExpired
-        && !(data == null || given == null
+        && !((data == null || given == null)
             ? Objects.equals(data, given)
             : data.equals(BY_VALUE, given))) {
       fields.add("data");
@@ -142,6 +147,11 @@ class EmailRequest implements Persistable<UUID> {
 
   EmailAddress recipient(@Nullable Order order) {
     return recipient == null ? requireNonNull(order).customerEmail() : new EmailAddress(recipient);
+  }
+
+  /** Whether the request names an address that a correction has replaced. */
+  boolean isRedirected(SendEmail request, @Nullable Order order) {
+    return request.to() != null && !request.to().isSameMailbox(recipient(order));
   }
 
   boolean isErased(@Nullable Order order) {
@@ -161,10 +171,10 @@ class EmailRequest implements Persistable<UUID> {
               : order.snapshot(orderPaid);
       addressee =
           snapshot.addressedTo(
-              to, locale != null || otherRecipient ? locale : snapshot.customerLocale());
+              to, (locale != null || otherRecipient) ? locale : snapshot.customerLocale());
     }
     UUID paymentEventId =
-        order != null && orderPaid && order.hasReceipt() ? order.paymentEventId() : null;
+        (order != null && orderPaid && order.hasReceipt()) ? order.paymentEventId() : null;
     return new EmailRequested(
         eventId,
         id,

@@ -30,6 +30,11 @@ class RequestedEmails {
   private static final InvalidField ERASED =
       new InvalidField("to", "was erased at the customer's request, so no email is sent");
 
+  private static final InvalidField REDIRECTED =
+      new InvalidField(
+          "to",
+          "was replaced by a correction, so this order's emails go to its current address; an email without orderNumber reaches the old one");
+
   private static final String UNCHANGED =
       "must be the same as in the first request with this kind and key; nothing was changed or sent again, so use a new key for another email";
 
@@ -72,12 +77,14 @@ class RequestedEmails {
             ? null
             : orders.lock(new OrderSelector(null, request.orderNumber(), null));
     var email =
-        new EmailRequest(request, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
+        new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
     if (order != null) {
       email.joinOrder(order, events.advance(order, email.eventId, email.createdAt));
     }
     if (email.isErased(order)) {
       warnings.add(ERASED);
+    } else if (email.isRedirected(request, order)) {
+      warnings.add(REDIRECTED);
     }
     emails.save(email);
     events.append(email.toEvent(order), email.isErased(order) ? null : request.attachments());
@@ -91,6 +98,9 @@ class RequestedEmails {
     if (email.isErased(order)) {
       warnings.add(ERASED);
       return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
+    }
+    if (email.isRedirected(request, order)) {
+      warnings.add(REDIRECTED);
     }
     email
         .differencesFrom(request)

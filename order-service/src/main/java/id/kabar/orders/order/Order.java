@@ -216,6 +216,11 @@ public class Order implements Persistable<UUID> {
     return true;
   }
 
+  /** The mailbox before any correction. */
+  public String firstMailbox() {
+    return recipient.original().mailbox();
+  }
+
   /** Whether this is or was the order's mailbox. True for every address once it is erased. */
   public boolean hasHad(EmailAddress address) {
     return recipient.matches(address);
@@ -282,12 +287,7 @@ public class Order implements Persistable<UUID> {
     return orderNumber == null
         ? EventIds.ofOrder(id, event)
         : EventIds.named(
-            namespace,
-            event,
-            orderNumber,
-            recipient.original().mailbox(),
-            Long.toString(totalAmount),
-            currency);
+            namespace, event, orderNumber, firstMailbox(), Long.toString(totalAmount), currency);
   }
 
   private UUID followUpEventId(String... names) {

@@ -42,18 +42,22 @@ final class RejectedReportSql {
           + ", cast(:order as text))";
 
   /**
-   * An email is identified by KIND/KEY, whatever its order. A report without a valid kind is
-   * resolved by its key, and one without a valid key by its order. A conflict is not resolved by a
-   * repeat of the email that holds the key.
+   * An email is identified by KIND/KEY, whatever its order. A conflict is not resolved by a repeat
+   * of the email that holds the key. A new email also resolves a report with an invalid part: an
+   * unreadable kind matches any kind, one with spaces or dots matches the kind with the same
+   * letters, and an unreadable key matches any key of its order.
    */
   static final String RESOLVE_EMAIL =
       """
       delete from rejected_report
       where kind = :kind
-        and (:created or not problem::jsonb @> '{"status": 409}')
-        and (reference in (:reference, substring(:reference from '/.*'))
-          or (order_number = cast(:number as text)
-            and (reference is null or reference = substring(:reference from '^[^/]*/'))))
+        and ((reference = :reference and not problem::jsonb @> '{"status": 409}')
+          or (:created
+            and (coalesce(split_part(reference, '/', 1), '') in ('', split_part(:reference, '/', 1))
+              or (reference ~ '^[^/]*[ .]'
+                and translate(split_part(reference, '/', 1), ' ._-', '') = translate(split_part(:reference, '/', 1), '_-', '')))
+            and (substring(reference from '/.*') = substring(:reference from '/.*')
+              or (coalesce(reference, '') !~ '/.' and order_number = cast(:number as text)))))
       """;
 
   static final String IS_DISPUTED =

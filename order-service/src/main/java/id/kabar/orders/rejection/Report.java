@@ -36,7 +36,7 @@ record Report(
 
   private static final Map<String, Pattern> OTHER_IDENTIFIERS =
       Map.of(
-          "kind", Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}"),
+          "kind", Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}"), // also with wrong separators
           "key", Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"));
 
   static boolean isPossibleAt(String path) {

@@ -50,6 +50,7 @@ class AccessRules {
           .requestMatchers(read, "/orders", "/orders/*", "/orders/*/customer")
           .access(anyCaller(Scope.READ));
       routes.requestMatchers(read, API).access(shopOnly(Scope.READ));
+      routes.requestMatchers(read, "/emails/*/*").access(shopOnly(Scope.READ)); // an order's data
       routes.requestMatchers(read, "/emails/**").access(shopOnly(Scope.SEND_EMAILS, Scope.READ));
     }
     routes.requestMatchers("/emails/**").access(shopOnly(Scope.SEND_EMAILS));

@@ -94,6 +94,11 @@ final class ShopConnection implements AutoCloseable {
         .toList();
   }
 
+  /** Whether searching a large payload is faster than loading it. MariaDB takes twice as long. */
+  boolean searchesQuickly() {
+    return dialect == Dialect.POSTGRESQL;
+  }
+
   @Override
   public void close() {
     source.destroy();

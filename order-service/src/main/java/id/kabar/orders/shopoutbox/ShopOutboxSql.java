@@ -63,6 +63,14 @@ final class ShopOutboxSql {
   /** InnoDB reads the whole payload for any function of it. */
   static final String READ_LARGE = READ_WITHOUT_PAYLOAD + "from kabar_outbox where id in (:ids)";
 
+  /** The payload from the first mention of the field orderNumber; null if there is none. */
+  static final String READ_FROM_ORDER_NUMBER =
+      """
+      select substring(UTF8[payload] from nullif(position('"orderNumber"' in UTF8[payload]), 0) for :bytes)
+      from kabar_outbox
+      where id = :id
+      """;
+
   static final String MARK =
       """
       update kabar_outbox

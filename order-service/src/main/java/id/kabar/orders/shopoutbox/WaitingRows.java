@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.report.Reports;
+import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and marks the rows of one transaction. */
 final class WaitingRows {
@@ -149,11 +152,38 @@ final class WaitingRows {
       return largeRows.orderNumberOf(row);
     }
     String orderNumber =
-        orderNumberIn(row.payload() == null ? null : row.payload().get(), row.id());
+        (row.large() && shop.searchesQuickly())
+            ? orderNumberAfterFiles(row.id())
+            : orderNumberIn(row.payload() == null ? null : row.payload().get(), row.id());
     if (row.large()) {
       largeRows.add(row, orderNumber);
     }
     return orderNumber;
+  }
+
+  /** Loads the whole payload only if the database's search leaves a doubt. */
+  private @Nullable String orderNumberAfterFiles(long id) {
+    return shop.sql(ShopOutboxSql.READ_FROM_ORDER_NUMBER)
+        .param("id", id)
+        .param("bytes", SMALL_PAYLOAD)
+        .query((result, _) -> Optional.ofNullable(result.getBytes(1)))
+        .optional()
+        .flatMap(rest -> rest)
+        .map(rest -> asObject(rest).orElseGet(() -> payload(id)))
+        .map(json -> orderNumberIn(json, id))
+        .orElse(null);
+  }
+
+  /** Returns nothing unless these bytes are the last fields of the payload's outermost object. */
+  private static Optional<byte[]> asObject(byte[] fields) {
+    byte[] object = ByteBuffer.allocate(fields.length + 1).put((byte) '{').put(fields).array();
+    try {
+      return Optional.of(object)
+          .filter(
+              it -> fields.length < SMALL_PAYLOAD && JsonMapper.shared().readTree(it).isObject());
+    } catch (JacksonException | NumberFormatException nestedOrMalformed) {
+      return Optional.empty();
+    }
   }
 
   private @Nullable String orderNumberIn(byte @Nullable [] json, long id) {

@@ -7,10 +7,15 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
@@ -115,6 +120,30 @@ class AttachmentsIT {
     assertThat(invalid.fieldsAtFault()).containsExactly("attachments[0].content");
     assertThat(shop.statusOf(id)).isEqualTo("PENDING");
     assertThat(shop.get("/orders/" + id + "/events").json().path("rejectedReports")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/pay", "/cancel"})
+  void misplacedFileRejectsAnOptionalBody(String action) {
+    String id = shop.placeOrder();
+    String path = "/orders/" + id + action;
+
+    for (String name : List.of("attachment", "Attachments")) {
+      String body = "{" + file("x").replace("attachments", name);
+      assertThat(shop.report(path, "%s}", body).body()).contains("must be named attachments");
+      assertThat(shop.report(path, "%s,", body).type()).isEqualTo("malformed-json");
+    }
+    assertThat(postForm(path, "; filename=\"invoice.pdf\"").body()).contains("Base64");
+    assertThat(shop.statusOf(id)).isEqualTo("PENDING");
+    assertThat(postForm(path, "").status()).isEqualTo(200);
+  }
+
+  private Response postForm(String path, String parameters) {
+    String form = "--b\r\nContent-Disposition: form-data; name=\"file\"%s\r\n\r\nx\r\n--b--\r\n";
+    return shop.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + shop.port() + path))
+            .header("Content-Type", "multipart/form-data; boundary=b")
+            .POST(BodyPublishers.ofString(form.replace("%s", parameters))));
   }
 
   private Response pay(String fields) {

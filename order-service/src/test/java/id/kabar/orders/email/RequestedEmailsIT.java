@@ -10,7 +10,9 @@ import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.event.EventSchemas;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,8 +182,7 @@ class RequestedEmailsIT {
             "{'kind': 'pick', 'key': '%s', 'orderNumber': '%s', 'to': 'picker@example.com'}",
             key,
             number);
-    shop.report(
-        "/corrections", "{'orderNumber': '%s', 'customerEmail': 'new-%s'}", number, customer);
+    correct();
 
     assertThat(shop.inOutbox(id, "otherRecipient")).containsExactly(null, null, "true");
     assertThat(shop.inOutbox(id, "customerLocale")).containsExactly("id", "id", null);
@@ -192,6 +193,70 @@ class RequestedEmailsIT {
     assertThat(send(toCustomer.replace(customer, "picker@example.com")).status()).isEqualTo(409);
     assertThat(found("to", "NEW-" + customer)).containsExactly(own.text("id"));
     assertThat(found("key", key)).containsExactly(other.text("id"), own.text("id"));
+  }
+
+  @Test
+  void replacedAddressIsRedirectedWithAWarning() {
+    String id = order("/payments", "").text("id");
+    correct();
+    String fields = "'orderNumber': '%s', 'to': '%s'";
+
+    Response email = send(fields.formatted(number, customer));
+
+    assertThat(recipientOf(id, email)).isEqualTo("new-" + customer);
+    assertThat(email.body()).contains("correction", "without orderNumber").doesNotContain(customer);
+    assertThat(warningsOf(send(fields.formatted(number, customer)))).containsExactly("to");
+    assertThat(warningsOf(send(fields.formatted(number, "NEW-" + customer)))).isEmpty();
+  }
+
+  @Test
+  void lostKeyGetsTheSameIdsOnlyForTheSameRecipientAndOrder() {
+    order("/payments", "");
+    String ofOrder = "'orderNumber': '%s'".formatted(number);
+    List<String> ids = new ArrayList<>(sendAndLose("'to': 'ani@example.com'"));
+
+    assertThat(sendAndLose("'to': 'Ani@Example.com'")).isEqualTo(ids);
+    ids.addAll(sendAndLose("'to': 'budi@example.com'"));
+    ids.addAll(sendAndLose("'to': 'ani@example.com', " + ofOrder));
+    ids.addAll(sendAndLose(ofOrder));
+    assertThat(ids).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void idsDoNotDependOnACorrection() {
+    order("/payments", "");
+    String ofOrder = "'orderNumber': '%s'".formatted(number);
+    List<String> requests = List.of(ofOrder, ofOrder + ", 'to': 'new-" + customer + "'");
+    List<List<String>> before = requests.stream().map(this::sendAndLose).toList();
+
+    correct();
+
+    assertThat(requests).map(this::sendAndLose).isEqualTo(before);
+  }
+
+  @Test
+  void dataThatWouldBeLostIsRejectedAndLeavesTheKeyUnused() {
+    String fields = "'to': 'ani@example.com', 'data': ";
+    Map.of(
+            "'{\\'left\\': 2}'",
+            "encode it only once",
+            "[1]",
+            "must be a JSON object",
+            "{'a': '" + "x".repeat(32 * 1024) + "'}",
+            "32 KB",
+            "{'a':".repeat(11) + "1" + "}".repeat(11),
+            "10 levels",
+            "{'a': 1e200}",
+            "100 digits")
+        .forEach(
+            (data, cause) -> {
+              Response rejected = send(fields + data);
+              assertThat(rejected.status()).as(cause).isEqualTo(400);
+              assertThat(rejected.fieldsAtFault()).containsExactly("data");
+              assertThat(rejected.body()).contains(cause);
+            });
+
+    assertThat(send(fields + "[]").status()).isEqualTo(201);
   }
 
   @Test
@@ -307,6 +372,20 @@ class RequestedEmailsIT {
 
   private Response send(String fields) {
     return shop.report("/emails", "{'kind': 'note', 'key': '%s', %s}", key, fields);
+  }
+
+  /** Returns both ids, and removes the email as a failover would. */
+  private List<String> sendAndLose(String fields) {
+    Response email = send(fields);
+    assertThat(email.status()).as(email.body()).isEqualTo(201);
+    shop.sql().update("delete from email_request where key = ?", key);
+    shop.sql().update("delete from outbox_event where id = ?::uuid", email.text("eventId"));
+    return List.of(email.text("id"), email.text("eventId"));
+  }
+
+  private void correct() {
+    shop.report(
+        "/corrections", "{'orderNumber': '%s', 'customerEmail': 'new-%s'}", number, customer);
   }
 
   private Response order(String path, String fields) {

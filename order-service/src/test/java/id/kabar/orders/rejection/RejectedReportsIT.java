@@ -91,13 +91,28 @@ class RejectedReportsIT {
         ", 'attachments': [{'name': 'hidden.pdf', 'contentType': 'hidden', 'content': '?'}]";
     shop.report("/emails", email, "Notice", number, to + file);
     shop.report("/emails", email, "notice", number, "'orderNumber': 'unknown-order'");
-    shop.report("/emails", email, "no kind", number, to);
+    shop.report("/emails", email, "no kind!", number, to);
     assertThat(openEmails()).containsExactly("/" + number, "notice/" + number, "notice/" + number);
     assertThat(shop.get("/rejected-reports").body() + log.getAll()).doesNotContain("hidden");
 
     shop.report("/emails", email, "notice", number + "-other", to);
     assertThat(openEmails()).hasSize(3);
     shop.report("/emails", email, "notice", number, to);
+    assertThat(openEmails()).isEmpty();
+  }
+
+  @Test
+  void invalidKindIsNotResolvedByARepeatOrByAnotherKind() {
+    String email = "{'kind': '%s', 'key': '%s', 'to': 'ani@example.com'}";
+    shop.report("/emails", email, "invoice", number);
+    shop.report("/emails", email, "Ready for pickup", number);
+    shop.report("/emails", email, "?", number);
+
+    shop.report("/emails", email, "invoice", number);
+    assertThat(openEmails()).hasSize(2);
+    shop.report("/emails", email, "reminder", number);
+    assertThat(openEmails()).containsExactly("ready for pickup/" + number);
+    shop.report("/emails", email, "ready_for-pickup", number);
     assertThat(openEmails()).isEmpty();
   }
 

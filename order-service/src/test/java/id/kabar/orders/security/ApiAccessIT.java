@@ -225,10 +225,11 @@ class ApiAccessIT {
     assertThat(email.status()).isEqualTo(201);
     String id = "/" + email.text("id");
     for (String path : List.of("?to=ani@example.com", id, id + "/events", id + "/customer")) {
+      boolean showsTheOrder = path.startsWith(id + "/");
       assertThat(
               Stream.of(sender, reader, writer, ani)
                   .map(token -> shop.get("/emails" + path, token).status()))
-          .containsExactly(200, 200, 403, 403);
+          .containsExactly(showsTheOrder ? 403 : 200, 200, 403, 403);
     }
     String fields = "/orders/" + order + "/customer?eventId=" + email.text("eventId");
     assertThat(shop.get(fields, reader).body()).contains("staff only");

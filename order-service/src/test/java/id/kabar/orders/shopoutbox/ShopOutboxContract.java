@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -445,6 +446,28 @@ abstract class ShopOutboxContract {
     assertThat(column("error").get(2)).contains("5 MiB");
     assertThat(column("warnings").get(4)).contains("attachments were dropped");
     assertThat(rejectedReports("C")).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void claimFindsTheOrderAfterTheFiles() {
+    String files = "{" + GivenAttachments.field(500_000) + ", ";
+    insert("email", "alone", files + STANDALONE_EMAIL.substring(1));
+    insert("payment", "A", files + "\"customerName\": \"René\", " + PAID.substring(1));
+    insert("payment", "B", files + "\"data\": {\"orderNumber\": \"X\"}, " + PAID.substring(1));
+    insert("refund", "A", REFUND);
+    insert("refund", "B", REFUND);
+    Reports counted = Mockito.mock(Reports.class, AdditionalAnswers.delegatesTo(realReports));
+    var rows = new WaitingRows(connection, counted, new LargeRows(), false);
+
+    Claim.Batch batch =
+        connection.inTransaction(now -> new Claim(connection, rows, Set.of()).next(now));
+
+    assertThat(batch.sequences())
+        .map(sequence -> sequence.rows().stream().map(Row::id).toList())
+        .containsExactly(List.of(1L), List.of(2L, 4L), List.of(3L, 5L));
+    int wholeLoads = kabar.jdbcUrl().startsWith("jdbc:postgresql:") ? 1 : 3;
+    Mockito.verify(counted, Mockito.times(wholeLoads)).maxPayloadBytes(); // once per whole load
   }
 
   @Test

@@ -62,6 +62,6 @@ public record Customer(
           case EmailRequested it -> it.details();
           case null, default -> null;
         },
-        event instanceof EmailRequested email && email.dataExpired() ? true : null);
+        (event instanceof EmailRequested email && email.dataExpired()) ? true : null);
   }
 }
