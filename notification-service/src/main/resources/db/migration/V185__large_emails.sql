@@ -6,6 +6,9 @@ create index inbox_due_by_size on inbox (due_at, large);
 drop index inbox_due;
 alter index inbox_due_by_size rename to inbox_due;
 
+-- The large queue is usually empty, and its poll must not walk a backlog of small emails.
+create index inbox_large_due on inbox (due_at) where large;
+
 -- The size of an email's attachments, or null if it has none. fixed_bytes maps event types to the size of their fixed
 -- attachments. The payload is searched and not parsed, because one invalid payload would fail every claim; a field of
 -- the same name in the shop's data can only overstate the size.

@@ -4,9 +4,11 @@ import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.store.DatabaseErrors;
+import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -15,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -45,12 +46,12 @@ class Erasures {
   private record Stored<K>(
       K id, @Nullable UUID event, @Nullable UUID order, byte @Nullable [] payload, boolean open) {}
 
-  private final JdbcClient jdbc;
+  private final QueueStatements statements;
   private final CustomerData data;
   private final CorrectedOrders orders;
 
-  Erasures(JdbcClient jdbc, CustomerData data, CorrectedOrders orders) {
-    this.jdbc = jdbc;
+  Erasures(QueueStatements statements, CustomerData data, CorrectedOrders orders) {
+    this.statements = statements;
     this.data = data;
     this.orders = orders;
   }
@@ -140,16 +141,15 @@ class Erasures {
   }
 
   private <K> List<Stored<K>> page(String sql, Class<K> type, K after) {
-    return jdbc.sql(sql)
-        .param("after", after)
-        .query(
-            (row, _) ->
-                new Stored<>(
-                    row.getObject("id", type),
-                    row.getObject("event_id", UUID.class),
-                    row.getObject("order_id", UUID.class),
-                    row.getBytes("payload"),
-                    row.getBoolean("open")))
-        .list();
+    return statements.query(
+        sql,
+        Map.of("after", after),
+        (row, _) ->
+            new Stored<>(
+                row.getObject("id", type),
+                row.getObject("event_id", UUID.class),
+                row.getObject("order_id", UUID.class),
+                row.getBytes("payload"),
+                row.getBoolean("open")));
   }
 }

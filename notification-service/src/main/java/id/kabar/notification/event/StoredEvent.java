@@ -56,11 +56,6 @@ public record StoredEvent(JsonNode json) {
     return Math.max(1, json.path("sequence").intValue(1));
   }
 
-  /** The id of its order, or the email's own id for a standalone email. */
-  public @Nullable UUID aggregateId() {
-    return uuid(json.hasNonNull("orderId") ? "orderId" : "emailId");
-  }
-
   /** Returns whether this is a requested email without an order. */
   public boolean isStandalone() {
     return !json.hasNonNull("orderId") && uuid("emailId") != null;
@@ -74,11 +69,6 @@ public record StoredEvent(JsonNode json) {
   /** The number of files that came with its request. */
   public int attachmentCount() {
     return Math.max(0, json.path("attachmentCount").intValue(0));
-  }
-
-  /** The total size of those files. */
-  public long attachmentBytes() {
-    return Math.max(0, json.path("attachmentBytes").longValue(0));
   }
 
   /** Returns only the fields that are known to say nothing about the customer. */

@@ -37,7 +37,8 @@ public class Claims {
 
   private static final Logger log = LoggerFactory.getLogger(Claims.class);
 
-  private static final String CLAIM = SqlFile.read(Claims.class, "claim.sql");
+  private static final String CLAIM_SMALL = claimStatement(Lane.SMALL);
+  private static final String CLAIM_LARGE = claimStatement(Lane.LARGE);
   private static final String UNTRIED_DUE_AT = SqlFile.read(Claims.class, "untried-due-at.sql");
   private static final String MARK_MAY_BE_SENT = SqlFile.read(Claims.class, "mark-may-be-sent.sql");
 
@@ -105,6 +106,12 @@ public class Claims {
             Lane.MAX_SMALL_BYTES,
             "maxRedrives",
             settings.redrive().allowedAttempts());
+  }
+
+  /** With the lane as a parameter, a generic plan could not use the index of the large lane. */
+  private static String claimStatement(Lane lane) {
+    return SqlFile.read(Claims.class, "claim.sql")
+        .replace(":large", String.valueOf(lane == Lane.LARGE));
   }
 
   /** Claims the emails that have been due longest; none while sending is suspended. */
@@ -184,7 +191,6 @@ public class Claims {
     parameters.put("mode", mode.name());
     parameters.put("fallback", fallback == null ? "" : fallback.provider());
     parameters.put("withoutAttachments", fallback != null && !fallback.withAttachments());
-    parameters.put("large", request.lane() == Lane.LARGE);
     parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
     parameters.put("dueFrom", dueFrom);
     parameters.put("seen", checkpoints.requiredPosition());
@@ -196,7 +202,7 @@ public class Claims {
       parameters.put("window", window);
       List<Inspected> rows =
           statements.query(
-              CLAIM,
+              request.lane() == Lane.LARGE ? CLAIM_LARGE : CLAIM_SMALL,
               parameters,
               (row, _) ->
                   new Inspected(

@@ -61,6 +61,15 @@ public final class SelectedProvider {
   /** As above, for a provider that has this limit without attachments. */
   public static Duration maxCallTime(Duration maxCallTime, Email email) {
     long bytes = email.attachments().stream().mapToLong(file -> file.content().length).sum();
+    return extend(maxCallTime, bytes);
+  }
+
+  /** The time limit for an email with this many bytes of attachments. */
+  public Duration maxCallTime(long bytes) {
+    return extend(maxCallTime, bytes);
+  }
+
+  private static Duration extend(Duration maxCallTime, long bytes) {
     Duration extended = maxCallTime.plusMillis(bytes * 1000 / UPLOAD_BYTES_PER_SECOND);
     return Collections.max(
         List.of(maxCallTime, Collections.min(List.of(extended, MAX_UPLOAD_TIME))));

@@ -21,6 +21,7 @@ class Dispatcher {
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
   private final EmailSender sender;
+  private final ProviderCalls calls;
   private final Routes routes;
   private final ResultWriter writer;
   private final Lanes lanes;
@@ -29,10 +30,11 @@ class Dispatcher {
   private final AtomicInteger held = new AtomicInteger();
 
   private final Semaphore wakeUps = new Semaphore(0);
-  private volatile boolean running;
 
-  Dispatcher(EmailSender sender, Routes routes, ResultWriter writer, Lanes lanes) {
+  Dispatcher(
+      EmailSender sender, ProviderCalls calls, Routes routes, ResultWriter writer, Lanes lanes) {
     this.sender = sender;
+    this.calls = calls;
     this.routes = routes;
     this.writer = writer;
     this.lanes = lanes;
@@ -40,7 +42,7 @@ class Dispatcher {
 
   /** How many more emails this instance may claim for a route. */
   int freeCapacity(Route route) {
-    return running ? Math.max(0, route.claimLimit() - held.get()) : 0;
+    return isRunning() ? Math.max(0, route.claimLimit() - held.get()) : 0;
   }
 
   private void release(int count) {
@@ -88,7 +90,8 @@ class Dispatcher {
   private boolean sendWithPermit(ClaimedEmail email, Route route) {
     route.acquirePermit();
     try {
-      Result result = running ? sender.send(email, route) : Retry.notTried(email, Duration.ZERO);
+      Result result =
+          isRunning() ? sender.send(email, route) : Retry.notTried(email, Duration.ZERO);
       if (!route.provider().supportsIdempotencyKeys()) {
         return !writer.writeNow(result);
       }
@@ -120,12 +123,12 @@ class Dispatcher {
   }
 
   boolean isRunning() {
-    return running;
+    return calls.isEnabled();
   }
 
   /** While not running, calls in flight finish and all other claims are released. */
   void setRunning(boolean value) {
-    running = value;
+    calls.setEnabled(value);
     wakeUp();
   }
 }

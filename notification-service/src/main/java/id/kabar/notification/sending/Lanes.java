@@ -4,6 +4,8 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.stereotype.Component;
@@ -27,6 +29,9 @@ class Lanes {
   private static final Duration LARGE_DOWNLOAD = Duration.ofSeconds(15);
 
   private static final Duration LARGE_CALL = SelectedProvider.MAX_UPLOAD_TIME.plusSeconds(10);
+
+  /** The sizes of the claimed emails of both lanes that have attachments. */
+  private final List<Long> sizes = new ArrayList<>();
 
   private int largeEmails;
   private long largeBytes;
@@ -65,7 +70,18 @@ class Lanes {
     return largeBytes < MAX_LARGE_BYTES && largeEmails < Math.max(1, permits / 2) ? 1 : 0;
   }
 
+  /** The longest that one download or call may take for the emails that are claimed now. */
+  synchronized Duration longestStep(SelectedProvider provider) {
+    return Collections.max(
+        List.of(
+            downloadTimeout(largeEmails > 0 ? Lane.LARGE : Lane.SMALL),
+            provider.maxCallTime(sizes.isEmpty() ? 0 : Collections.max(sizes))));
+  }
+
   synchronized void onClaimed(ClaimedEmail email) {
+    if (email.attachmentBytes() != null) {
+      sizes.add(email.attachmentBytes());
+    }
     if (email.lane() == Lane.LARGE) {
       largeEmails++;
       largeBytes += bytes(email);
@@ -78,6 +94,9 @@ class Lanes {
   }
 
   synchronized void onFinished(ClaimedEmail email) {
+    if (email.attachmentBytes() != null) {
+      sizes.remove(email.attachmentBytes());
+    }
     if (email.lane() == Lane.LARGE) {
       largeEmails--;
       largeBytes -= bytes(email);

@@ -41,6 +41,7 @@ class ProviderCalls {
   private final RateLimit rateLimit;
   private final Retry retry;
   private final Duration claimLifetime;
+  private volatile boolean enabled;
 
   ProviderCalls(
       Routes routes,
@@ -66,9 +67,18 @@ class ProviderCalls {
                 thrown -> thrown instanceof CallFailed failed && failed.retryable));
   }
 
+  boolean isEnabled() {
+    return enabled;
+  }
+
+  /** While disabled, no call or retry starts, so a shutdown waits only for those in flight. */
+  void setEnabled(boolean value) {
+    enabled = value;
+  }
+
   /** Whether the route would take the email now. {@link Attempt#mayCall} decides finally. */
   boolean isOpen(Route route, ClaimedEmail claimed) {
-    return routes.mayCall(route, claimed);
+    return enabled && routes.mayCall(route, claimed);
   }
 
   Attempt newAttempt(ClaimedEmail claimed, Email email, Route route) {
@@ -97,7 +107,7 @@ class ProviderCalls {
               .plus(route.provider().maxCallTime(email))
               .plus(WRITE_MARGIN);
       return needed.compareTo(Lanes.claimLifetime(claimed.lane(), claimLifetime)) <= 0
-          && routes.mayCall(route, claimed);
+          && isOpen(route, claimed);
     }
 
     /**

@@ -28,6 +28,7 @@ public class SendLoop implements SmartLifecycle {
 
   private final Claimer claimer;
   private final Dispatcher dispatcher;
+  private final Lanes lanes;
   private final SendingState sending;
   private final Routes routes;
   private final Expiry expiry;
@@ -39,6 +40,7 @@ public class SendLoop implements SmartLifecycle {
   SendLoop(
       Claimer claimer,
       Dispatcher dispatcher,
+      Lanes lanes,
       SendingState sending,
       Routes routes,
       Expiry expiry,
@@ -46,6 +48,7 @@ public class SendLoop implements SmartLifecycle {
       SendLoopHealth health) {
     this.claimer = claimer;
     this.dispatcher = dispatcher;
+    this.lanes = lanes;
     this.sending = sending;
     this.routes = routes;
     this.expiry = expiry;
@@ -113,17 +116,20 @@ public class SendLoop implements SmartLifecycle {
   @Override
   public void stop() {
     dispatcher.setRunning(false);
-    Duration timeout =
-        providers.all().stream()
-            .map(provider -> provider.maxCallTime().plusSeconds(1))
-            .reduce(MIN_STOP_TIMEOUT, BinaryOperator.maxBy(Duration::compareTo));
     try {
-      if (thread != null && !thread.join(timeout)) {
+      if (thread != null && !thread.join(stopTimeout())) {
         thread.interrupt();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** A download and its call do not add up, because no call starts after the stop. */
+  Duration stopTimeout() {
+    return providers.all().stream()
+        .map(provider -> lanes.longestStep(provider).plusSeconds(1))
+        .reduce(MIN_STOP_TIMEOUT, BinaryOperator.maxBy(Duration::compareTo));
   }
 
   @Override

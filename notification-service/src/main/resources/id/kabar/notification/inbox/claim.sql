@@ -6,7 +6,7 @@ with due as materialized (
            end as attachment_bytes
     from inbox
     where due_at between cast(:dueFrom as timestamptz) and now()
-      and large = :large
+      and large = :large -- replaced by a literal
       and (select case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
            from provider_permission)
       and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)

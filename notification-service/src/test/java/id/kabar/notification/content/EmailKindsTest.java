@@ -11,7 +11,6 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.ErasedPayload;
 import java.io.IOException;
@@ -97,7 +96,7 @@ class EmailKindsTest {
         .hasToString("01939c5a-7a3e-7c11-8a52-3f1d2b6c9e02");
     byte[] erased = ErasedPayload.of(envelope.data());
     assertThat(CONTENT.kinds.read(type, erased).type()).isEqualTo(envelope.type());
-    assertThat(StoredEvent.of(erased).aggregateId()).isEqualTo(envelope.orderId());
+    assertThat(CONTENT.kinds.read(type, erased).orderId()).isEqualTo(envelope.orderId());
     assertThatExceptionOfType(UnreadableRecord.class)
         .isThrownBy(
             () -> CONTENT.kinds.read(type, ofOrder.replace("low-stock", "a/b").getBytes(UTF_8)))

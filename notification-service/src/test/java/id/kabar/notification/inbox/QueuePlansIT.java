@@ -1,20 +1,27 @@
 package id.kabar.notification.inbox;
 
 import static id.kabar.notification.store.GivenStore.failure;
+import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.upTo;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.erasure.GivenErasures;
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,13 +51,7 @@ class QueuePlansIT {
   @ParameterizedTest
   @ValueSource(ints = {20_000, 200_000})
   void statementsReadFewBuffersWithStatisticsOfEmptyTables(int rows) {
-    for (String table : List.of("inbox", "processed_event", "dead_letter", "attempt")) {
-      store.run("alter table " + table + " set (autovacuum_enabled = off)");
-      store.run("vacuum analyze " + table);
-    }
-    for (int poll = 0; poll < 12; poll++) { // enough for the driver and the server to cache plans
-      runEachStatement(List.of());
-    }
+    planOnEmptyTables(() -> runEachStatement(List.of()));
     fill(rows);
 
     runEachStatement(Stream.generate(GivenStore::receipt).limit(BATCH).toList());
@@ -74,6 +75,7 @@ class QueuePlansIT {
 
   @Test
   void claimSkipsTheOtherLaneWithoutReadingItsRows() {
+    planOnEmptyTables(() -> store.claims.claim(upTo(BATCH)));
     fill(20_000);
     store.run("update inbox set large = true");
     store.run("vacuum inbox");
@@ -82,6 +84,77 @@ class QueuePlansIT {
     measure("claim", () -> assertThat(store.claims.claim(upTo(BATCH))).hasSize(1));
 
     assertThat(buffers.get("claim")).isBetween(1L, 300L);
+  }
+
+  @Test
+  void pollOfTheLargeLaneReadsNothingOfASmallBacklog() {
+    var request = new ClaimRequest(Lane.LARGE, 1, GivenStore.LIFETIME, null, Map.of());
+    Runnable poll = () -> assertThat(store.claims.claim(request)).isEmpty();
+    planOnEmptyTables(poll);
+    fill(20_000);
+    // Equal times would share one index entry.
+    store.run("update inbox set due_at = due_at - random() * interval '1 hour'");
+
+    assertReadsAtMost(20, poll);
+  }
+
+  @Test
+  void searchForErasedEmailsReadsOnlyTheirRows() {
+    UUID email = UUID.randomUUID();
+    List<UUID> found = new ArrayList<>();
+    Runnable search =
+        () -> {
+          found.clear();
+          found.addAll(ofErasedOrders("waiting-emails", new UUID(0, 0)));
+          found.addAll(ofErasedOrders("dead-letters", 0L));
+        };
+    planOnEmptyTables(search);
+    fill(20_000);
+    store.run("insert into corrected_order (order_id, erased) values (?, true)", email);
+    NewEmail waiting = requested("{\"emailId\":\"" + email + "\", no JSON: \0\u00ff");
+    NewEmail failed = requested("{\"emailId\": \"" + email + "\"}");
+    store.enqueue(waiting, failed, requested("{\"emailId\":\"" + "-".repeat(36) + "\"}"));
+    store.run("update inbox set due_at = now() - interval '1 hour' where event_id = ?", id(failed));
+    store.deadLetter(store.claims.claim(upTo(1)).getFirst(), Cause.REJECTED);
+
+    assertReadsAtMost(50, search);
+    assertThat(found).containsExactly(id(waiting), id(failed));
+  }
+
+  private List<UUID> ofErasedOrders(String rows, Object after) {
+    return store.statements.query(
+        SqlFile.read(GivenErasures.class, rows + "-of-erased-orders.sql"),
+        Map.of("after", after),
+        (row, _) -> row.getObject("event_id", UUID.class));
+  }
+
+  private static NewEmail requested(String payload) {
+    NewEmail any = GivenStore.receipt();
+    var envelope =
+        new Envelope(
+            id(any),
+            any.envelope().orderId(),
+            EmailKinds.requestedType("low-stock"),
+            payload.getBytes(ISO_8859_1));
+    return new NewEmail(envelope, null, new RecordHeaders(), null, Instant.now(), any.position());
+  }
+
+  private void planOnEmptyTables(Runnable statements) {
+    for (String table : List.of("inbox", "processed_event", "dead_letter", "attempt")) {
+      store.run("alter table " + table + " set (autovacuum_enabled = off)");
+      store.run("vacuum analyze " + table);
+    }
+    for (int poll = 0; poll < 12; poll++) { // enough for the driver and the server to cache plans
+      statements.run();
+    }
+  }
+
+  private void assertReadsAtMost(long limit, Runnable statement) {
+    measure("cached plan", statement);
+    store.run("analyze");
+    statement.run(); // planning reads buffers too
+    measure("plan with new statistics", statement);
+    assertThat(buffers).allSatisfy((name, read) -> assertThat(read).as(name).isBetween(1L, limit));
   }
 
   @Test

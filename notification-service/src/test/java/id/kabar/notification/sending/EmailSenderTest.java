@@ -78,6 +78,8 @@ class EmailSenderTest {
         }
       };
 
+  private ProviderCalls providerCalls;
+
   @BeforeEach
   void everythingWorks() {
     when(composer.compose(any()))
@@ -167,6 +169,33 @@ class EmailSenderTest {
     assertThat(retry.attempt())
         .isEqualTo(new FailedAttempt(Cause.UNEXPECTED, "down", null, null, false));
     assertThat(received).isEmpty();
+  }
+
+  @Test
+  void startsNoCallIfTheInstanceStoppedDuringTheDownload() {
+    when(downloads.download(any(), any()))
+        .thenAnswer(
+            _ -> {
+              providerCalls.setEnabled(false);
+              return new Download.Complete(List.of(file("invoice.pdf")));
+            });
+
+    assertThat(send(withAttachments, withFile(null)))
+        .isInstanceOfSatisfying(Retry.class, retry -> assertThat(retry.attempt()).isNull());
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void startsNoRetryIfTheInstanceStoppedDuringTheCall() {
+    Result result =
+        send(
+            (_, _) -> {
+              calls.incrementAndGet();
+              providerCalls.setEnabled(false);
+              throw new EmailNotSent(FailureReport.smtp(Stage.END_OF_DATA, 421, "Closing"));
+            });
+    assertThat(((Retry) result).attempt().outcomeUnknown()).isFalse();
+    assertThat(calls).hasValue(1);
   }
 
   @Test
@@ -260,8 +289,9 @@ class EmailSenderTest {
     Routes routes = routes("ses", provider);
     var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
     ProviderCalls.emailRetry().customize(retry);
-    var providerCalls =
+    providerCalls =
         new ProviderCalls(routes, mayBeSent, mock(), RetryRegistry.of(retry.build()), providers);
+    providerCalls.setEnabled(true);
     return new EmailSender(
             composer,
             downloads,
