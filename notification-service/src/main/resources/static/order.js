@@ -118,12 +118,16 @@ function hideOrder() {
 
 const corrections = order => order.steps.filter(step => step.step === 'ADDRESS_CORRECTED').length;
 
-/** Keeps an address that was revealed: requesting it again would add an audit record. */
+/** Keeps the addresses and file names that were revealed: requesting them again would add an audit record. */
 async function refreshOrder() {
   const before = shownOrder;
   if (!before) return;
   const order = await request('GET', `/orders/${before.orderId}`);
-  for (const email of order.emails) email.otherRecipient &&= before.emails.find(each => each.id === email.id)?.otherRecipient ?? email.otherRecipient;
+  for (const email of order.emails) {
+    const shown = before.emails.find(each => each.id === email.id);
+    email.otherRecipient &&= shown?.otherRecipient ?? email.otherRecipient;
+    for (const [index, file] of email.attachments.entries()) if (file.available) file.name ??= shown?.attachments[index]?.name ?? null;
+  }
   if (shownOrder === before) showOrder({ ...order, customer: corrections(order) === corrections(before) ? before.customer ?? order.customer : order.customer });
 }
 

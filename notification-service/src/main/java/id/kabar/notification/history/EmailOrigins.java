@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * have the origin of the email that they repeat.
  *
  * @param attachments the request attachments, by event id
- * @param full whether to show addresses unmasked
+ * @param full whether to show addresses unmasked, and the names of files
  */
 record EmailOrigins(
     List<OrderEvent> events,
@@ -44,7 +44,11 @@ record EmailOrigins(
         kinds.nameOf(EmailKinds.qualifiedType(event.type(), event.kind())),
         event.key(),
         event.hasOtherRecipient() ? shown(event.recipient()) : null,
-        event.eventId() == null ? List.of() : attachments.getOrDefault(event.eventId(), List.of()));
+        event.eventId() == null
+            ? List.of()
+            : attachments.getOrDefault(event.eventId(), List.of()).stream()
+                .map(file -> full ? file : file.withoutName())
+                .toList());
   }
 
   String shown(String address) {

@@ -43,7 +43,7 @@ class Histories {
    * Returns the history; empty if neither service knows the id.
    *
    * @param subjectId see {@link HistorySubject#of}
-   * @param full whether to show addresses unmasked
+   * @param full whether to show addresses unmasked, and the names of files
    */
   Optional<OrderHistory> find(UUID subjectId, boolean full) {
     HistorySubject subject = null;

@@ -142,7 +142,13 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.click("#emails .preview");
     browser.click("#act-do");
     browser.shows("#preview-attachments", "<i>stock.csv");
+    browser.shows("#emails", "Attachments: text/csv");
+    browser.click("#order-full");
+    browser.click("#act-do");
     browser.shows("#emails", "Attachments: <i>stock.csv");
+    stock.attach("later.csv", true);
+    ORDERS.requested(stock);
+    browser.shows("#emails", "Attachments: <i>stock.csv, text/csv"); // a refresh keeps the name
     browser.assertAccessible("standalone");
   }
 

@@ -96,6 +96,21 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void resendOfAnOrderDefaultsToThePaymentsReceipt() {
+    UUID payment = UUID.randomUUID();
+    UUID order = paidOrder(payment);
+    awaitSent(payment);
+    sent(ofOrder(order, "receipt", key, ADDRESS));
+    sent(ofOrder(order, "low-stock", key, ADDRESS));
+
+    operator().post("/orders/" + order + "/emails", Map.of("reason", "lost", "key", resendId));
+
+    awaitSent(resendId);
+    assertThat(one(UUID.class, "select original_id from resend where event_id = ?", resendId))
+        .isEqualTo(payment);
+  }
+
+  @Test
   void correctsNoAddressForAnEmailThatDoesNotGoToACustomer() {
     UUID order = ORDERS.paid();
     GivenRequestedEmail packing = ofOrder(order, "low-stock", key, WAREHOUSE);
@@ -122,14 +137,20 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void namesAttachmentsAndRejectsAResendOfExpiredContent() {
+  void namesAttachmentsOnlyInFullAndRejectsAResendOfExpiredContent() {
     GivenRequestedEmail stock = standalone(key);
     stock.attach("库存.csv", true);
     stock.attach("old.csv", false);
     ORDERS.requested(stock);
     String resend = "/orders/" + stock.id + "/emails";
 
-    assertThat(texts(get("/orders/" + stock.id).at("/emails/0"), "attachments", "name"))
+    JsonNode masked = get("/orders/" + stock.id);
+    assertThat(masked.toString()).doesNotContain(".csv");
+    assertThat(texts(masked.at("/emails/0"), "attachments", "size")).containsExactly("12", "12");
+    assertThat(texts(masked.at("/emails/0"), "attachments", "available"))
+        .containsExactly("true", "false");
+    assertThat(
+            texts(get("/orders/" + stock.id + "?full=true").at("/emails/0"), "attachments", "name"))
         .containsExactly("库存.csv", "old.csv");
     assertThat(texts(get(preview(stock)), "attachments", "available"))
         .containsExactly("true", "false");
