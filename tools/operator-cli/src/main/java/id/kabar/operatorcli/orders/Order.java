@@ -60,7 +60,9 @@ public final class Order implements Runnable {
           "Treat the argument as the key of a requested email even if it is also an order number, or looks like an id or address.")
   private boolean byKey;
 
-  @Option(names = "--full", description = "Show addresses in full. This is audited.")
+  @Option(
+      names = "--full",
+      description = "Show addresses in full, and the names of attachments. This is audited.")
   private boolean full;
 
   @Option(names = "--resend", description = "Send an email again; requires --reason.")
@@ -68,7 +70,9 @@ public final class Order implements Runnable {
 
   @Mixin private ResendRequest request = new ResendRequest();
 
-  /** Emails outside the order that was found, whose key equals its number. */
+  private boolean foundByNumber;
+
+  /** The emails whose key equals the number of the order that was found. */
   private List<JsonNode> namesakes = List.of();
 
   static final class ResendRequest extends OperatorCall.Request {
@@ -76,7 +80,7 @@ public final class Order implements Runnable {
         names = "--email-id",
         paramLabel = "ID",
         description =
-            "With --resend: the email to resend (default: the requested email that the argument names, or else the receipt).")
+            "With --resend: the email to resend. Default: the receipt for an order's number or id, otherwise the requested email. A key that is also an order number needs --key.")
     @Nullable UUID email;
 
     @Option(
@@ -164,9 +168,21 @@ public final class Order implements Runnable {
         service.get("/orders?" + (byNumber ? number : byKey ? key : number + "&" + key));
     List<JsonNode> emails = found.path("emails").valueStream().toList();
     if (!found.path("orders").isEmpty()) {
-      String order = text(found, "orders/0/id");
-      namesakes = emails.stream().filter(email -> !text(email, "orderId").equals(order)).toList();
-      return "/orders/" + order;
+      foundByNumber = true;
+      namesakes = emails;
+      return "/orders/" + text(found, "orders/0/id");
+    }
+    if (!found.path("rejectedReports").isEmpty()) {
+      throw new ServerFailed(
+          "No order has the number '%s', because Kabar rejected its report:%n%s%s"
+              .formatted(
+                  query,
+                  found
+                      .path("rejectedReports")
+                      .valueStream()
+                      .map(RejectedReports::describe)
+                      .collect(joining("\n")),
+                  emails.isEmpty() ? "" : "\n" + adviceOnKey(emails)));
     }
     if (emails.size() > 1) {
       throw new ServerFailed(
@@ -176,22 +192,14 @@ public final class Order implements Runnable {
     if (emails.size() == 1) {
       return "/orders/" + text(emails.getFirst(), "id");
     }
-    if (!found.path("rejectedReports").isEmpty()) {
-      throw new ServerFailed(
-          found
-              .path("rejectedReports")
-              .valueStream()
-              .map(RejectedReports::describe)
-              .collect(
-                  joining(
-                      "\n",
-                      "No order has the number '%s', because Kabar rejected its report:%n"
-                          .formatted(query),
-                      "")));
-    }
     throw new ServerFailed(
         "No order has the number '%s', and no email has it as its key or id. Numbers and keys are case-sensitive. `kabar shop-outbox` lists reports that still wait in the shop's database."
             .formatted(query));
+  }
+
+  private static String adviceOnKey(List<JsonNode> emails) {
+    return "This number is also the key of a requested email. To select that email, add --key:\n"
+        + emails.stream().map(Order::describe).collect(joining("\n"));
   }
 
   private static String describe(JsonNode email) {
@@ -211,28 +219,45 @@ public final class Order implements Runnable {
 
   private void printWithNamesakes(JsonNode order) {
     print(order);
-    namesakes.forEach(
-        email -> Terminal.caution("Another email has this number as its key: %s", describe(email)));
+    namesakes.stream()
+        .filter(email -> !text(email, "orderId").equals(text(order, "orderId")))
+        .forEach(
+            email ->
+                Terminal.caution("Another email has this number as its key: %s", describe(email)));
   }
 
   private void printResent(JsonNode order) {
     print(order);
-    if (request.to != null && request.correctAddress == null && wentToTheCustomer(order)) {
+    boolean namesOrder =
+        !order.hasNonNull("key")
+            && (foundByNumber || query.equalsIgnoreCase(text(order, "orderId")));
+    JsonNode resent = lastResend(order);
+    if (request.email == null && namesOrder) {
+      Terminal.good("Resent the receipt.");
+      if (!namesakes.isEmpty()) {
+        Terminal.caution("%s", adviceOnKey(namesakes));
+      }
+    } else {
+      Terminal.good(
+          "Resent the %s.",
+          Table.sentence(
+              resent, resent.hasNonNull("key") ? "{kind} email '{key}'" : "{kind} email"));
+    }
+    boolean toCustomer = !order.hasNonNull("key") && !resent.hasNonNull("otherRecipient");
+    if (request.to != null && request.correctAddress == null && toCustomer) {
       Terminal.caution(
           "The order keeps its address for other emails. If that is wrong, use --correct-address.");
     }
   }
 
   /** Resends are listed last. */
-  private static boolean wentToTheCustomer(JsonNode order) {
-    JsonNode resent =
-        order
-            .path("emails")
-            .valueStream()
-            .filter(email -> email.hasNonNull("resendOf"))
-            .reduce((_, later) -> later)
-            .orElse(order);
-    return !order.hasNonNull("key") && !resent.hasNonNull("otherRecipient");
+  private static JsonNode lastResend(JsonNode order) {
+    return order
+        .path("emails")
+        .valueStream()
+        .filter(email -> email.hasNonNull("resendOf"))
+        .reduce((_, later) -> later)
+        .orElse(order);
   }
 
   private static String titleOf(JsonNode order) {
@@ -308,14 +333,16 @@ public final class Order implements Runnable {
 
   private static void printAttachments(JsonNode email, Map<String, String> labels) {
     for (JsonNode file : email.path("attachments")) {
+      String stored =
+          file.hasNonNull("name")
+              ? "{name} ({contentType}, {size} bytes)"
+              : "{contentType}, {size} bytes";
       Terminal.info(
           "%sAttachment: %s",
           labels.getOrDefault(text(email, "id"), ""),
           Table.sentence(
               file,
-              file.path("available").asBoolean()
-                  ? "{name} ({contentType}, {size} bytes)"
-                  : "{contentType}, no longer stored"));
+              file.path("available").asBoolean() ? stored : "{contentType}, no longer stored"));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.operatorcli.CommandRun;
 import id.kabar.operatorcli.FakeDeployment;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -103,6 +104,75 @@ class OrderCommandTest {
       assertThat(deployment.kabar("order", "K-7", "--resend", "--reason=lost").errors())
           .contains("Several emails have the key 'K-7'", "m-1  reminder", "m-2  pickup");
       assertThat(deployment.requests()).hasSize(1);
+    }
+  }
+
+  @Test
+  void emailWithTheKeyDoesNotHideARejectedPayment() throws IOException {
+    String found =
+        """
+        {"orders": [], "emails": [{"id": "m-1", "kind": "reminder", "createdAt": "2026-12-20T05:00:00Z"}],
+         "rejectedReports": [{"id": 7, "kind": "payment", "orderNumber": "1001", "attempts": 1,
+                              "lastAt": "2026-12-20T05:00:00Z", "detail": "currency: unknown"}]}
+        """;
+    try (var deployment = new FakeDeployment(found)) {
+      assertThat(
+              List.of(
+                  deployment.kabar("order", "1001"),
+                  deployment.kabar("order", "1001", "--resend", "--reason=lost")))
+          .allSatisfy(
+              run -> {
+                assertThat(run.code()).isEqualTo(1);
+                assertThat(run.errors())
+                    .containsSubsequence("currency: unknown", "--key", "m-1  reminder");
+              });
+      assertThat(deployment.requests()).containsOnly("GET /orders?orderNumber=1001&key=1001");
+    }
+  }
+
+  @Test
+  void numberThatIsAlsoAKeyResendsTheReceiptAndSaysSo() throws IOException {
+    String emails =
+        """
+        "emails": [{"id": "m-1", "kind": "pickup", "orderId": "o-1", "createdAt": "2026-12-20T05:00:00Z"}]}
+        """;
+    // The resend of a receipt from version 0.1.0 can lack resendOf.
+    String history =
+        """
+        {"orderId": "o-1", "orderNumber": "42", "emails": [
+          {"id": "e-3", "kind": "pickup", "key": "42", "resendOf": "e-2", "state": "SENT", "at": "2026-12-20T05:00:00Z"}]}
+        """;
+    try (var deployment =
+        new FakeDeployment(
+            request ->
+                request.startsWith("POST")
+                    ? history
+                    : request.contains("orderNumber")
+                        ? "{\"orders\": [{\"id\": \"o-1\"}], " + emails
+                        : "{" + emails)) {
+      assertThat(deployment.kabar("order", "42", "--resend", "--reason=x").output())
+          .containsSubsequence("Resent the receipt.", "--key", "m-1  pickup");
+      assertThat(deployment.requests()).endsWith("POST /orders/o-1/emails {\"reason\":\"x\"}");
+
+      assertThat(deployment.kabar("order", "42", "--key", "--resend", "--reason=x").output())
+          .contains("Resent the pickup email '42'.")
+          .doesNotContain("--key");
+      assertThat(deployment.requests()).endsWith("POST /orders/m-1/emails {\"reason\":\"x\"}");
+    }
+  }
+
+  @Test
+  void attachmentWithoutANameIsNotCalledExpired() throws IOException {
+    String history =
+        """
+        {"emails": [{"id": "e-1", "kind": "receipt", "state": "SENT", "at": "2026-12-20T05:00:00Z", "attachments": [
+          {"name": null, "contentType": "application/pdf", "size": 12, "available": true},
+          {"name": null, "contentType": "text/csv", "size": 7, "available": false}]}]}
+        """;
+    try (var deployment = new FakeDeployment(history)) {
+      assertThat(deployment.kabar("order", REFUND).output().lines())
+          .contains(
+              "Attachment: application/pdf, 12 bytes", "Attachment: text/csv, no longer stored");
     }
   }
 
