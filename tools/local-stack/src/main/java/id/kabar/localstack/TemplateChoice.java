@@ -18,9 +18,15 @@ public record TemplateChoice(StackFolder stack, Map<String, String> environment)
   private static final Pattern SETTING =
       Pattern.compile("(?is)\\bemail\\b.*\\btemplates\\b|\\bimport\\b");
 
-  /** The folder that {@code up} would choose. */
+  /** The folder that {@code up} would choose, unless {@link #isLeftToConfiguration}. */
   public Path ofNewStack() {
     return ofVariable().orElseGet(() -> Checkout.find().templates());
+  }
+
+  /** Whether a stack sets no folder, because its variable might override the user's file. */
+  public boolean isLeftToConfiguration() {
+    return ofVariable().isEmpty()
+        && UserSettings.inConfiguration(environment, Path.of(""), SETTING).isPresent();
   }
 
   /** Forgets the folder of an earlier run, and creates the default one if it is to be used. */
@@ -36,8 +42,8 @@ public record TemplateChoice(StackFolder stack, Map<String, String> environment)
   Map<String, String> variablesForStart() {
     if (ofVariable().isPresent()) {
       stack.templates(ofVariable().get());
-    } else if (UserSettings.inConfiguration(environment, Path.of(""), SETTING).isPresent()) {
-      stack.templates(null); // a variable would override the user's file
+    } else if (isLeftToConfiguration()) {
+      stack.templates(null);
     }
     return stack.templates().map(folder -> Map.of(VARIABLE, folder.toString())).orElse(Map.of());
   }

@@ -2,9 +2,11 @@ package id.kabar.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.localstack.command.LocalCli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,19 @@ class TemplateChoiceTest {
 
     assertThat(afterUp(Map.of("SPRING_CONFIG_IMPORT", "file:" + file))).isNull();
     assertThat(stack.folder().templates()).isEmpty();
+  }
+
+  @Test
+  void commandsKnowWhetherANewStackWillWatchAFolder() throws IOException {
+    Path file = Files.writeString(folder.resolve("own.yaml"), "email:\n  templates: /srv/emails");
+    Map<String, String> user = new HashMap<>(Map.of("KABAR_DATA", stack.home().toString()));
+    assertThat(new LocalCli(user).watchesTemplateFolder()).isTrue();
+
+    user.put("SPRING_CONFIG_IMPORT", "file:" + file);
+    assertThat(new LocalCli(user).watchesTemplateFolder()).isFalse();
+
+    user.put("EMAIL_TEMPLATES", "own");
+    assertThat(new LocalCli(user).watchesTemplateFolder()).isTrue();
   }
 
   @Test

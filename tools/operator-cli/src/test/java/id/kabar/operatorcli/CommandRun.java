@@ -34,6 +34,11 @@ public record CommandRun(int code, String output, String errors) {
             return Path.of(environment.getOrDefault("EMAIL_TEMPLATES", "target/templates"))
                 .toAbsolutePath();
           }
+
+          @Override
+          public boolean watchesTemplateFolder() {
+            return !environment.containsKey("SPRING_CONFIG_IMPORT");
+          }
         };
     return of(() -> cli.commandLine().execute(words));
   }

@@ -88,6 +88,14 @@ public class LocalCli extends OperatorCli {
   }
 
   @Override
+  public final boolean watchesTemplateFolder() {
+    LocalStack stack = stack();
+    return stack.isRunning()
+        ? stack.folder().templates().isPresent()
+        : !new TemplateChoice(stack.folder(), environment()).isLeftToConfiguration();
+  }
+
+  @Override
   protected final boolean isServerFailure(Exception problem) {
     return super.isServerFailure(problem) || problem instanceof KafkaException;
   }

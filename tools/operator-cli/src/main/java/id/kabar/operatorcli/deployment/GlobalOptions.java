@@ -20,6 +20,12 @@ public interface GlobalOptions {
    */
   Deployment localDeployment(@Nullable Platform platform);
 
-  /** The absolute path of the template folder that the local stack watches, or will. */
+  /** The absolute path of the template folder that the local stack watches, or else the default. */
   Path templateFolder();
+
+  /**
+   * Whether the local stack watches that folder, or will. It chooses none if the user's Spring
+   * configuration may name one.
+   */
+  boolean watchesTemplateFolder();
 }

@@ -89,8 +89,8 @@ final class TemplateExport implements Runnable {
   }
 
   private void export(JsonNode templates) {
-    Path watched = call.kabar().templateFolder();
-    Path root = folder == null ? watched : folder.toAbsolutePath().normalize();
+    Path standard = call.kabar().templateFolder();
+    Path root = folder == null ? standard : folder.toAbsolutePath().normalize();
     int exported = 0;
     for (String name : templates.propertyNames()) {
       if (exportFile(root, name, templates.path(name).asString())) {
@@ -99,12 +99,14 @@ final class TemplateExport implements Runnable {
     }
     Terminal.good("Exported %s of %s files to %s", exported, templates.size(), root);
     Terminal.info("Keep only the files that you change; the others then follow Kabar's updates.");
-    if (isSameFolder(root, watched)) {
+    if (!call.kabar().watchesTemplateFolder()) {
+      Terminal.info("To use them, start notification-service with EMAIL_TEMPLATES=%s", root);
+    } else if (isSameFolder(root, standard)) {
       Terminal.info("A stack from `./kabar up` watches this folder; changes need no restart.");
     } else {
       Terminal.info(
           "To use them, move them to %s, or start notification-service with EMAIL_TEMPLATES=%s",
-          watched, root);
+          standard, root);
     }
   }
 

@@ -38,6 +38,21 @@ class TemplateExportTest {
                 assertThat(watched().resolve(name)).hasSameBinaryContentAs(BUILT_IN.resolve(name)));
   }
 
+  @Test
+  void namesTheVariableIfTheStackWatchesNoFolder() {
+    CommandRun run =
+        CommandRun.kabar(
+            Map.of("SPRING_CONFIG_IMPORT", "own.yaml"),
+            "email",
+            "export",
+            data.toString(),
+            "--file=en/receipt/subject.txt");
+
+    assertThat(run.output())
+        .contains("EMAIL_TEMPLATES=" + data)
+        .doesNotContain("watches", "move them");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--kind=Refund --language=id,   id/refund/body.html id/refund/body.txt id/refund/subject.txt",
