@@ -47,11 +47,11 @@ enum Alert {
       "Events are missing, so customers got no email",
       "Run `kabar reconcile` to list them and to see why they are not recovered.",
       "No event is missing"),
-  ORDER_SERVICE_UNAVAILABLE(
+  RECONCILIATION_FAILING(
       5,
-      "Requests to order-service fail",
-      "Start order-service, or run `kabar doctor` for the cause.",
-      "Requests to order-service succeed again");
+      "Reconciliation fails",
+      "Check that order-service and Kafka are running and reachable. `kabar reconcile` shows the cause.",
+      "Reconciliation no longer fails");
 
   private final int delayMinutes;
   private final String problem;

@@ -3,8 +3,6 @@ package id.kabar.notification.alerts;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Shows whether the webhook works: with a test message, and in {@code kabar doctor}. */
@@ -19,7 +17,6 @@ class AlertCheck implements Diagnostic {
   private final ChatWebhook webhook;
   private final Incidents incidents;
   private final Messages messages;
-  private volatile @Nullable String testFailure;
 
   AlertCheck(ChatWebhook webhook, Incidents incidents, Messages messages) {
     this.webhook = webhook;
@@ -28,13 +25,7 @@ class AlertCheck implements Diagnostic {
   }
 
   void postTestMessage() throws PostFailed {
-    try {
-      webhook.post(messages.test());
-      testFailure = null;
-    } catch (PostFailed e) {
-      testFailure = e.getMessage();
-      throw e;
-    }
+    webhook.post(messages.test());
   }
 
   @Override
@@ -54,7 +45,6 @@ class AlertCheck implements Diagnostic {
     return List.of(
         incidents
             .failure()
-            .or(() -> Optional.ofNullable(testFailure))
             .map(
                 failure ->
                     Finding.error(

@@ -15,6 +15,7 @@ import id.kabar.notification.sending.state.SendingStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -90,26 +91,34 @@ class Conditions {
     if (!client.isConfigured()) {
       return List.of();
     }
-    int rejected;
-    try {
-      rejected = orders.rejectedReports(null).open();
-    } catch (OrderLookupFailed loggedByTheClient) {
-      return List.of(orderServiceUnavailable(true));
-    }
-    List<Observation> found = new ArrayList<>(ofReports(rejected, shopOutbox()));
-    found.add(orderServiceUnavailable(false));
-    // Only now: while order-service is unavailable, published events still appear unpublished.
+    List<Observation> found = new ArrayList<>(ofReports());
+    found.add(
+        new Observation(
+            Alert.RECONCILIATION_FAILING,
+            events.reconciliationFails(),
+            "Emails may be delayed, and Kabar cannot detect missing events."));
     events
         .unpublishedFor(OUTBOX_LATE_AFTER)
         .ifPresent(late -> found.add(counted(Alert.OUTBOX_LATE, "Late events", late)));
     return found;
   }
 
-  private ShopOutbox shopOutbox() {
+  private List<Observation> ofReports() {
     try {
-      return orders.shopOutbox();
+      return orders
+          .findRejectedReports()
+          .flatMap(rejected -> shopOutbox().map(outbox -> ofReports(rejected.open(), outbox)))
+          .orElse(List.of());
+    } catch (OrderLookupFailed loggedByTheClient) {
+      return List.of();
+    }
+  }
+
+  private Optional<ShopOutbox> shopOutbox() {
+    try {
+      return orders.findShopOutbox();
     } catch (OrderLookupFailed failure) { // it also times out when the shop's database hangs
-      return ShopOutbox.unreadable(String.valueOf(failure.getMessage()));
+      return Optional.of(ShopOutbox.unreadable(String.valueOf(failure.getMessage())));
     }
   }
 
@@ -133,13 +142,6 @@ class Conditions {
       found.add(new Observation(Alert.REPORTS_REJECTED, rejected > 0, reports));
     }
     return found;
-  }
-
-  private static Observation orderServiceUnavailable(boolean holds) {
-    return new Observation(
-        Alert.ORDER_SERVICE_UNAVAILABLE,
-        holds,
-        "Emails may be delayed, and Kabar cannot detect rejected reports or late and missing events.");
   }
 
   private static Observation counted(Alert alert, String label, long count) {

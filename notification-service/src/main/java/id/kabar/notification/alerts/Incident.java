@@ -21,7 +21,19 @@ record Incident(
   /** A longer time without an observation does not count toward a delay. */
   static final Duration MAX_GAP = Duration.ofMinutes(2);
 
+  /**
+   * While an incident is about to begin, an absence counts only this long after the condition was
+   * last seen. It may hold on one instance only, and each instance observes every 15 seconds.
+   */
+  static final Duration ABSENCE_DELAY = Duration.ofSeconds(45);
+
   Incident observe(boolean holds, Instant now) {
+    if (holds && !open && unposted) {
+      return new Incident(true, null, now, false); // the channel still shows the problem
+    }
+    if (!holds && !open && differsSince != null && now.isBefore(observedAt.plus(ABSENCE_DELAY))) {
+      return this;
+    }
     if (holds == open) {
       return new Incident(open, null, now, unposted);
     }

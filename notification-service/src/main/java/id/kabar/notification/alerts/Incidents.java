@@ -23,11 +23,12 @@ class Incidents {
   private static final String SAVE = SqlFile.read(Incidents.class, "save-incident.sql");
   private static final String CLAIM = SqlFile.read(Incidents.class, "claim-message.sql");
   private static final String RECORD_POST = SqlFile.read(Incidents.class, "record-post.sql");
+  private static final String END = SqlFile.read(Incidents.class, "end-incident.sql");
   private static final String FAILURE =
       "select failure from incident where failure is not null order by post_after desc limit 1";
 
   /** The alert is a string, because a later version may have stored one that this one lacks. */
-  record Message(String alert, String text) {}
+  record Message(String alert, String text, boolean resolves) {}
 
   private record Row(
       boolean open,
@@ -69,6 +70,8 @@ class Incidents {
         .param("alert", alert.name())
         .param("open", incident.open())
         .param("differsSince", Objects.toString(incident.differsSince(), null))
+        .param("observedAt", incident.observedAt().toString())
+        .param("unposted", incident.unposted())
         .param("message", newMessage)
         .update();
   }
@@ -82,20 +85,24 @@ class Incidents {
   }
 
   void markPosted(Message message) {
-    recordPost(message, null, Duration.ZERO);
+    if (!recordPost(message, null, Duration.ZERO) && message.resolves()) {
+      jdbc.sql(END).param("alert", message.alert()).update();
+    }
   }
 
   void retryLater(Message message, PostFailed failure) {
     recordPost(message, failure.getMessage(), failure.pause());
   }
 
-  private void recordPost(Message message, @Nullable String failure, Duration pause) {
-    jdbc.sql(RECORD_POST)
-        .param("alert", message.alert())
-        .param("message", message.text())
-        .param("failure", failure)
-        .param("pause", pause.toString())
-        .update();
+  /** False if the message is no longer stored. */
+  private boolean recordPost(Message message, @Nullable String failure, Duration pause) {
+    return jdbc.sql(RECORD_POST)
+            .param("alert", message.alert())
+            .param("message", message.text())
+            .param("failure", failure)
+            .param("pause", pause.toString())
+            .update()
+        > 0;
   }
 
   /** Why the latest attempt at an unposted message failed. */

@@ -138,32 +138,30 @@ public class OrderService {
 
   /** Returns the open rejected reports of an order number, or all of them. */
   public RejectedReports rejectedReports(@Nullable String orderNumber) {
-    try {
-      return orderNumber == null
-          ? client.get(RejectedReports.class, TIMEOUT, "/rejected-reports")
-          : client.get(
-              RejectedReports.class,
-              TIMEOUT,
-              "/rejected-reports?orderNumber={number}",
-              orderNumber);
-    } catch (OrderServiceException e) {
-      if (e.status() == 404) { // version 0.2.0 keeps none
-        return new RejectedReports(0, List.of());
-      }
-      throw lookupFailed(e);
-    }
+    Optional<RejectedReports> found =
+        orderNumber == null
+            ? findRejectedReports()
+            : find(
+                RejectedReports.class,
+                TIMEOUT,
+                "/rejected-reports?orderNumber={number}",
+                orderNumber);
+    return found.orElse(new RejectedReports(0, List.of())); // version 0.2.0 keeps none
   }
 
   /** Returns the waiting and failed rows of the shop's outbox. */
   public ShopOutbox shopOutbox() {
-    try {
-      return client.get(ShopOutbox.class, TIMEOUT, "/shop-outbox");
-    } catch (OrderServiceException e) {
-      if (e.status() == 404) { // version 0.2.0 reads none
-        return ShopOutbox.NONE;
-      }
-      throw lookupFailed(e);
-    }
+    return findShopOutbox().orElse(ShopOutbox.NONE); // version 0.2.0 reads none
+  }
+
+  /** Empty after HTTP 404, which may come from version 0.2.0 or from a proxy. */
+  public Optional<RejectedReports> findRejectedReports() {
+    return find(RejectedReports.class, TIMEOUT, "/rejected-reports");
+  }
+
+  /** Empty after HTTP 404, which may come from version 0.2.0 or from a proxy. */
+  public Optional<ShopOutbox> findShopOutbox() {
+    return find(ShopOutbox.class, TIMEOUT, "/shop-outbox");
   }
 
   /** Changes the order's address on behalf of an operator. Repeating the call changes nothing. */
@@ -227,9 +225,9 @@ public class OrderService {
     }
   }
 
-  private <T> Optional<T> find(Class<T> type, Duration timeout, String path, Object variable) {
+  private <T> Optional<T> find(Class<T> type, Duration timeout, String path, Object... variables) {
     try {
-      return Optional.of(client.get(type, timeout, path, variable));
+      return Optional.of(client.get(type, timeout, path, variables));
     } catch (OrderServiceException e) {
       if (e.status() == 404) {
         return Optional.empty();

@@ -1,5 +1,6 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.reconciliation.ReconciliationReports.Status;
 import id.kabar.notification.settings.ReconciliationSettings;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
@@ -16,12 +17,24 @@ public class OverdueEvents {
 
   private final JdbcClient jdbc;
   private final ExpectedEvents expected;
+  private final ReconciliationReports reports;
   private final ReconciliationSettings settings;
 
-  OverdueEvents(JdbcClient jdbc, ExpectedEvents expected, ReconciliationSettings settings) {
+  OverdueEvents(
+      JdbcClient jdbc,
+      ExpectedEvents expected,
+      ReconciliationReports reports,
+      ReconciliationSettings settings) {
     this.jdbc = jdbc;
     this.expected = expected;
+    this.reports = reports;
     this.settings = settings;
+  }
+
+  /** Whether the latest comparison failed or is too old. All instances agree on it. */
+  public boolean reconciliationFails() {
+    Status status = reports.status();
+    return settings.enabled() && (status.problem() != null || status.stale());
   }
 
   /** The events that were lost and are not yet recovered. */
@@ -29,12 +42,21 @@ public class OverdueEvents {
     return expected.balance(null, null).missing();
   }
 
-  /** The events that have been in the outbox for longer than this; empty without reconciliation. */
+  /**
+   * The events that have been in the outbox for longer than this. Empty while the feed is not read,
+   * because published events then still appear unpublished.
+   */
   public OptionalLong unpublishedFor(Duration time) {
-    if (!settings.enabled()) {
+    if (!settings.enabled() || !isFeedRead()) {
       return OptionalLong.empty();
     }
     return OptionalLong.of(
         jdbc.sql(UNPUBLISHED).param("time", time.toString()).query(Long.class).single());
+  }
+
+  private boolean isFeedRead() {
+    Status status = reports.status();
+    String problem = status.problem();
+    return problem == null ? !status.stale() : Reconciler.failedAfterReadingFeed(problem);
   }
 }

@@ -20,7 +20,7 @@ class ReconciliationReports {
 
   private static final String STATUS = SqlFile.read(ReconciliationReports.class, "status.sql");
 
-  private record Status(
+  record Status(
       Instant coveredFrom,
       @Nullable Instant succeededAt,
       @Nullable Instant recoveredAt,
@@ -51,7 +51,7 @@ class ReconciliationReports {
   }
 
   ReconciliationReport of(@Nullable Instant from, @Nullable Instant to) {
-    Status status = jdbc.sql(STATUS).query(Status.class).single();
+    Status status = status();
     String problem = problem(status);
     return new ReconciliationReport(
         state(status, problem),
@@ -65,6 +65,11 @@ class ReconciliationReports {
         expected.withStatus(EventStatus.MISSING, null, MAX_LISTED),
         null,
         null);
+  }
+
+  /** The result of the latest run of any instance. */
+  Status status() {
+    return jdbc.sql(STATUS).query(Status.class).single();
   }
 
   private @Nullable String problem(Status status) {

@@ -1,6 +1,7 @@
 update incident
 set open = :open,
   differs_since = cast(:differsSince as timestamptz),
-  observed_at = now(),
-  message = coalesce(cast(:message as text), message)
+  observed_at = cast(:observedAt as timestamptz),
+  message = case when :unposted then coalesce(cast(:message as text), message) end,
+  failure = case when :unposted then failure end
 where alert = :alert

@@ -24,7 +24,7 @@ class AlertTest {
           case SENDING_SUSPENDED -> rule("notification", "ProviderNotCalled");
           case LEDGER_NOT_VERIFIED -> rule("notification", "LedgerNotVerified");
           case EVENTS_MISSING -> rule("notification", "EventsMissing");
-          case ORDER_SERVICE_UNAVAILABLE -> rule("notification", "ReconciliationFailing");
+          case RECONCILIATION_FAILING -> rule("notification", "ReconciliationFailing");
           case REPORTS_REJECTED -> rule("order", "ReportsRejected");
           case SHOP_OUTBOX_LATE -> rule("order", "ShopOutboxLate");
           case SHOP_OUTBOX_UNREADABLE -> rule("order", "ShopOutboxUnreadable");

@@ -10,6 +10,7 @@ import id.kabar.operators.diagnostics.Severity;
 import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,9 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Two instances on one database. The tests run the tasks, and move the stored times back. */
 @Tag("slow")
@@ -109,22 +114,79 @@ class AlertsIT extends SeveralInstances {
   }
 
   @Test
+  void dropsAnUnpostedResolutionWhenTheProblemReturns() throws Exception {
+    givenAnUnpostedResolution();
+    operator.post("/provider/pause", Map.of("reason", "test"));
+    runForMinutes(3);
+    assertThat(channel.messages).isEmpty();
+    assertThat(finding(0).severity()).isEqualTo(Severity.OK);
+
+    operator.post("/provider/resume", Map.of("reason", "test"));
+    runForMinutes(6);
+    assertThat(channel.messages).singleElement().asString().contains("Resolved: Sending");
+  }
+
+  @Test
+  void beginsAgainIfTheProblemReturnsWhileItsResolutionIsBeingPosted() throws Exception {
+    givenAnUnpostedResolution();
+    Incidents incidents = instances.getFirst().getBean(Incidents.class);
+    Incidents.Message resolution = incidents.claim().orElseThrow();
+    operator.post("/provider/pause", Map.of("reason", "test"));
+    runTasks();
+    incidents.markPosted(resolution);
+
+    runForMinutes(3);
+    assertThat(channel.messages).singleElement().asString().contains("Problem: Sending");
+  }
+
+  private void givenAnUnpostedResolution() {
+    jdbc.sql(
+            "insert into incident (alert, message, failure) values ('SENDING_SUSPENDED', 'Resolved', 'HTTP 500')")
+        .update();
+  }
+
+  @Test
   void reportsTheResultOfATestMessage() {
     channel.respondsWith(404);
     var failed = operator.call("POST", "/alerts/test", null);
     assertThat(failed.status()).isEqualTo(502);
     assertThat(failed.text()).contains("HTTP 404").doesNotContain(GivenChannel.SECRET);
-    assertThat(finding(0).severity()).isEqualTo(Severity.ERROR);
+    assertThat(finding(0)).isEqualTo(finding(1));
 
     channel.respondsWith(200);
     operator.post("/alerts/test", Map.of());
     assertThat(channel.messages).singleElement().asString().contains("Test:");
-    assertThat(finding(0).severity()).isEqualTo(Severity.OK);
   }
 
   /** The shop's time of an event may be long past when it reports the event. */
-  @Test
-  void anEventIsLateByItsTimeInTheOutbox() {
+  @ParameterizedTest
+  @CsvSource({
+    ", 0 minutes, false, 1",
+    ", 3 minutes, true,",
+    "Failed to reconcile events: order-service returned HTTP 500, 0 minutes, true,",
+    "Failed to reconcile events: Kafka request failed: timeout, 3 minutes, true, 1"
+  })
+  void anEventIsLateByItsTimeInTheOutboxWhileTheFeedIsRead(
+      String problem, String sinceSuccess, boolean fails, Long late) {
+    var instance = instances.getFirst();
+    OverdueEvents events = instance.getBean(OverdueEvents.class);
+    instance
+        .getBean(TransactionTemplate.class)
+        .executeWithoutResult( // hides the rows from the running reconciliation
+            transaction -> {
+              transaction.setRollbackOnly();
+              givenUnpublishedEvents(instance.getBean(JdbcClient.class), problem, sinceSuccess);
+
+              assertThat(events.reconciliationFails()).isEqualTo(fails);
+              assertThat(events.unpublishedFor(Duration.ofHours(1)))
+                  .isEqualTo(late == null ? OptionalLong.empty() : OptionalLong.of(late));
+            });
+  }
+
+  private static void givenUnpublishedEvents(JdbcClient jdbc, String problem, String sinceSuccess) {
+    jdbc.sql("update reconciliation set problem = ?, succeeded_at = now() - cast(? as interval)")
+        .params(problem, sinceSuccess)
+        .update();
     jdbc.sql(
             """
             insert into expected_event (event_id, order_id, type, status, occurred_at, status_at)
@@ -132,10 +194,6 @@ class AlertsIT extends SeveralInstances {
             from unnest(array[interval '0', interval '2 hours']) as waited
             """)
         .update();
-
-    assertThat(
-            instances.getFirst().getBean(OverdueEvents.class).unpublishedFor(Duration.ofHours(1)))
-        .hasValue(1);
   }
 
   private void runForMinutes(int minutes) throws Exception {

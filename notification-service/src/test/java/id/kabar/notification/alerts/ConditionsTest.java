@@ -22,6 +22,7 @@ import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,8 @@ class ConditionsTest {
   @BeforeEach
   void orderServiceHasNoRejectedReports() {
     when(client.isConfigured()).thenReturn(true);
-    when(orders.rejectedReports(null)).thenReturn(new RejectedReports(0, List.of()));
+    when(orders.findRejectedReports()).thenReturn(Optional.of(new RejectedReports(0, List.of())));
+    when(orders.findShopOutbox()).thenReturn(Optional.empty());
     when(events.unpublishedFor(Conditions.OUTBOX_LATE_AFTER)).thenReturn(OptionalLong.of(4));
   }
 
@@ -77,8 +79,8 @@ class ConditionsTest {
 
   @Test
   void countsLateEventsAndLateAndFailedRows() {
-    when(orders.shopOutbox())
-        .thenReturn(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of()));
+    when(orders.findShopOutbox())
+        .thenReturn(Optional.of(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of())));
 
     assertThat(conditions.ofOrders())
         .filteredOn(Observation::holds)
@@ -91,19 +93,41 @@ class ConditionsTest {
   }
 
   @Test
-  void determinesNothingElseWhileOrderServiceIsUnavailable() {
+  void determinesNothingAboutReportsWhileOrderServiceIsUnavailable() {
     OrderLookupFailed unavailable = mock();
-    when(orders.rejectedReports(null)).thenThrow(unavailable);
+    when(orders.findRejectedReports()).thenThrow(unavailable);
 
     assertThat(conditions.ofOrders())
-        .singleElement()
-        .returns(Alert.ORDER_SERVICE_UNAVAILABLE, Observation::alert)
-        .returns(true, Observation::holds);
+        .extracting(Observation::alert)
+        .containsExactlyInAnyOrder(Alert.RECONCILIATION_FAILING, Alert.OUTBOX_LATE);
+  }
+
+  @Test
+  void determinesNothingAboutReportsFromNotFoundResponses() {
+    assertThat(conditions.ofOrders())
+        .extracting(Observation::alert)
+        .containsExactlyInAnyOrder(Alert.RECONCILIATION_FAILING, Alert.OUTBOX_LATE);
+
+    when(orders.findRejectedReports()).thenReturn(Optional.empty());
+    assertThat(conditions.ofOrders())
+        .extracting(Observation::alert)
+        .containsExactlyInAnyOrder(Alert.RECONCILIATION_FAILING, Alert.OUTBOX_LATE);
+  }
+
+  @Test
+  void reportsAFailingReconciliationAlthoughOrderServiceResponds() {
+    when(events.reconciliationFails()).thenReturn(true);
+
+    assertThat(conditions.ofOrders())
+        .filteredOn(Observation::holds)
+        .extracting(Observation::alert)
+        .contains(Alert.RECONCILIATION_FAILING);
   }
 
   @Test
   void doesNotTakeAnUnreadableOutboxForAnEmptyOne() {
-    when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("connection refused"));
+    when(orders.findShopOutbox())
+        .thenReturn(Optional.of(ShopOutbox.unreadable("connection refused")));
 
     assertThat(conditions.ofOrders())
         .contains(holds(Alert.SHOP_OUTBOX_UNREADABLE, "The number of waiting rows is unknown."))
@@ -113,8 +137,9 @@ class ConditionsTest {
 
   @Test
   void reportsRejectionsDespiteAnUnreadableOutbox() {
-    when(orders.rejectedReports(null)).thenReturn(new RejectedReports(5, List.of()));
-    when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("connection refused"));
+    when(orders.findRejectedReports()).thenReturn(Optional.of(new RejectedReports(5, List.of())));
+    when(orders.findShopOutbox())
+        .thenReturn(Optional.of(ShopOutbox.unreadable("connection refused")));
 
     assertThat(conditions.ofOrders())
         .contains(holds(Alert.REPORTS_REJECTED, "Open rejected reports: 5."));

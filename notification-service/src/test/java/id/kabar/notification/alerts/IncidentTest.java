@@ -58,6 +58,19 @@ class IncidentTest {
     assertThat(posted(incident).isDueToChange(DELAY)).isTrue();
   }
 
+  @Test
+  void beginsAlthoughAnotherInstanceIsHealthy() {
+    Incident incident = new Incident(false, null, START, false);
+    for (int second = 0; second < 120; second += 15) {
+      incident =
+          incident
+              .observe(true, START.plusSeconds(second))
+              .observe(false, START.plusSeconds(second + 5));
+    }
+
+    assertThat(incident.observe(true, at(2)).isDueToChange(DELAY)).isTrue();
+  }
+
   private static Instant at(int minute) {
     return START.plus(Duration.ofMinutes(minute));
   }

@@ -5,6 +5,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.notFound;
 import static com.github.tomakehurst.wiremock.client.WireMock.okForContentType;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.unauthorized;
@@ -155,6 +156,15 @@ class OrderServiceTest {
     assertThatThrownBy(() -> orders().order(ORDER))
         .hasMessageContaining(cause)
         .hasMessageNotContaining("private");
+  }
+
+  @Test
+  void findsNoCountsInTheNotFoundResponseOfAProxy() {
+    orderService.stubFor(
+        get(anyUrl()).willReturn(notFound().withHeader("Content-Type", "application/json")));
+
+    assertThat(orders().findRejectedReports()).isEmpty();
+    assertThat(orders().findShopOutbox()).isEmpty();
   }
 
   private OrderService orders() {
