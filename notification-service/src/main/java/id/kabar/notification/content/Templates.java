@@ -171,14 +171,23 @@ public class Templates implements Diagnostic {
     EmailTemplate template =
         from.catalog()
             .select(kind, requested)
-            .orElseThrow(
-                () -> waiting(kind, error(kind).orElseGet(() -> "create " + filesToCreate(kind))));
+            .orElseThrow(() -> waiting(kind, error(kind).orElseGet(() -> adviceForUnknown(kind))));
     try {
       return new Selection(
           template, from.attachments().select(kind, requested, template.language()));
     } catch (InvalidTemplate e) {
       throw waiting(kind, String.valueOf(e.getMessage()));
     }
+  }
+
+  private String adviceForUnknown(String kind) {
+    return "create "
+        + filesToCreate(kind)
+        + kinds().stream()
+            .filter(other -> other.replaceAll("[-_]", "").equals(kind.replaceAll("[-_]", "")))
+            .findFirst()
+            .map(other -> ", or request the existing kind " + other + " instead")
+            .orElse("");
   }
 
   private static RenderFailed waiting(String kind, String reason) {

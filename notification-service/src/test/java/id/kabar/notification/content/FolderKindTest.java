@@ -338,6 +338,18 @@ class FolderKindTest {
   }
 
   @Test
+  void pointsOutMisspelledKindsAndFolders() throws IOException {
+    writeKind("en/low-stock", "Low", "Reorder");
+    write("en/low-stock/attachment/List.pdf", "x");
+    GivenContent content = load();
+
+    assertThatThrownBy(() -> email(content, "low_stock", ORDER))
+        .hasMessageEndingWith("body.txt, or request the existing kind low-stock instead");
+    assertThat(content.templates.run().toString())
+        .contains("low-stock/attachment is not used: rename it to attachments");
+  }
+
+  @Test
   void neverSendsAnEmailWithoutAnAttachmentThatIsTooLarge() throws IOException {
     write("en/receipt/attachments/catalog.pdf", "x".repeat(5 * 1024 * 1024 + 1));
     GivenContent content = load();

@@ -36,6 +36,7 @@ public final class TemplateFolder {
   private static final String DEFAULT_KIND = "receipt";
 
   private static final String ATTACHMENTS = "attachments";
+  private static final Pattern LIKE_ATTACHMENTS = Pattern.compile("(?i)att?ache?ments?");
   private static final String EXAMPLE = "example.json";
 
   private static final String PART = "(subject\\.txt|body\\.txt|body\\.html|example\\.json)";
@@ -133,6 +134,8 @@ public final class TemplateFolder {
         } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
           warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
         }
+      } else if (depth > 1 && LIKE_ATTACHMENTS.matcher(name).matches()) {
+        warnings.add(entry + " is not used: rename it to " + ATTACHMENTS);
       } else if (depth < MAX_DEPTH) {
         try {
           addAll(entry, path + "/", depth + 1, canEnter);
