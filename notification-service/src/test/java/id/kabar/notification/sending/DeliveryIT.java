@@ -60,6 +60,7 @@ class DeliveryIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
   void differentFailuresDoNotResetEachOthersCount() {
     UUID event = UUID.randomUUID();
     PROVIDER.answersAlternately(500, 409); // unavailable and in flight: two kinds
@@ -201,6 +202,7 @@ class DeliveryIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
   void failingRecordDelaysOnlyItsOwnOrder() {
     UUID bad = UUID.randomUUID();
     UUID order = UUID.randomUUID();

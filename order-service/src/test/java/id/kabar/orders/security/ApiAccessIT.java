@@ -68,7 +68,9 @@ class ApiAccessIT {
 
   private static KeyPair keys() {
     try {
-      return KeyPairGenerator.getInstance("RSA").generateKeyPair();
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+      generator.initialize(2048); // the default size can take 20 seconds in the tests' JVM
+      return generator.generateKeyPair();
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
