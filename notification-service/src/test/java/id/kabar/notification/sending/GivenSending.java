@@ -37,8 +37,17 @@ public final class GivenSending {
 
   public void send(ClaimedEmail email) {
     service.getBean(SendingState.class).refresh();
-    Result result =
-        service.getBean(EmailSender.class).send(email, service.getBean(Routes.class).choose(email));
+    ProviderCalls calls = service.getBean(ProviderCalls.class);
+    Result result;
+    calls.setEnabled(true); // only for this step, because the loop must stay stopped
+    try {
+      result =
+          service
+              .getBean(EmailSender.class)
+              .send(email, service.getBean(Routes.class).choose(email));
+    } finally {
+      calls.setEnabled(false);
+    }
     if (!service.getBean(ResultWriter.class).writeNow(result)) {
       throw new IllegalStateException("Failed to record " + result);
     }
