@@ -42,6 +42,8 @@ begin
     union
     select 'pg_type'::regclass, unnest(types)
     union
+    select 'pg_statistic_ext'::regclass, oid from pg_statistic_ext where stxnamespace = 'public'::regnamespace and stxowner = service
+    union
     select classid::regclass, objid from own join pg_depend on (refclassid, refobjid) = (catalog, id)
     where deptype = 'i'
       or deptype = 'a' and classid = any ('{pg_attrdef, pg_constraint, pg_policy, pg_rewrite, pg_trigger}'::regclass[])
