@@ -5,7 +5,7 @@ import id.kabar.operators.diagnostics.Finding;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Shows whether the webhook works: with a test message, and in {@code kabar doctor}. */
+/** Shows whether the webhook works, in {@code kabar doctor}. */
 @Component
 class AlertCheck implements Diagnostic {
 
@@ -16,16 +16,10 @@ class AlertCheck implements Diagnostic {
 
   private final ChatWebhook webhook;
   private final Incidents incidents;
-  private final Messages messages;
 
-  AlertCheck(ChatWebhook webhook, Incidents incidents, Messages messages) {
+  AlertCheck(ChatWebhook webhook, Incidents incidents) {
     this.webhook = webhook;
     this.incidents = incidents;
-    this.messages = messages;
-  }
-
-  void postTestMessage() throws PostFailed {
-    webhook.post(messages.test());
   }
 
   @Override

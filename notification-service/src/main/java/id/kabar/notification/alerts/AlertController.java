@@ -13,11 +13,11 @@ class AlertController {
   record TestAlert(boolean posted) {}
 
   private final ChatWebhook webhook;
-  private final AlertCheck check;
+  private final Messages messages;
 
-  AlertController(ChatWebhook webhook, AlertCheck check) {
+  AlertController(ChatWebhook webhook, Messages messages) {
     this.webhook = webhook;
-    this.check = check;
+    this.messages = messages;
   }
 
   @Operation(summary = "Post a test message to the alert webhook")
@@ -30,7 +30,7 @@ class AlertController {
           "No webhook is set. Set " + ChatWebhook.SETTING + " and restart notification-service.");
     }
     try {
-      check.postTestMessage();
+      webhook.post(messages.test());
       return new TestAlert(true);
     } catch (PostFailed e) {
       throw Problems.of(

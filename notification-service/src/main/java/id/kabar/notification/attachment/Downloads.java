@@ -11,13 +11,11 @@ import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Deadline;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import id.kabar.support.digest.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +108,7 @@ public class Downloads {
       byte[] content = content(wanted.event(), files.size(), timeout);
       if (listed.name() == null
           || content.length != listed.size()
-          || !sha256(content).equals(listed.sha256())) {
+          || !Sha256.hex(content).equals(listed.sha256())) {
         return new Impossible(DIFFERENT);
       }
       files.add(new Attachment(listed.name(), listed.contentType(), content));
@@ -135,13 +133,5 @@ public class Downloads {
       latestOutage = new Outage(clock.instant(), unavailable);
     }
     return unavailable;
-  }
-
-  private static String sha256(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every Java platform has SHA-256", e);
-    }
   }
 }

@@ -55,7 +55,8 @@ class CopyRecipients {
         .toList();
   }
 
-  private static String fold(String kind) {
+  /** Returns the name of a kind without case and separators. */
+  static String fold(String kind) {
     return kind.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
   }
 }

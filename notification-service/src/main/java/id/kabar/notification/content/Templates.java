@@ -184,7 +184,7 @@ public class Templates implements Diagnostic {
     return "create "
         + filesToCreate(kind)
         + kinds().stream()
-            .filter(other -> other.replaceAll("[-_]", "").equals(kind.replaceAll("[-_]", "")))
+            .filter(other -> CopyRecipients.fold(other).equals(CopyRecipients.fold(kind)))
             .findFirst()
             .map(other -> ", or request the existing kind " + other + " instead")
             .orElse("");

@@ -33,7 +33,7 @@ public record OrderEvent(
 
   /** Whether its email goes to another mailbox than that of the order's customer. */
   public boolean hasOtherRecipient() {
-    return data.path("otherRecipient").booleanValue(false);
+    return new StoredEvent(data).hasOtherRecipient();
   }
 
   /** Null unless it is a requested email, like {@link #kind} and {@link #key}. */

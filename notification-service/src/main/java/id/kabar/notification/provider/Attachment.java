@@ -1,5 +1,6 @@
 package id.kabar.notification.provider;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +29,11 @@ public record Attachment(String name, String contentType, byte[] content) {
     if (!OPAQUE_TYPE.matcher(contentType).matches()) {
       contentType = "application/octet-stream";
     }
+  }
+
+  /** The size of these files together, before encoding. */
+  public static long totalBytes(List<Attachment> files) {
+    return files.stream().mapToLong(file -> file.content.length).sum();
   }
 
   /** The media type without parameters such as {@code charset}. */

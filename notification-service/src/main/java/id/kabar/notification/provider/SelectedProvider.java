@@ -60,8 +60,7 @@ public final class SelectedProvider {
 
   /** As above, for a provider that has this limit without attachments. */
   public static Duration maxCallTime(Duration maxCallTime, Email email) {
-    long bytes = email.attachments().stream().mapToLong(file -> file.content().length).sum();
-    return extend(maxCallTime, bytes);
+    return extend(maxCallTime, Attachment.totalBytes(email.attachments()));
   }
 
   /** The time limit for an email with this many bytes of attachments. */

@@ -3,10 +3,10 @@ package id.kabar.orders.api;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.support.digest.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -104,16 +104,12 @@ final class BoundedBody {
   }
 
   private static String digest(String text) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (int from = 0; from < text.length(); from += DIGEST_CHARS) {
-        digest.update(
-            text.substring(from, Math.min(from + DIGEST_CHARS, text.length())).getBytes(UTF_8));
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException everyJdkHasIt) {
-      throw new IllegalStateException(everyJdkHasIt);
+    MessageDigest digest = Sha256.newDigest();
+    for (int from = 0; from < text.length(); from += DIGEST_CHARS) {
+      digest.update(
+          text.substring(from, Math.min(from + DIGEST_CHARS, text.length())).getBytes(UTF_8));
     }
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   byte[] json() {

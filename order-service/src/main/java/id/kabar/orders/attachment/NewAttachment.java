@@ -1,9 +1,7 @@
 package id.kabar.orders.attachment;
 
+import id.kabar.support.digest.Sha256;
 import io.swagger.v3.oas.annotations.media.Schema;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** A valid file of a request. */
 @Schema(requiredProperties = {"name", "content"})
@@ -17,11 +15,7 @@ record NewAttachment(
         byte[] content) {
 
   String sha256() {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException everyJdkHasIt) {
-      throw new IllegalStateException(everyJdkHasIt);
-    }
+    return Sha256.hex(content);
   }
 
   /** Without the name, which may be personal. */

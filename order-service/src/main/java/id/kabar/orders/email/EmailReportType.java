@@ -16,7 +16,7 @@ class EmailReportType {
         SendEmail.class,
         /* needsOrder= */ false,
         (body, _) -> {
-          if (body.orderNumber() != null) { // whoever it goes to, it shows the order's data
+          if (body.orderNumber() != null) { // it shows the order's data to any recipient
             rejected.requireUndisputed(body.orderNumber());
           }
           return emails.request(body);

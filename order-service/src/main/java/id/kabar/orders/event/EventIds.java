@@ -2,9 +2,8 @@ package id.kabar.orders.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.support.digest.Sha256;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
@@ -30,10 +29,6 @@ public final class EventIds {
   }
 
   private static byte[] sha256(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK provides SHA-256", e);
-    }
+    return Sha256.newDigest().digest(text.getBytes(UTF_8));
   }
 }

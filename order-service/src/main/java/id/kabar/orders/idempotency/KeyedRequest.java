@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.orders.api.BodyLimit;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
+import id.kabar.support.digest.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.Principal;
 import java.util.Collections;
 import java.util.List;
@@ -63,22 +63,18 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
   }
 
   private static byte[] fingerprint(HttpServletRequest request, byte[] body) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      String line =
-          "%s %s?%s\n"
-              .formatted(request.getMethod(), request.getRequestURI(), request.getQueryString());
-      Principal caller = request.getUserPrincipal();
-      // An API key is not the same caller as a token whose subject equals the key's name.
-      digest.update(
-          (caller instanceof BearerTokenAuthentication ? "key " + line : line).getBytes(UTF_8));
-      if (caller != null) { // a guessed key must not return another caller's response
-        digest.update((caller.getName() + "\n").getBytes(UTF_8));
-      }
-      return digest.digest(body);
-    } catch (NoSuchAlgorithmException everyJdkHasIt) {
-      throw new IllegalStateException(everyJdkHasIt);
+    MessageDigest digest = Sha256.newDigest();
+    String line =
+        "%s %s?%s\n"
+            .formatted(request.getMethod(), request.getRequestURI(), request.getQueryString());
+    Principal caller = request.getUserPrincipal();
+    // An API key is not the same caller as a token whose subject equals the key's name.
+    digest.update(
+        (caller instanceof BearerTokenAuthentication ? "key " + line : line).getBytes(UTF_8));
+    if (caller != null) { // a guessed key must not return another caller's response
+      digest.update((caller.getName() + "\n").getBytes(UTF_8));
     }
+    return digest.digest(body);
   }
 
   /**

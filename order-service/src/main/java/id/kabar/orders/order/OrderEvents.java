@@ -90,8 +90,7 @@ public class OrderEvents {
   /** The result of a request, with a warning if its files do not go with that event's email. */
   <T> Recorded<T> recorded(
       T value, boolean created, @Nullable UUID eventId, @Nullable NewAttachments files) {
-    return new Recorded<>(value, created)
-        .withAttachmentWarning(attachments.warningUnlessStored(eventId, files, created));
+    return new Recorded<>(value, created, attachments.warningUnlessStored(eventId, files, created));
   }
 
   /** Gives the next position of a locked order to an event of an {@link OrderEventSource}. */

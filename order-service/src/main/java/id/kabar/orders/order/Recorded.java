@@ -14,8 +14,4 @@ public record Recorded<T>(T value, boolean created, @Nullable String attachmentW
   public Recorded(T value, boolean created) {
     this(value, created, null);
   }
-
-  public Recorded<T> withAttachmentWarning(@Nullable String warning) {
-    return new Recorded<>(value, created, warning);
-  }
 }

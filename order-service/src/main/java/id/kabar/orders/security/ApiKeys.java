@@ -2,9 +2,8 @@ package id.kabar.orders.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.support.digest.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -55,12 +54,7 @@ final class ApiKeys implements OpaqueTokenIntrospector {
   }
 
   private static String hash(String key) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8));
-      return "sha256:" + HexFormat.of().formatHex(digest);
-    } catch (NoSuchAlgorithmException everyJdkHasIt) {
-      throw new IllegalStateException(everyJdkHasIt);
-    }
+    return "sha256:" + Sha256.hex(key.getBytes(UTF_8));
   }
 
   private static OAuth2AuthenticatedPrincipal caller(String name, List<String> scopes) {

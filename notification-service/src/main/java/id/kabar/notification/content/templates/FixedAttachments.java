@@ -39,8 +39,7 @@ public final class FixedAttachments {
     if (content.error() != null) {
       errors.putIfAbsent(folder.kind(), content.error());
     } else {
-      long bytes = content.files().stream().mapToLong(file -> file.content().length).sum();
-      maxBytes.merge(folder.kind(), bytes, Math::max);
+      maxBytes.merge(folder.kind(), Attachment.totalBytes(content.files()), Math::max);
     }
   }
 

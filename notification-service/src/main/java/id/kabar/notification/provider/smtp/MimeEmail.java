@@ -51,7 +51,7 @@ final class MimeEmail extends SMTPMessage {
     setTextHeaders(email.headers());
     setTextHeaders(extraHeaders);
     setContent(content(email));
-    attachmentBytes = email.attachments().stream().mapToLong(file -> file.content().length).sum();
+    attachmentBytes = Attachment.totalBytes(email.attachments());
     saveChanges();
   }
 

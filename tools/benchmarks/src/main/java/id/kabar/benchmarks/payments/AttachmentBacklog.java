@@ -60,7 +60,7 @@ public final class AttachmentBacklog implements Workload {
 
   @Override
   public Sample run(String variant, Bench bench) throws Exception {
-    String folder = "%s-%s-%d".formatted(name(), variant, bench.repeat());
+    String folder = "%s-%s-%s".formatted(name(), variant, bench.repeat());
     ShopLauncher launcher = ShopLauncher.ofJars(bench, Variant.KABAR, bench.checkout(), folder);
     try (Shop shop = launcher.startWithProvider(variant);
         Connection notifications = shop.postgres().connect("notifications");
