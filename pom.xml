@@ -46,12 +46,6 @@
 		<module>tools/fault-testing</module>
 		<module>tools/aot-training</module>
 		<module>tests/system-tests</module>
-		<module>tests/container-tests</module>
-		<module>tools/outgrow</module>
-		<module>tools/benchmarks/namastack</module>
-		<module>tools/benchmarks/simple</module>
-		<module>tools/benchmarks</module>
-		<module>tests/left-out</module>
 	</modules>
 
 	<properties>
@@ -68,9 +62,8 @@
 		<kabar.executable>false</kabar.executable>
 		<!-- target/*-reports/CLASS-output.txt; LogOnFailure shows the end of it for a failed test -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-		<static-analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</static-analysis>
 		<!-- Test JVMs are short-lived and mostly load classes, so these options favor startup time -->
-		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
+		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
 		<project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
 		<!-- Boot's own 4.2.2 lacks artifacts we need; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
@@ -377,58 +370,14 @@
 						<compilerArgs>
 							<arg>-Werror</arg>
 							<arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
-							<arg>-XDcompilePolicy=simple</arg>
-							<arg>--should-stop=ifError=FLOW</arg>
-							<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-							<!-- For the toolchain's javac. Maven on Java 25 compiles in its own JVM, with the options of .mvn/jvm.config -->
-							<arg>-J-XX:TieredStopAtLevel=1</arg>
-							<arg>-J-XX:+UseSerialGC</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-							<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-							<arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-							<arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
 						</compilerArgs>
 						<annotationProcessorPaths>
-							<path>
-								<groupId>com.google.errorprone</groupId>
-								<artifactId>error_prone_core</artifactId>
-								<version>${error-prone.version}</version>
-							</path>
-							<path>
-								<groupId>com.uber.nullaway</groupId>
-								<artifactId>nullaway</artifactId>
-								<version>${nullaway.version}</version>
-							</path>
 							<path>
 								<groupId>org.springframework.boot</groupId>
 								<artifactId>spring-boot-configuration-processor</artifactId>
 							</path>
 						</annotationProcessorPaths>
 					</configuration>
-					<executions>
-						<execution>
-							<id>default-compile</id>
-							<configuration>
-								<compilerArgs combine.children="append">
-									<arg>${static-analysis}</arg>
-								</compilerArgs>
-							</configuration>
-						</execution>
-						<execution>
-							<id>default-testCompile</id>
-							<configuration>
-								<compilerArgs combine.children="append">
-									<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
-								</compilerArgs>
-							</configuration>
-						</execution>
-					</executions>
 				</plugin>
 				<plugin>
 					<groupId>com.diffplug.spotless</groupId>
@@ -609,6 +558,13 @@
 					<name>it.test</name>
 				</property>
 			</activation>
+			<modules> <!-- all their tests are tagged slow -->
+				<module>tests/container-tests</module>
+				<module>tools/outgrow</module>
+				<module>tools/benchmarks/namastack</module>
+				<module>tools/benchmarks/simple</module>
+				<module>tools/benchmarks</module>
+			</modules>
 			<properties>
 				<excludedGroups/>
 				<kabar.test-servers/> <!-- containers if Docker is available -->
@@ -630,19 +586,6 @@
 				<kabar.test-servers/> <!-- containers if Docker is available -->
 				<kabar.quick-tier>false</kabar.quick-tier>
 				<test.processes>${slow-test.processes}</test.processes>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Builds that only run Kabar (./kabar, the images) skip Error Prone, which takes most of the compile time -->
-			<id>without-checks</id>
-			<activation>
-				<property>
-					<name>maven.test.skip</name>
-					<value>true</value>
-				</property>
-			</activation>
-			<properties>
-				<static-analysis>-g</static-analysis> <!-- a default option: the argument must not be empty -->
 			</properties>
 		</profile>
 		<profile>
@@ -710,19 +653,60 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- The formatter runs inside Maven's own JVM and needs a 25 there; elsewhere the compiler still checks all -->
-			<id>format</id>
-			<activation>
-				<jdk>[25,)</jdk>
-			</activation>
+			<!-- ./mvnw -Pall,lint: Error Prone, NullAway and Spotless. They need Maven itself on Java 25, with the options of .mvn/jvm.config -->
+			<id>lint</id>
 			<build>
+				<defaultGoal>test-compile</defaultGoal>
+				<!-- A separate folder, because the compiler would skip the classes that another build has compiled without checks -->
+				<directory>${project.basedir}/target/lint</directory>
 				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<configuration>
+							<compilerArgs combine.children="append">
+								<arg>-XDcompilePolicy=simple</arg>
+								<arg>--should-stop=ifError=FLOW</arg>
+								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+							</compilerArgs>
+							<annotationProcessorPaths combine.children="append">
+								<path>
+									<groupId>com.google.errorprone</groupId>
+									<artifactId>error_prone_core</artifactId>
+									<version>${error-prone.version}</version>
+								</path>
+								<path>
+									<groupId>com.uber.nullaway</groupId>
+									<artifactId>nullaway</artifactId>
+									<version>${nullaway.version}</version>
+								</path>
+							</annotationProcessorPaths>
+						</configuration>
+						<executions>
+							<execution>
+								<id>default-compile</id>
+								<configuration>
+									<compilerArgs combine.children="append">
+										<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+									</compilerArgs>
+								</configuration>
+							</execution>
+							<execution>
+								<id>default-testCompile</id>
+								<configuration>
+									<compilerArgs combine.children="append">
+										<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+									</compilerArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>com.diffplug.spotless</groupId>
 						<artifactId>spotless-maven-plugin</artifactId>
 						<executions>
 							<execution>
-								<phase>verify</phase>
+								<phase>validate</phase>
 								<goals>
 									<goal>check</goal>
 								</goals>

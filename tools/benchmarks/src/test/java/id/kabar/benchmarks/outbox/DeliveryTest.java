@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.benchmarks.report.Sample;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The judge of all relays: what it does not see, no benchmark does. */
+@Tag("slow")
 class DeliveryTest {
 
   private static final int KEYS = Events.KEYS;
