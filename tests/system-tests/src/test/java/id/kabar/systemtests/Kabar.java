@@ -147,8 +147,11 @@ final class Kabar implements AutoCloseable {
         stack.start(service.label());
       }
     }
+    // It starts while the relays do.
+    stack.instances(Service.NOTIFICATION_SERVICE).stream().limit(1).forEach(ServerProcess::launch);
     scale(RELAY, 2);
     scale(NOTIFICATION, 1);
+    start(NOTIFICATION);
     provider.works();
   }
 

@@ -114,8 +114,8 @@ final class RunningKabar
         LocalStack.onFreePorts(home)
             .speaking(Locale.of("fa")) // writes other digits wherever text is not for machines
             .withEach(NOTIFICATION_SERVICE, _ -> SHORTER_WAITS)
-            // Two instances migrate the empty database concurrently.
-            .with(NOTIFICATION_SERVICE, 2)
+            // In the slow tier, two instances migrate the empty database concurrently.
+            .with(NOTIFICATION_SERVICE, Boolean.getBoolean("kabar.quick-tier") ? 1 : 2)
             // Of several instances, the first is told what becomes of emails.
             .withEach(
                 NOTIFICATION_SERVICE,
