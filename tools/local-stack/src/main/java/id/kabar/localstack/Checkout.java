@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * Where Kabar lies on this machine: a folder with its sources, in which its services are built, or
@@ -122,7 +123,7 @@ public final class Checkout {
     Path name = jar.getFileName();
     try {
       return Folders.filled(
-              jar.resolveSibling("run-" + Long.toHexString(lastChange(jar))),
+              jar.resolveSibling("run-" + buildId(jar)),
               folder -> Folders.copyWithLibraries(jar, folder.resolve(name)))
           .resolve(name);
     } catch (IOException e) {
@@ -130,11 +131,18 @@ public final class Checkout {
     }
   }
 
-  /** Of the jar or any of its libraries, in epoch milliseconds. */
-  private static long lastChange(Path jar) {
+  /**
+   * Changes with the jar's content and its libraries' modification times. Maven rewrites an
+   * unchanged jar at every build, which must not cost another copy and another startup cache.
+   */
+  private static String buildId(Path jar) throws IOException {
     File[] libraries = jar.resolveSibling("lib").toFile().listFiles();
-    return Stream.of(libraries == null ? new File[0] : libraries)
-        .mapToLong(File::lastModified)
-        .reduce(jar.toFile().lastModified(), Math::max);
+    long lastChange =
+        Stream.of(libraries == null ? new File[0] : libraries)
+            .mapToLong(File::lastModified)
+            .reduce(0, Math::max);
+    var content = new CRC32();
+    content.update(Files.readAllBytes(jar));
+    return Long.toHexString(lastChange) + "-" + Long.toHexString(content.getValue());
   }
 }

@@ -30,6 +30,20 @@ class CheckoutTest {
     assertThat(running.resolveSibling("lib/a.jar")).hasContent("first build");
   }
 
+  @Test
+  void rewrittenJarIsCopiedOnlyIfItHasChanged() throws IOException {
+    Files.createDirectories(root.resolve("email-stub/target/lib"));
+    Path jar = Files.writeString(root.resolve("email-stub/target/email-stub.jar"), "first build");
+    Path running = jarToStart();
+
+    Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(60)));
+    assertThat(jarToStart()).isEqualTo(running);
+
+    Files.writeString(jar, "second build");
+    assertThat(jarToStart()).hasContent("second build");
+    assertThat(running).hasContent("first build");
+  }
+
   private Path jarToStart() {
     return Path.of(new Checkout(root).command(Service.EMAIL_STUB, Locale.US).getLast());
   }
