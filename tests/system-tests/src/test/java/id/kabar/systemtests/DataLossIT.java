@@ -26,39 +26,34 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * K-7 with default reconciliation settings: after a store loses data, each order has one email or a
- * dead letter. The relays keep no payloads, and order-service requires tokens.
+ * dead letter. The relays keep no payloads, and order-service requires tokens. Each provider has a
+ * subclass and a stack, so that they wait for reconciliation at the same time.
  */
-@EnabledIfSystemProperty(
-    named = Proof.PROPERTY,
-    matches = "true",
-    disabledReason = "./kabar prove data-loss")
-@ParameterizedClass
-@ValueSource(strings = {"http", "smtp"})
-@Execution(ExecutionMode.SAME_THREAD) // both providers share one stack
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
-class DataLossIT {
+abstract class DataLossIT {
 
-  private static ReplicatedPostgres notifications;
-  private static Kabar kabar;
-  private static Emails emails;
-  private static Map<String, String> settings = settings("http", false);
+  private final String provider;
+  private ReplicatedPostgres notifications;
+  private Kabar kabar;
+  private Emails emails;
+  private Map<String, String> settings;
 
-  @Parameter private String provider;
+  DataLossIT(String provider) {
+    this.provider = provider;
+    this.settings = settings(provider, false);
+  }
 
   @BeforeAll
-  static void start() throws SQLException {
-    LocalStack stack = LocalStack.onFreePorts(Path.of("target", "data-loss").toAbsolutePath());
+  void start() throws SQLException {
+    LocalStack stack =
+        LocalStack.onFreePorts(Path.of("target", "data-loss-" + provider).toAbsolutePath());
     stack.wipe();
     stack.folder().mailBySmtp(true);
     stack.folder().askForTokens(true);
@@ -74,7 +69,7 @@ class DataLossIT {
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     try (var _ = notifications;
         var _ = kabar) {}
   }
@@ -167,7 +162,7 @@ class DataLossIT {
   }
 
   @Test
-  @Order(1) // shares its restart with the change of provider
+  @Order(1) // the stack starts without reconciliation, which saves a restart
   void emailsAreLostWhileReconciliationIsOff() throws IOException {
     Instant from = run(false);
     List<Purchase> lost = new ArrayList<>(failOverToLaggingStandby().waiting());
