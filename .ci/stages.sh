@@ -1,10 +1,13 @@
 # shellcheck shell=bash
-# Sourced by .ci/run, which sets $scratch: runs stages, retries what TestReports allows, and prints the summary.
+# Sourced by .ci/run, which sets $scratch: times stages, runs Maven, retries what TestReports allows, and prints the summary.
 
 results=${scratch:?}/results # one line per test: outcome, module, class, test, message
 retried=$scratch/retried
 durations=$scratch/durations
 touch "$results" "$retried" "$durations"
+
+# skip STAGE REASON
+skip() { printf 'SKIPPED\tstage\t%s\t\t%s\n' "$1" "$2" | tee -a "$results"; }
 
 # stage NAME COMMAND…: does nothing after a failure. A failed command counts as one failed test.
 stage() {
@@ -30,7 +33,7 @@ maven_verify() {
   [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false)
   shift 2
   reports -delete
-  ./mvnw verify -B -ntp -Dmaven.test.failure.ignore "${selection[@]}" "$@" 2>&1 | tee "$scratch/maven.log"
+  ./mvnw verify -B -Dmaven.test.failure.ignore "${selection[@]}" "$@" 2>&1 | tee "$scratch/maven.log"
   code=${PIPESTATUS[0]}
   # A test JVM that crashes leaves no report for its remaining classes.
   ! grep -qE 'SurefireBooterForkException|There was a timeout in the fork' "$scratch/maven.log" || code=1
@@ -56,25 +59,9 @@ verify() {
   return "$code"
 }
 
-# Each commit takes the next proof in the list. KABAR_CI_PROOF names another.
-# The stages after the proof take about as long as those before it. After 35 minutes, a long proof would exceed the limit of 90.
-next_proof() {
-  local proofs due
-  mapfile -t proofs < <(KABAR_BUILD=no ./kabar prove --list | awk '$3 == "min" { print $1, $2 }')
-  [ ${#proofs[@]} != 0 ] || return 0
-  due=${proofs[$(git rev-list --count HEAD) % ${#proofs[@]}]}
-  if [ -z "${KABAR_CI_PROOF:-}" ] && [ "$SECONDS" -gt $((35 * 60)) ]; then
-    local shortest
-    shortest=$(printf '%s\n' "${proofs[@]}" | sort -nk2 | head -n 1)
-    [ "$due" = "$shortest" ] || printf 'SKIPPED\tproof\t%s\t\tthis machine is too slow for it; the shortest proof runs instead\n' "${due% *}" >>"$results"
-    due=$shortest
-  fi
-  echo "${KABAR_CI_PROOF:-${due% *}}"
-}
-
 prove() {
-  local -x KABAR_BUILD=no MAVEN_ARGS="$MAVEN_ARGS -Dkabar.test-servers=embedded"
-  local proof=${1:-unknown} code
+  local -x MAVEN_ARGS="${MAVEN_ARGS:-} -Dkabar.test-servers=embedded"
+  local proof=$1 code
   reports -delete
   ./kabar prove "$proof"
   code=$?

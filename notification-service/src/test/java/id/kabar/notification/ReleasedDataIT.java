@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A database of version 0.1, stopped in the middle of its work, opens whole. */
 @Tag("slow")
+@Tag("sql")
 class ReleasedDataIT extends SeveralInstances {
 
   private final UUID waiting = UUID.randomUUID();

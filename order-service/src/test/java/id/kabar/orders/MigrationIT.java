@@ -14,9 +14,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With {@code -Dkabar.prove=true} the replicas start together twenty times, else once. */
+@Tag("sql")
 class MigrationIT {
 
   private static final int ROUNDS = Boolean.getBoolean("kabar.prove") ? 20 : 1;

@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replay of one dead letter: once, unchanged, and up to a limit. */
+@Tag("sql")
 class ReplayIT extends RunningService {
 
   @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The items of a replay job, their audit rows, and the jobs of version 0.2.0. */
 @Tag("slow")
+@Tag("sql")
 class ReplayItemsIT {
 
   private static final ReplayRequest REQUEST = new ReplayRequest("dewi", "fixed", "all", 1);

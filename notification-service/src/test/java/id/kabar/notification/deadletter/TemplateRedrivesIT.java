@@ -8,9 +8,11 @@ import id.kabar.notification.content.EmailKinds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
+@Tag("sql")
 class TemplateRedrivesIT extends RunningService {
 
   @Autowired TemplateRedrives redrives;

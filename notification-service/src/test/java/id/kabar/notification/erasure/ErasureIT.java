@@ -12,11 +12,13 @@ import id.kabar.testservers.Database;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Erasure of a customer's data. */
+@Tag("sql")
 class ErasureIT extends RunningService {
 
   private static final String RINA = "rina.gone@xn--bcher-kva.example";

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The status that follows from what is stored about an email, and how its history shows it. */
+@Tag("sql")
 class EmailStatusIT {
 
   @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());

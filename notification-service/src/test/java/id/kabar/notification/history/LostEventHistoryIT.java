@@ -6,10 +6,12 @@ import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** History and resend do not describe a lost event as pending. */
+@Tag("sql")
 class LostEventHistoryIT extends RunningService {
 
   @Test

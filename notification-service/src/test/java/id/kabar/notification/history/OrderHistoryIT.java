@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** "Where is my email?", and sending it again. */
+@Tag("sql")
 class OrderHistoryIT extends RunningService {
 
   private final UUID event = UUID.randomUUID();

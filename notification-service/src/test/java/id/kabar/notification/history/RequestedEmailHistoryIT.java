@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Operators find, preview and resend requested emails, with or without an order. */
+@Tag("sql")
 class RequestedEmailHistoryIT extends ServiceWithWebhooks {
 
   private final String key = "SKU/7 + <b>&" + UUID.randomUUID();

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An order's emails are claimed in sequence, and none waits forever. */
+@Tag("sql")
 class OrderingIT {
 
   private static final Database DATABASE = GivenStore.migratedDatabase();

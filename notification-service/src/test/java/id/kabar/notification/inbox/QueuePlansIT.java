@@ -32,6 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A burst after a quiet period: plans made for empty tables must stay cheap on full ones. */
 @Tag("slow")
+@Tag("sql")
 class QueuePlansIT {
 
   private static final int BATCH = 20;

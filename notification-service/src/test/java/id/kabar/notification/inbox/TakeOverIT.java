@@ -8,10 +8,12 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.GivenStore;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A claim, the end of the hold and an operator's discard agree on whose email it is. */
+@Tag("sql")
 class TakeOverIT {
 
   @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());

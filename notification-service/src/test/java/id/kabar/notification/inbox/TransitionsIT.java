@@ -26,9 +26,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The transitions of one email, including those that race or follow a crash. */
+@Tag("sql")
 class TransitionsIT {
 
   private static final Database DATABASE = GivenStore.migratedDatabase();

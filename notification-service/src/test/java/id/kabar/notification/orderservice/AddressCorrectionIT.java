@@ -7,11 +7,13 @@ import id.kabar.notification.RunningService;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A corrected address replaces the one that an unsent email's event has. */
+@Tag("sql")
 class AddressCorrectionIT extends RunningService {
 
   private static final String RIGHT = "siti@right.example";

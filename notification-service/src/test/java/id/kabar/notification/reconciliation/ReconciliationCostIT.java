@@ -23,6 +23,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The cost of a run follows the new events, even with plans that were made for empty tables. */
 @Tag("slow")
+@Tag("sql")
 class ReconciliationCostIT {
 
   private static final int NEW_EVENTS = 20;

@@ -8,9 +8,11 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
+@Tag("sql")
 class AttachmentsIT extends RunningService {
 
   @Autowired Lanes lanes;

@@ -24,6 +24,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 
 /** What happens to an event between its topic and the provider. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sql")
 class DeliveryIT extends RunningService {
 
   @Autowired MeterRegistry meters;

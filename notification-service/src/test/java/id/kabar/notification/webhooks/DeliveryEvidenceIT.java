@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /** Delivery reports resolve unknown outcomes, in any order and however often they arrive. */
+@Tag("sql")
 class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
   private static final String QUOTA = "\"failed\":{\"reason\":\"reached_daily_quota\"}";

@@ -13,11 +13,13 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Repeated requests with an Idempotency-Key. */
 @WholeService
+@Tag("sql")
 class IdempotencyIT {
 
   private static final String HEADER = "Idempotency-Key";

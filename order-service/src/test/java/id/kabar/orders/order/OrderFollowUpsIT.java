@@ -8,10 +8,12 @@ import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
+@Tag("sql")
 class OrderFollowUpsIT {
 
   @Autowired Shop shop;

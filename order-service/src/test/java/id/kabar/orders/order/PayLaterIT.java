@@ -8,11 +8,13 @@ import id.kabar.orders.WholeService;
 import id.kabar.orders.outbox.Outbox;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Orders whose first email is not their receipt. */
 @WholeService
+@Tag("sql")
 class PayLaterIT {
 
   @Autowired Shop shop;

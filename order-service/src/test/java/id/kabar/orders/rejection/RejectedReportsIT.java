@@ -7,6 +7,7 @@ import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 @WholeService
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sql")
 class RejectedReportsIT {
 
   private static final String PAYMENT =

@@ -10,11 +10,13 @@ import id.kabar.orders.report.Outcome.Early;
 import id.kabar.orders.report.Outcome.Rejected;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 @WholeService
+@Tag("sql")
 class ReportsIT {
 
   private static final Outcome ACCEPTED = new Accepted(List.of());

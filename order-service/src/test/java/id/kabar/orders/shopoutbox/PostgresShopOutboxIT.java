@@ -20,6 +20,7 @@ import org.mockito.Mockito;
 
 /** The contract on a PostgreSQL database in LATIN1, and what only PostgreSQL has. */
 @Tag("slow")
+@Tag("sql")
 class PostgresShopOutboxIT extends ShopOutboxContract {
 
   private static final String ROLE = "shop_outbox_reader";

@@ -16,6 +16,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Measuring the outbox stays cheap when a burst follows statistics of an empty table. */
 @Tag("slow")
+@Tag("sql")
 class MonitorCostIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();

@@ -13,11 +13,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of a claimed event once Kafka has confirmed or rejected it. */
+@Tag("sql")
 class MarkingIT {
 
   private final GivenOutbox given = GivenOutbox.fresh();

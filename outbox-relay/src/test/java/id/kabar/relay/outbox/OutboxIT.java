@@ -22,11 +22,13 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the outbox's statements guarantee, on the schema as order-service makes it. */
+@Tag("sql")
 class OutboxIT {
 
   private static final long ALL_BYTES = 1 << 20;

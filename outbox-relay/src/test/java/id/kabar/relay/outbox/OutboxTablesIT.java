@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the outbox's tables allow, to whom, and how they are kept. */
+@Tag("sql")
 class OutboxTablesIT {
 
   private final GivenOutbox given = GivenOutbox.fresh();
