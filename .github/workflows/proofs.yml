@@ -1,0 +1,40 @@
+name: Proofs
+
+on:
+  schedule:
+    - cron: '17 2 * * 0'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    outputs:
+      proofs: ${{ steps.list.outputs.proofs }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - id: list
+        shell: bash
+        run: |
+          proofs=$(.ci/list-proofs | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "proofs=$proofs" >>"$GITHUB_OUTPUT"
+
+  proof:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        proof: ${{ fromJSON(needs.list.outputs.proofs) }}
+    uses: ./.github/workflows/stage.yml
+    with:
+      stage: prove:${{ matrix.proof }}

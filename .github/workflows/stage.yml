@@ -1,0 +1,60 @@
+name: Stage
+
+on:
+  workflow_call:
+    inputs:
+      stage:
+        description: A stage of .ci/run
+        required: true
+        type: string
+
+permissions:
+  contents: read
+
+jobs:
+  run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # The tests' external programs are packages of Debian 12. Stages that need Docker run on the runner itself.
+    container:
+      image: ${{ !contains(fromJSON('["containers", "release", "prove:training"]'), inputs.stage) && 'buildpack-deps:bookworm' || '' }}
+      # As root, the embedded PostgreSQL needs a user namespace. The init process reaps the processes that tests kill.
+      options: --privileged --init --shm-size 2g
+    env:
+      STAGE: ${{ inputs.stage }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the rolling upgrade builds the last release
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Run ${{ inputs.stage }}
+        shell: bash
+        run: |
+          echo "ARTIFACT=${STAGE/:/-}" >>"$GITHUB_ENV"
+          export MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository # where setup-java caches it
+          root=()
+          [ "$(id -u)" = 0 ] || root=(sudo --preserve-env --set-home env "PATH=$PATH")
+          "${root[@]}" git config --system --add safe.directory '*'
+          "${root[@]}" .ci/run "$STAGE"
+      - if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: reports-${{ env.ARTIFACT }}
+          path: |
+            */target/*-reports
+            tests/*/target/*-reports
+            tools/*/target/*-reports
+            tests/system-tests/target/*/logs
+            target/prove
+          retention-days: 7
