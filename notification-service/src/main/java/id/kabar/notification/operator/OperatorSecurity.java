@@ -2,6 +2,8 @@ package id.kabar.notification.operator;
 
 import id.kabar.operators.OperatorAccess;
 import id.kabar.operators.OperatorAuthentication;
+import id.kabar.operators.OperatorBodyLimit;
+import jakarta.servlet.DispatcherType;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -10,6 +12,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
+import org.springframework.security.web.util.matcher.DispatcherTypeRequestMatcher;
 import org.springframework.security.web.util.matcher.OrRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
@@ -18,7 +21,7 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
  * account.
  */
 @Configuration(proxyBeanMethods = false)
-@Import(OperatorAccess.class)
+@Import({OperatorAccess.class, OperatorBodyLimit.class})
 class OperatorSecurity {
 
   /** The pages load only their own files, and cannot be framed. */
@@ -79,7 +82,9 @@ class OperatorSecurity {
     return authentication
         .withSignInForm(signIn)
         .withSupportRoutes(SUPPORT_ROUTES)
-        .protect(http, "unauthorized", open);
+        // Otherwise an error before authentication, such as an oversized form, would become a 401.
+        .protect(
+            http, "unauthorized", open, new DispatcherTypeRequestMatcher(DispatcherType.ERROR));
   }
 
   private static RequestMatcher get(String path) {

@@ -2,6 +2,7 @@ package id.kabar.relay.operator;
 
 import id.kabar.operators.OperatorAccess;
 import id.kabar.operators.OperatorAuthentication;
+import id.kabar.operators.OperatorBodyLimit;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -11,7 +12,7 @@ import org.springframework.security.web.SecurityFilterChain;
 
 /** Health and metrics are open; every other route requires an operator account. */
 @Configuration(proxyBeanMethods = false)
-@Import(OperatorAccess.class)
+@Import({OperatorAccess.class, OperatorBodyLimit.class})
 class OperatorSecurity {
 
   @Bean

@@ -117,6 +117,13 @@ class OperatorIT {
             "operator retry 1 eventType=OrderPaid: ");
   }
 
+  @Test
+  void rejectsALargeBody() {
+    assertThat(rejection("/outbox/pause", "{'reason':'" + "x".repeat(3_000_000) + "'}"))
+        .isEqualTo("body-too-large");
+    assertThat(audit()).isEmpty();
+  }
+
   private static int selected(String action, String json) {
     return post(PARKED + action, json).path("selected").asInt();
   }
