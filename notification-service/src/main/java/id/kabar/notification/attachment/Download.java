@@ -15,6 +15,9 @@ public sealed interface Download {
   /** A later request may succeed. */
   record Unavailable(String detail) implements Download {}
 
+  /** order-service has no files for the event, so the shop must repeat its request. */
+  record Lost(String detail) implements Download {}
+
   /** The shop or an operator must act first. */
   record Impossible(String detail) implements Download {}
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.notification.attachment.Download.Complete;
 import id.kabar.notification.attachment.Download.CustomerErased;
 import id.kabar.notification.attachment.Download.Impossible;
+import id.kabar.notification.attachment.Download.Lost;
 import id.kabar.notification.attachment.Download.Unavailable;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
@@ -32,8 +33,6 @@ public class Downloads {
   private static final String EXPIRED =
       "The attachments have expired (orders.attachments.retention); the shop must request a new"
           + " email with the files";
-
-  /** By its first words, {@code enqueue.sql} reopens the dead letter when the event comes again. */
   private static final String LOST =
       "order-service has no such attachments; if they were lost in a failover or restore, the shop"
           + " must repeat its request with the files";
@@ -100,7 +99,7 @@ public class Downloads {
             .get(Listing.class, timeout, "/events/{event}/attachments", wanted.event())
             .attachments();
     if (listing.isEmpty()) {
-      return new Impossible(LOST);
+      return new Lost(LOST);
     }
     List<Attachment> files = new ArrayList<>();
     for (Listed listed : listing) {

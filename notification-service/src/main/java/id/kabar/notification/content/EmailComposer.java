@@ -44,11 +44,7 @@ public class EmailComposer {
     Map<String, Long> byType = new HashMap<>();
     templates
         .attachmentBytes()
-        .forEach(
-            (kind, bytes) -> {
-              byType.put(EmailKinds.requestedType(kind), bytes);
-              kinds.typeOf(kind).ifPresent(type -> byType.put(type, bytes));
-            });
+        .forEach((kind, bytes) -> kinds.typesOf(kind).forEach(type -> byType.put(type, bytes)));
     return byType;
   }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -182,6 +183,11 @@ public class EmailKinds {
   /** The address that gets the shop's copies of this kind. */
   public Optional<String> copyRecipient(String name) {
     return copies.of(name);
+  }
+
+  /** The types under which emails of a kind are stored: requested ones, and those of its event. */
+  public Stream<String> typesOf(String name) {
+    return Stream.concat(Stream.of(requestedType(name)), typeOf(name).stream());
   }
 
   public Optional<String> typeOf(String name) {

@@ -5,6 +5,7 @@ import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.store.FailureReason;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
@@ -95,13 +96,14 @@ class EmailRenderer {
     try {
       output = template.execute(context);
     } catch (ValueFormats.NotFormattable e) {
-      throw RenderFailed.permanently(RenderFailed.TEMPLATE + file + " failed: " + e.getMessage());
+      throw RenderFailed.permanently(
+          FailureReason.TEMPLATE_FAILED, "Template " + file + " failed: " + e.getMessage());
     } catch (MustacheException e) {
-      throw new RenderFailed(RenderFailed.TEMPLATE + file + " failed: " + e.getMessage());
+      throw new RenderFailed("Template " + file + " failed: " + e.getMessage());
     }
     if (output.isBlank()) {
       throw new RenderFailed(
-          RenderFailed.TEMPLATE + file + " is empty for this email; add text that every email has");
+          "Template " + file + " is empty for this email; add text that every email has");
     }
     return output;
   }

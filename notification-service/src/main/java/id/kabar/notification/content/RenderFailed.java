@@ -1,24 +1,29 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.store.FailureReason;
+
 /** An email could not be rendered, so nothing was sent. The message has no personal data. */
 public final class RenderFailed extends RuntimeException {
 
-  /** Starts the message if a template has an error. */
-  public static final String TEMPLATE = "Template ";
-
+  private final FailureReason reason;
   private final boolean permanent;
 
   public RenderFailed(String message) {
-    this(message, false);
+    this(FailureReason.TEMPLATE_FAILED, message, false);
   }
 
-  private RenderFailed(String message, boolean permanent) {
+  private RenderFailed(FailureReason reason, String message, boolean permanent) {
     super(message);
+    this.reason = reason;
     this.permanent = permanent;
   }
 
-  static RenderFailed permanently(String message) {
-    return new RenderFailed(message, true);
+  static RenderFailed permanently(FailureReason reason, String message) {
+    return new RenderFailed(reason, message, true);
+  }
+
+  public FailureReason reason() {
+    return reason;
   }
 
   /** Whether another attempt would fail in the same way until an operator changes the templates. */

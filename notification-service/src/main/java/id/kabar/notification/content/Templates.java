@@ -10,6 +10,7 @@ import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.store.FailureReason;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.nio.file.Path;
@@ -36,12 +37,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component
 public class Templates implements Diagnostic {
-
-  /**
-   * Starts the error of an email without usable templates. Dead letters store it, so it must not
-   * change.
-   */
-  public static final String WAITING = "Waiting for the templates of ";
 
   private static final Logger log = LoggerFactory.getLogger(Templates.class);
 
@@ -191,20 +186,16 @@ public class Templates implements Diagnostic {
   }
 
   private static RenderFailed waiting(String kind, String reason) {
-    return RenderFailed.permanently(waitingFor(kind) + ": " + reason);
+    return RenderFailed.permanently(
+        FailureReason.TEMPLATES_MISSING, "Waiting for the templates of " + kind + ": " + reason);
   }
 
-  private static String waitingFor(String kind) {
-    return WAITING + kind;
-  }
-
-  /** Returns, for each kind that is usable now, the text before the colon in its earlier errors. */
-  public Set<String> resolvedErrors() {
+  /** Returns the kinds whose templates and fixed attachments are usable now. */
+  public Set<String> usableKinds() {
     Snapshot now = current;
     Map<String, String> errors = now.attachments().errors();
     return now.catalog().kinds().stream()
         .filter(kind -> !errors.containsKey(kind))
-        .map(Templates::waitingFor)
         .collect(toSet());
   }
 

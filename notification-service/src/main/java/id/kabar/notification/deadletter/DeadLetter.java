@@ -2,9 +2,9 @@ package id.kabar.notification.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import id.kabar.notification.content.Templates;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
@@ -42,16 +42,8 @@ public record DeadLetter(
     @JsonIgnore @Nullable String originTopic,
     @JsonIgnore int originPartition,
     @JsonIgnore long originOffset,
-    @JsonIgnore @Nullable Instant originAt) {
-
-  /** The query knows only the retries after an outage, not those of {@link TemplateRedrives}. */
-  public DeadLetter {
-    redrivesAutomatically |=
-        state == State.OPEN
-            && cause == Cause.UNEXPECTED
-            && detail.startsWith(Templates.WAITING)
-            && (refusal == null || refusal == Refusal.TOO_MANY_REPLAYS);
-  }
+    @JsonIgnore @Nullable Instant originAt,
+    @JsonIgnore @Nullable FailureReason reason) {
 
   /** The life cycle. */
   public enum State {
@@ -72,7 +64,7 @@ public record DeadLetter(
 
   /** Whether its kind has no usable templates yet. */
   public boolean waitsForTemplates() {
-    return redrivesAutomatically && cause == Cause.UNEXPECTED;
+    return redrivesAutomatically && reason == FailureReason.TEMPLATES_MISSING;
   }
 
   /**

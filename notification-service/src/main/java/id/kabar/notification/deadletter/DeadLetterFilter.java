@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,16 +49,11 @@ record DeadLetterFilter(
     parameters.put("cause", cause == null ? null : cause.name());
     parameters.put("state", state == null ? null : state.name());
     parameters.put("orderId", orderId);
-    parameters.put("types", kind == null ? null : typesOf(kind, kinds));
+    parameters.put("types", kind == null ? null : kinds.typesOf(kind).toArray(String[]::new));
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
     parameters.put("ids", ids == null ? null : ids.toArray(Long[]::new));
     return parameters;
-  }
-
-  private static String[] typesOf(String kind, EmailKinds kinds) {
-    return Stream.concat(Stream.of(EmailKinds.requestedType(kind)), kinds.typeOf(kind).stream())
-        .toArray(String[]::new);
   }
 
   /** Describes the filter for the audit trail. */

@@ -27,8 +27,8 @@ public class DeadLetterQueries {
   private static final String OF_ORDER = SqlFile.read(DeadLetterQueries.class, "of-order.sql");
   private static final String DUE_FOR_REDRIVE =
       SqlFile.read(DeadLetterQueries.class, "due-for-redrive.sql");
-  private static final String WITH_RESOLVED_ERROR =
-      SqlFile.read(DeadLetterQueries.class, "with-resolved-error.sql");
+  private static final String AWAITING_TEMPLATES =
+      SqlFile.read(DeadLetterQueries.class, "awaiting-templates.sql");
   private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
   private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
 
@@ -106,11 +106,11 @@ public class DeadLetterQueries {
         .list();
   }
 
-  /** Returns the open dead letters whose detail starts with one of these errors and a colon. */
-  List<Long> withResolvedError(Set<String> errors, int limit) {
-    return jdbc.sql(WITH_RESOLVED_ERROR)
+  /** Returns the dead letters that wait for the templates of one of these kinds. */
+  List<Long> awaitingTemplates(Set<String> usable, int limit) {
+    return jdbc.sql(AWAITING_TEMPLATES)
         .params(rules)
-        .param("errors", errors.toArray(String[]::new))
+        .param("types", usable.stream().flatMap(kinds::typesOf).toArray(String[]::new))
         .param("limit", limit)
         .query(Long.class)
         .list();

@@ -37,7 +37,7 @@ class TemplateRedrives {
   @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
   @Transactional
   public void redrive() {
-    List<Long> due = queries.withResolvedError(templates.resolvedErrors(), settings.batch());
+    List<Long> due = queries.awaitingTemplates(templates.usableKinds(), settings.batch());
     if (!due.isEmpty()) {
       var request =
           new ReplayRequest(

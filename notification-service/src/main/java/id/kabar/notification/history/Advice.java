@@ -3,9 +3,9 @@ package id.kabar.notification.history;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,7 +85,7 @@ record Advice(String summary, List<EmailAction> actions) {
           case CREDENTIALS_REFUSED -> "the email provider rejected the shop's account";
           case PROVIDER_UNAVAILABLE -> "the email provider was unavailable for too long";
           default ->
-              requireNonNull(open).detail().startsWith(RenderFailed.TEMPLATE)
+              requireNonNull(open).reason() == FailureReason.TEMPLATE_FAILED
                   ? "its template has an error that the shop must fix first"
                   : "of an error that an operator should look at first";
         };

@@ -1,6 +1,7 @@
 package id.kabar.notification.inbox;
 
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,10 +11,22 @@ import org.jspecify.annotations.Nullable;
  * @param provider null if none was called
  * @param providerStatus the HTTP status or SMTP reply code; null without a response
  * @param outcomeUnknown whether the provider may have accepted the email
+ * @param reason null if the cause is all that rules need
  */
 public record FailedAttempt(
     Cause cause,
     String detail,
     @Nullable String provider,
     @Nullable Integer providerStatus,
-    boolean outcomeUnknown) {}
+    boolean outcomeUnknown,
+    @Nullable FailureReason reason) {
+
+  public FailedAttempt(
+      Cause cause,
+      String detail,
+      @Nullable String provider,
+      @Nullable Integer providerStatus,
+      boolean outcomeUnknown) {
+    this(cause, detail, provider, providerStatus, outcomeUnknown, null);
+  }
+}

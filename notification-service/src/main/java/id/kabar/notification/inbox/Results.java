@@ -133,7 +133,8 @@ public class Results {
                 storable(attempt.detail()),
                 attempt.provider(),
                 attempt.providerStatus(),
-                attempt.outcomeUnknown()));
+                attempt.outcomeUnknown(),
+                attempt.reason()));
   }
 
   private static String storableId(String messageId) {

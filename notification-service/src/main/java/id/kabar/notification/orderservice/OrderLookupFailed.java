@@ -10,7 +10,7 @@ public final class OrderLookupFailed extends RuntimeException {
     this.permanent = permanent;
   }
 
-  /** Whether a retry would fail too. */
+  /** Whether order-service lacks what was requested, so that a retry would fail too. */
   public boolean isPermanent() {
     return permanent;
   }

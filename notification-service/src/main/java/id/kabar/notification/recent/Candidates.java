@@ -1,6 +1,5 @@
 package id.kabar.notification.recent;
 
-import id.kabar.notification.content.Templates;
 import id.kabar.notification.history.EmailState;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.QueueStatements;
@@ -101,7 +100,6 @@ class Candidates {
             "before", after.at().atOffset(ZoneOffset.UTC),
             "beforeId", after.id(),
             "maxRedrives", settings.redrive().allowedAttempts(),
-            "awaitsTemplates", Templates.WAITING,
             "retention", settings.ledger().retention().toString()));
   }
 }

@@ -23,6 +23,7 @@ import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -165,16 +167,20 @@ class EmailSender {
         yield new Outcome(
             "unattached", new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY), false);
       }
+      case Download.Lost(String detail) ->
+          deadLetter("unattached", email, Cause.UNEXPECTED, FailureReason.REQUEST_LOST, detail);
       case Download.Impossible(String detail) -> withoutAttachments(email, detail);
     };
   }
 
   private static Outcome withoutAttachments(ClaimedEmail email, String detail) {
-    return deadLetter("unattached", email, Cause.UNEXPECTED, detail);
+    return deadLetter("unattached", email, Cause.UNEXPECTED, null, detail);
   }
 
-  private static Outcome deadLetter(String tag, ClaimedEmail email, Cause cause, String detail) {
-    return new Outcome(tag, RepeatPolicy.deadLetterWithoutCall(email, cause, detail), false);
+  private static Outcome deadLetter(
+      String tag, ClaimedEmail email, Cause cause, @Nullable FailureReason reason, String detail) {
+    return new Outcome(
+        tag, RepeatPolicy.deadLetterWithoutCall(email, cause, reason, detail), false);
   }
 
   private Outcome notComposed(ClaimedEmail email, Route route, RuntimeException thrown) {
@@ -185,16 +191,19 @@ class EmailSender {
         var attempt = new FailedAttempt(Cause.UNEXPECTED, message, null, null, false);
         Result result =
             e.isPermanent()
-                ? RepeatPolicy.deadLetterWithoutCall(email, Cause.UNEXPECTED, message)
+                ? RepeatPolicy.deadLetterWithoutCall(
+                    email, Cause.UNEXPECTED, FailureReason.REQUEST_LOST, message)
                 : new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY);
         yield new Outcome("unaddressed", result, false);
       }
-      case UnreadableRecord e -> deadLetter("unreadable", email, Cause.POISON, e.reason());
+      case UnreadableRecord e -> deadLetter("unreadable", email, Cause.POISON, null, e.reason());
       case RenderFailed e when e.isPermanent() ->
-          deadLetter("unexpected", email, Cause.UNEXPECTED, message);
-      case RenderFailed _ ->
+          deadLetter("unexpected", email, Cause.UNEXPECTED, e.reason(), message);
+      case RenderFailed e ->
           new Outcome(
-              "unexpected", retries.afterError(email, route.provider(), message, false), false);
+              "unexpected",
+              retries.afterError(email, route.provider(), e.reason(), message, false),
+              false);
       default -> unexpected(email, route, thrown, false);
     };
   }
@@ -242,6 +251,6 @@ class EmailSender {
             + "); search notification-service's log for event "
             + email.eventId();
     return new Outcome(
-        "unexpected", retries.afterError(email, route.provider(), detail, mayBeSent), false);
+        "unexpected", retries.afterError(email, route.provider(), null, detail, mayBeSent), false);
   }
 }

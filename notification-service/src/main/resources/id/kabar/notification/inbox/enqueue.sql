@@ -4,7 +4,7 @@ with arrived as materialized (
            p.state is not null and exists ( -- order-service had lost the request, and the shop has repeated it
                select from dead_letter
                where event_id = n.event_id and state = 'OPEN'
-                 and (cause = 'UNEXPECTED' and order_id <> n.order_id or detail like 'order-service has no such %')
+                 and (cause = 'UNEXPECTED' and order_id <> n.order_id or reason = 'REQUEST_LOST')
                offset 0) as request_was_lost
     from json_to_recordset(cast(:emails as json)) as n (
         place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz, reported_at timestamptz,

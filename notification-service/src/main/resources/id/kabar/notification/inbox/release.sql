@@ -2,7 +2,7 @@
 with result as materialized (
     select * from json_to_recordset(cast(:results as json)) as r (
         event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval,
-        cause text, detail text, provider text, provider_status integer, outcome_unknown boolean)
+        cause text, reason text, detail text, provider text, provider_status integer, outcome_unknown boolean)
 ), released as (
     update processed_event e
     set state = 'UNSENT', owner = null, claim_expires_at = null, unsent_claim = null,
@@ -38,4 +38,4 @@ with result as materialized (
 )
 select cause
 from released
-where case when delay is null then move_to_dead_letters(entry, cause, detail, reopen => true) end
+where case when delay is null then move_to_dead_letters(entry, cause, reason, detail, reopen => true) end

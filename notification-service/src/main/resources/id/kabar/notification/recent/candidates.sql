@@ -55,7 +55,7 @@ with in_ledger as (
       and (:anyKind or email_type = any(cast(:types as text[])))
       and case when not :attention then true
                when state <> 'OPEN' then false
-               when awaits_redrive(state, cause, redrives, :maxRedrives) or starts_with(detail, :awaitsTemplates) then exists (
+               when awaits_redrive(state, cause, redrives, :maxRedrives) or reason = 'TEMPLATES_MISSING' then exists (
                    select from processed_event where event_id = d.event_id and unknown_since is not null offset 0)
                else true
           end

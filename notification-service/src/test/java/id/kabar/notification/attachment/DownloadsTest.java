@@ -88,7 +88,7 @@ class DownloadsTest {
     assertThat(download(1)).isInstanceOf(CustomerErased.class);
 
     files.stored(event, 0);
-    assertThat(((Impossible) download(1)).detail()).contains("must repeat its request");
+    assertThat(((Download.Lost) download(1)).detail()).contains("must repeat its request");
   }
 
   @Test

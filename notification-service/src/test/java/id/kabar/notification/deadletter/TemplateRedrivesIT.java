@@ -38,6 +38,9 @@ class TemplateRedrivesIT extends RunningService {
     assertThat(get("/dead-letters/" + idOf(waiting)).toString())
         .contains("\"redrivesItself\":true");
 
+    jdbc.sql("update dead_letter set detail = 'reworded' where event_id = ?")
+        .param(waiting)
+        .update();
     Path kind = Files.createDirectories(TEMPLATES.resolve("en/late"));
     Files.writeString(kind.resolve("subject.txt"), "Better late");
     Files.writeString(kind.resolve("body.txt"), "Text");

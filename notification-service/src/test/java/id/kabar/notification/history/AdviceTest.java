@@ -8,6 +8,7 @@ import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class AdviceTest {
           DEAD_LETTER | REJECTED             | 5.1.1             | unknown      | OUTCOME_UNKNOWN | may have arrived    | [CONFIRM_ARRIVED, SEND_AGAIN]
           DEAD_LETTER | OUTCOME_UNKNOWN      | lost              | expired      | OUTCOME_UNKNOWN | may have arrived    | [CONFIRM_ARRIVED]
           DEAD_LETTER | OUTCOME_UNKNOWN      | lost              | unavailable  | OUTCOME_UNKNOWN | may have arrived    | [CONFIRM_ARRIVED]
-          DEAD_LETTER | UNEXPECTED           | Template a failed | none         | FAILED          | template has an err | [SEND_AGAIN]
+          DEAD_LETTER | UNEXPECTED           | reworded          | template     | FAILED          | template has an err | [SEND_AGAIN]
           DEAD_LETTER | UNEXPECTED           | user unknown      | none         | FAILED          | an operator         | [SEND_AGAIN]
           DEAD_LETTER | POISON               | expired           | expired      | FAILED          | data has expired    | []
           DEAD_LETTER | REJECTED             | rejected as spam  | none         | BLOCKED         | spam                | [SEND_AGAIN, CORRECT_ADDRESS]
@@ -137,7 +138,8 @@ class AdviceTest {
                     null,
                     0,
                     0,
-                    null));
+                    null,
+                    circumstance.equals("template") ? FailureReason.TEMPLATE_FAILED : null));
     List<OrderRecords.Report> reports =
         Stream.ofNullable(Map.of("complaint", "COMPLAINED", "delay", "DELAYED").get(circumstance))
             .map(kind -> new OrderRecords.Report(ID, AT, kind, null, AT, false, false))

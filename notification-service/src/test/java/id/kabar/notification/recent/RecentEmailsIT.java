@@ -6,7 +6,6 @@ import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.content.Templates;
 import id.kabar.notification.history.EmailState;
 import id.kabar.serviceclient.ServiceClient.Response;
 import java.time.Instant;
@@ -156,8 +155,8 @@ class RecentEmailsIT extends RunningService {
     waiting(email("UNSENT", "REPLAYED REJECTED", null), true);
     resend(email("SENT", "OPEN BOUNCED", "BOUNCED"), email("SENT", null, null));
     UUID retried = email("UNSENT", "OPEN UNEXPECTED", null);
-    jdbc.sql("update dead_letter set detail = ? where event_id = ?")
-        .params(Templates.WAITING + "never-added: missing", retried)
+    jdbc.sql("update dead_letter set reason = 'TEMPLATES_MISSING' where event_id = ?")
+        .param(retried)
         .update();
     ORDERS.rejected("INV/rejected");
 

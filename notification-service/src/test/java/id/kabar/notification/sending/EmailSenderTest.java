@@ -36,6 +36,7 @@ import id.kabar.notification.sending.failure.GivenPolicies;
 import id.kabar.notification.sending.state.GivenRoutes;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import io.github.resilience4j.retry.RetryConfig;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -233,6 +234,14 @@ class EmailSenderTest {
       assertThat(attempt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
       assertThat(attempt.detail()).endsWith("may have been accepted");
     }
+  }
+
+  @Test
+  void templateErrorCarriesItsReason() {
+    doThrow(new RenderFailed("reworded")).when(composer).compose(any());
+
+    assertThat(((Retry) send(accepting)).attempt().reason())
+        .isEqualTo(FailureReason.TEMPLATE_FAILED);
   }
 
   @Test

@@ -9,6 +9,7 @@ import id.kabar.notification.inbox.UnknownAttempts;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,15 +70,16 @@ public class RepeatPolicy {
   }
 
   /** Gives up on an email before a call. An earlier unknown outcome replaces the given cause. */
-  public static Failed deadLetterWithoutCall(ClaimedEmail email, Cause cause, String detail) {
+  public static Failed deadLetterWithoutCall(
+      ClaimedEmail email, Cause cause, @Nullable FailureReason reason, String detail) {
     UnknownAttempts unknown = email.unknown();
     if (unknown == null) {
-      return new Failed(email, new FailedAttempt(cause, detail, null, null, false));
+      return new Failed(email, new FailedAttempt(cause, detail, null, null, false, reason));
     }
     String doubt =
         ". An earlier attempt, at or after " + unknown.since() + ", may have been accepted";
     return new Failed(
-        email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail + doubt, null, null, false));
+        email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail + doubt, null, null, false, reason));
   }
 
   /** Decides after a call that has just ended with an unknown outcome. */

@@ -9,7 +9,9 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -94,8 +96,13 @@ public class RetryPolicy {
 
   /** Decides on an error in Kabar or in a provider's adapter. */
   public Result afterError(
-      ClaimedEmail email, SelectedProvider provider, String detail, boolean mayBeSent) {
-    var attempt = new FailedAttempt(Cause.UNEXPECTED, detail, provider.name(), null, mayBeSent);
+      ClaimedEmail email,
+      SelectedProvider provider,
+      @Nullable FailureReason reason,
+      String detail,
+      boolean mayBeSent) {
+    var attempt =
+        new FailedAttempt(Cause.UNEXPECTED, detail, provider.name(), null, mayBeSent, reason);
     return mayBeSent
         ? afterUnknown(email, provider, attempt, true)
         : retry(email, attempt, true, backoff);
