@@ -88,8 +88,9 @@ final class Blueprint {
 
       @Override
       protected boolean isReady(OsProcess process) {
-        return Ports.isHeldBy(process, ports().getLast())
-            && ServiceClient.of(stack.management(name.toString())).isHealthy(health);
+        // In this order, because reading the kernel's socket tables at every poll is expensive.
+        return ServiceClient.of(stack.management(name.toString())).isHealthy(health)
+            && Ports.isHeldBy(process, ports().getLast());
       }
     };
   }
