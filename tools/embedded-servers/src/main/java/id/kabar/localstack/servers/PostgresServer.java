@@ -135,6 +135,10 @@ public class PostgresServer extends ServerProcess {
         INSTALLATION.isEmpty()
             ? List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8")
             : List.of("--locale=C.UTF-8")); // the builtin provider needs PostgreSQL 17
+    if (INSTALLATION.isEmpty()) { // the setting needs PostgreSQL 16
+      // The passwords are no secrets, and hashing one takes most of the time of a new connection.
+      command.add("--set=scram_iterations=1");
+    }
     Programs.Result initdb = Programs.run(command);
     if (initdb.code() != 0) {
       throw new ServerFailed(
