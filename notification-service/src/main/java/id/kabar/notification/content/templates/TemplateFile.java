@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,8 +32,10 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
           "af", "ca", "da", "de", "en", "es", "eu", "fi", "fil", "fr", "gl", "id", "is", "it", "jv",
           "ms", "nb", "nl", "nn", "no", "pt", "su", "sv", "sw");
 
-  /** A byte order mark, or the end-of-file character that {@code copy} appends on Windows. */
-  private static final Pattern MARKERS = Pattern.compile("\\A\\x{FEFF}+|\\x1A\\z");
+  private static final char BYTE_ORDER_MARK = 0xFEFF;
+
+  /** {@code copy} appends it on Windows. */
+  private static final char END_OF_FILE = 0x1A;
 
   static TemplateFile unusable(String location, String error) {
     return new TemplateFile(location, "", ByteBuffer.allocate(0), error);
@@ -62,7 +64,12 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
     if (error != null) {
       throw new InvalidTemplate(error);
     }
-    String text = MARKERS.matcher(decode()).replaceAll("").replaceAll("\r*\n|\r", "\n");
+    // Without regular expressions in the usual case: every template reads its partials again.
+    String text = StringUtils.trimLeadingCharacter(decode(), BYTE_ORDER_MARK);
+    text = StringUtils.trimTrailingCharacter(text, END_OF_FILE);
+    if (text.indexOf('\r') >= 0) {
+      text = text.replaceAll("\r*\n|\r", "\n");
+    }
     if (text.indexOf(0) >= 0) {
       throw notUtf8(text, text.indexOf(0));
     }
@@ -70,7 +77,7 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
   }
 
   private String decode() {
-    if (bytes.limit() >= 2 && (bytes.getChar(0) == 0xFEFF || bytes.getChar(0) == 0xFFFE)) {
+    if (bytes.limit() >= 2 && (bytes.getChar(0) == BYTE_ORDER_MARK || bytes.getChar(0) == 0xFFFE)) {
       return UTF_16.decode(bytes.duplicate()).toString();
     }
     CharBuffer decoded = CharBuffer.allocate(bytes.limit());
