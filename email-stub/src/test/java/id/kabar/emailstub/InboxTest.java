@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ class InboxTest {
   private static final Duration AT_ONCE = Duration.ZERO;
 
   @Test
+  @Tag("slow")
   void hundredThousandEmailsCostTheBytesPerKeyThatAreSaid() throws Exception {
     Inbox inbox = inbox(1_000_000);
     receive(inbox, 2_000);

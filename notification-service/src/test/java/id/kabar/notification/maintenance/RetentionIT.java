@@ -7,6 +7,7 @@ import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -64,6 +65,7 @@ class RetentionIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
   void noEmailWaitsUntilAClockThatWasSetBackHasCaughtUp() {
     suspendSending();
     UUID event = records().paid();

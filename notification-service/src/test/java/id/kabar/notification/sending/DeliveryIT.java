@@ -180,6 +180,7 @@ class DeliveryIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
   void eventsOfOneOrderAreSentOneAfterTheOther() {
     PROVIDER.acceptsAfter(Duration.ofMillis(100));
     UUID order = UUID.randomUUID();

@@ -7,6 +7,7 @@ import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the provider reports of emails that it has accepted. */
@@ -26,6 +27,7 @@ class WebhookIT extends ServiceWithWebhooks {
   }
 
   @Test
+  @Tag("slow")
   void keepsAReportThatArrivesBeforeTheSendIsRecorded() {
     UUID order = paidOrder(event);
     awaitSent(event);

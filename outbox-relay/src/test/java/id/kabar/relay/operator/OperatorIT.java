@@ -163,6 +163,7 @@ class OperatorIT {
   }
 
   @Test
+  @Tag("slow")
   void replayKeepsIdsAndOrderAndLimitsItsRate() {
     String key = "replayed";
     List<UUID> published = List.of(outbox.append(key), outbox.append(key), outbox.append(key));

@@ -10,6 +10,7 @@ import id.kabar.relay.publish.GivenRelay;
 import id.kabar.relay.publish.GivenTopic;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -87,6 +88,7 @@ class WakeUpListenerIT {
 
   /** A lower bound on the time, so a slow machine cannot fail it. */
   @Test
+  @Tag("slow")
   void idleRelayBacksOffToItsMaximumPollInterval() {
     try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.max-interval=250ms").start()) {
       outbox.append("a");

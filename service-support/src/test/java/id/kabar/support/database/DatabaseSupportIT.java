@@ -48,6 +48,7 @@ class DatabaseSupportIT {
           AutoConfigurations.of(FlywayAutoConfiguration.class, MigrationAutoConfiguration.class));
 
   @Test
+  @Tag("slow")
   void migrationMayTakeLongerThanAStatementOfTheService() {
     // Like a session that a connection pooler has already lent to the service.
     database.execute("alter database " + name(database) + " set statement_timeout = '1s'");

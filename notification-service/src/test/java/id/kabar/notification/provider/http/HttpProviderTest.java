@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,6 +142,7 @@ class HttpProviderTest extends ProviderContract {
   }
 
   @Test
+  @Tag("slow")
   void keepsTheErrorStatusIfItsBodyIsTooSlow() {
     respond(
         aResponse()
@@ -159,6 +161,7 @@ class HttpProviderTest extends ProviderContract {
   }
 
   @Test
+  @Tag("slow")
   void reportsASlow2xxBodyAsUnknown() {
     respond(ok(" ".repeat(999)).withChunkedDribbleDelay(999, 50_000));
 

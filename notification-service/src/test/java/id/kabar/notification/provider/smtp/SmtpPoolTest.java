@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class SmtpPoolTest {
   }
 
   @Test
+  @Tag("slow")
   void replacesAnIdleConnectionThatNoLongerResponds() {
     server.to("NOOP", ScriptedSmtp.IS_SILENT);
     EmailProvider provider =

@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,7 @@ class SmtpProviderTest {
     "., closes, END_OF_DATA, 1",
     "., is silent, END_OF_DATA, 1"
   })
+  @Tag("slow")
   void anEmailMayBeSentOnlyFromTheFinalDot(
       String command, String reply, Stage stage, int handovers) {
     server.to(command, reply);
