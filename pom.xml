@@ -42,6 +42,7 @@
 		<module>outbox-relay</module>
 		<module>email-stub</module>
 		<module>tools/operator-cli</module>
+		<module>tools/one-server</module>
 		<module>tools/local-stack</module>
 		<module>tools/fault-testing</module>
 		<module>tools/aot-training</module>
@@ -125,6 +126,11 @@
 			<dependency>
 				<groupId>id.kabar</groupId>
 				<artifactId>operator-cli</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>one-server</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -12,7 +12,7 @@ stale() {
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
   modules="$1 operator-access service-support tools/service-client tools/embedded-servers tools/aot-training"
-  case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/local-stack" ;; esac
+  case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
   [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`
   # shellcheck disable=SC2086 # a list of words
@@ -108,7 +108,7 @@ build_what_is_stale() {
       rm -rf "$copies"
       mkdir -p "$copies/lib"
       cp "$jar" "$copies"
-      for module in service-client embedded-servers operator-cli local-stack; do cp "$libraries/$module"-*.jar "$copies/lib"; done
+      for module in service-client embedded-servers operator-cli one-server local-stack; do cp "$libraries/$module"-*.jar "$copies/lib"; done
       jar=$copies/${jar##*/} libraries="$copies/lib/*:$libraries" ;;
   esac
 }

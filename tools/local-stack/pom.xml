@@ -20,7 +20,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>operator-cli</artifactId>
+			<artifactId>one-server</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>

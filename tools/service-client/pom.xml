@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>service-client</artifactId>
-	<description>An HTTP client for Kabar's services, for the tools and for tests.</description>
+	<description>Calls Kabar's services and runs programs, for the tools and for tests.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- no image has it -->

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import id.kabar.faulttesting.history.HistoryCheck;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.faulttesting.history.Fact;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.Verdict;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package id.kabar.containertests;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.testservers.ExternalProgram;
 import java.time.Duration;
 import java.util.ArrayList;

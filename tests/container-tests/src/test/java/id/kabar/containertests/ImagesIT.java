@@ -2,7 +2,7 @@ package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.containertests.SimulatedCluster.State;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Path;

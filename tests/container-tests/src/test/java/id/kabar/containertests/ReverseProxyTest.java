@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import id.kabar.localstack.server.Addresses;
-import id.kabar.localstack.server.NewServer;
-import id.kabar.localstack.server.Release;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.oneserver.Addresses;
+import id.kabar.oneserver.NewServer;
+import id.kabar.oneserver.Release;
+import id.kabar.serviceclient.Programs;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.io.OutputStream;

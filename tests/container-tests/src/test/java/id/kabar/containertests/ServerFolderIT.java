@@ -2,12 +2,12 @@ package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.server.Addresses;
-import id.kabar.localstack.server.NewServer;
-import id.kabar.localstack.server.Question;
-import id.kabar.localstack.server.Release;
-import id.kabar.localstack.server.ServerFolder;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.oneserver.Addresses;
+import id.kabar.oneserver.NewServer;
+import id.kabar.oneserver.Question;
+import id.kabar.oneserver.Release;
+import id.kabar.oneserver.ServerFolder;
+import id.kabar.serviceclient.Programs;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

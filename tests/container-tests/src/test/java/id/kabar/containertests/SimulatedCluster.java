@@ -2,7 +2,7 @@ package id.kabar.containertests;
 
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;

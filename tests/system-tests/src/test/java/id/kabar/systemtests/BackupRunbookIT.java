@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.PostgresServer;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.systemtests.Shop.Purchase;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;

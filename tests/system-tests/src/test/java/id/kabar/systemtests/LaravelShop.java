@@ -1,6 +1,6 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MySqlServer;

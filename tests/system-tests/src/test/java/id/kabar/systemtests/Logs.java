@@ -1,6 +1,6 @@
 package id.kabar.systemtests;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.nio.file.Path;
 import java.util.List;
 

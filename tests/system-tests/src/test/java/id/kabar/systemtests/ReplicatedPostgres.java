@@ -2,8 +2,8 @@ package id.kabar.systemtests;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
-import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.Provisioning;
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package id.kabar.testservers;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

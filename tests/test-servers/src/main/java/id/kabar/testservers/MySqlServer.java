@@ -2,8 +2,8 @@ package id.kabar.testservers;
 
 import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.Programs;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

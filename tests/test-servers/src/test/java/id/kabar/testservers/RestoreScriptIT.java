@@ -2,7 +2,7 @@ package id.kabar.testservers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package id.kabar.aottraining;
 
 import id.kabar.localstack.servers.Java;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package id.kabar.benchmarks;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

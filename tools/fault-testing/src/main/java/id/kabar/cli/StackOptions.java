@@ -2,7 +2,7 @@ package id.kabar.cli;
 
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;

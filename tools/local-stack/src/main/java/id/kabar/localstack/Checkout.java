@@ -2,6 +2,7 @@ package id.kabar.localstack;
 
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.Java;
+import id.kabar.oneserver.Release;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
 import java.io.IOException;
@@ -19,8 +20,6 @@ import java.util.zip.CRC32;
  */
 public final class Checkout {
 
-  private static final String PROPERTY = "kabar.checkout";
-
   private final Path root;
   private final boolean release;
 
@@ -29,22 +28,9 @@ public final class Checkout {
     this.release = Files.isDirectory(this.root.resolve("services"));
   }
 
-  /** The one given by the system property, else the one around the working directory. */
+  /** The one that this command belongs to. */
   public static Checkout find() {
-    String given = System.getProperty(PROPERTY);
-    if (given != null) {
-      return new Checkout(Path.of(given));
-    }
-    Path start = Path.of("").toAbsolutePath();
-    for (Path folder = start; folder != null; folder = folder.getParent()) {
-      if (Files.isDirectory(folder.resolve("tools/local-stack"))
-          && Files.isDirectory(folder.resolve("order-service"))) {
-        return new Checkout(folder);
-      }
-    }
-    throw new ServerFailed(
-        "%s is not inside a Kabar checkout. Run the command there, or set -D%s."
-            .formatted(start, PROPERTY));
+    return new Checkout(Release.findRoot());
   }
 
   /** With compose.yaml and the manifests, in a checkout and in a release. */

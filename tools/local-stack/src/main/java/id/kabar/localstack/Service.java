@@ -2,6 +2,7 @@ package id.kabar.localstack;
 
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.operatorcli.deployment.OperatorApi;
 import java.util.Arrays;
 import java.util.List;
 
@@ -10,9 +11,9 @@ public enum Service {
   POSTGRES("postgres", 0, 15432),
   KAFKA("kafka", 0, 19092, 19093), // clients, and the broker's own controller
   EMAIL_STUB("email-stub", 0, 8089),
-  ORDER_SERVICE("order-service", 0, 8080, 9080), // API, management
-  OUTBOX_RELAY("outbox-relay", 9181, 9081),
-  NOTIFICATION_SERVICE("notification-service", 9282, 9082);
+  ORDER_SERVICE("order-service", 0, OperatorApi.ORDER_SERVICE.port(), 9080), // API, management
+  OUTBOX_RELAY("outbox-relay", 9181, OperatorApi.OUTBOX_RELAY.port()),
+  NOTIFICATION_SERVICE("notification-service", 9282, OperatorApi.NOTIFICATION_SERVICE.port());
 
   private final String label;
   private final int second;

@@ -1,7 +1,7 @@
 package id.kabar.localstack;
 
 import id.kabar.localstack.servers.Java;
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,7 @@
-/** Calls Kabar's services over HTTP and polls for conditions, for the tools and for tests. */
+/**
+ * Calls Kabar's services over HTTP, runs programs and polls for conditions, for the tools and for
+ * tests.
+ */
 @NullMarked
 package id.kabar.serviceclient;
 

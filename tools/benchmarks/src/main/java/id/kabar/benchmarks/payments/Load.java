@@ -1,6 +1,6 @@
 package id.kabar.benchmarks.payments;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package id.kabar.localstack.servers;
 
+import id.kabar.serviceclient.Programs;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package id.kabar.localstack.servers;
 
 import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.io.UncheckedIOException;

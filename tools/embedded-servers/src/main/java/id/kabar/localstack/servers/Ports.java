@@ -2,6 +2,7 @@ package id.kabar.localstack.servers;
 
 import static java.util.stream.Collectors.toSet;
 
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.net.InetSocketAddress;

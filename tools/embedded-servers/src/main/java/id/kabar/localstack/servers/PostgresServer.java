@@ -1,5 +1,6 @@
 package id.kabar.localstack.servers;
 
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver;
 import java.io.ByteArrayInputStream;

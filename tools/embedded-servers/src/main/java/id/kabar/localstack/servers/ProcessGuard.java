@@ -1,5 +1,6 @@
 package id.kabar.localstack.servers;
 
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

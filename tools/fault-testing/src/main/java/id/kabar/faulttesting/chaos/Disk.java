@@ -1,6 +1,6 @@
 package id.kabar.faulttesting.chaos;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.deployment.LocalDeployment;
-import id.kabar.localstack.server.ServerFolder;
+import id.kabar.oneserver.ServerFolder;
 import id.kabar.operatorcli.deployment.DeploymentOption;
 import java.util.Optional;
 

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.servers.Programs;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.Console;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.operatorcli.deployment.Container;
 import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.serviceclient.ServerFailed;
 import java.net.URI;

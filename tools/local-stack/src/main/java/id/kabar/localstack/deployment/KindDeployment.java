@@ -7,6 +7,8 @@ import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.operatorcli.deployment.Container;
+import id.kabar.operatorcli.deployment.Health;
 import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.serviceclient.ServerFailed;
 import java.net.URI;

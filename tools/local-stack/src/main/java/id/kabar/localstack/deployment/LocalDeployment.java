@@ -6,6 +6,7 @@ import id.kabar.localstack.Checkout;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.ShopDatabase;
+import id.kabar.operatorcli.deployment.Container;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.OperatorApi;

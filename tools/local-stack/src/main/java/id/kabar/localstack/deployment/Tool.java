@@ -1,6 +1,6 @@
 package id.kabar.localstack.deployment;
 
-import id.kabar.localstack.servers.Programs;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.nio.file.Path;
 import java.util.Arrays;

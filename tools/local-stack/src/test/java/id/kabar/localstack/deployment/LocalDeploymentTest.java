@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.Service;
+import id.kabar.operatorcli.deployment.Container;
+import id.kabar.operatorcli.deployment.Health;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.net.URI;

@@ -1,0 +1,34 @@
+package id.kabar.oneserver;
+
+import id.kabar.serviceclient.ServerFailed;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+
+/** Runs {@code docker compose} without a time limit. Its progress and errors go to the user. */
+interface Compose {
+
+  /** Returns the exit code. */
+  int run(ServerFolder folder, Redirect input, Redirect output, String... arguments);
+
+  static Compose docker() {
+    return (folder, input, output, arguments) -> {
+      try {
+        return folder
+            .composeProcess(arguments)
+            .redirectInput(input)
+            .redirectOutput(output)
+            .redirectError(Redirect.INHERIT)
+            .start()
+            .waitFor();
+      } catch (IOException e) {
+        throw new ServerFailed(
+            "Cannot run docker: %s. Install it, or add its folder to PATH."
+                .formatted(e.getMessage()),
+            e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new ServerFailed("Interrupted while waiting for docker compose.", e);
+      }
+    };
+  }
+}

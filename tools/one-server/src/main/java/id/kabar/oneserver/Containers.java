@@ -1,0 +1,142 @@
+package id.kabar.oneserver;
+
+import id.kabar.serviceclient.ServerFailed;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** What backups, restores and upgrades do to the containers of a server folder. */
+record Containers(ServerFolder folder, Compose compose) {
+
+  private static final Redirect NO_INPUT = Redirect.from(new File("/dev/null"));
+
+  private static final List<String> UP = List.of("up", "--detach", "--wait", "--wait-timeout=900");
+
+  private static final String HAS_TABLES =
+      "select to_regclass('public.flyway_schema_history') is not null";
+
+  private static final String FIRST_MIGRATED_AT =
+      "select extract(epoch from installed_on) from public.flyway_schema_history order by installed_rank limit 1";
+
+  /** pg_restore cannot take a pipe as a file. The arguments are restore.sh and its own. */
+  private static final String RESTORE_FROM_INPUT =
+      """
+      dump=$(mktemp) && trap 'rm -f "$dump"' EXIT && cat >"$dump" && bash -c "$1" restore.sh "${@:2}" "$dump"
+      """;
+
+  /** Builds a release's images from a copy of the settings, so that a failure changes nothing. */
+  void build(Release release, Path work) throws IOException {
+    var next = new ServerFolder(Files.createTempDirectory(work, "next"));
+    for (String file : OwnersFiles.in(folder.path())) {
+      if (file.matches("[^/]*\\.env")) {
+        Files.copy(folder.path().resolve(file), next.path().resolve(file));
+      }
+    }
+    next.install(release);
+    FolderOwner.leave(next.path());
+    check(
+        compose.run(next, NO_INPUT, Redirect.INHERIT, "build"),
+        "Failed to build the images of Kabar " + release.version());
+  }
+
+  void startDatabases() {
+    run(
+        "The databases did not start",
+        UP,
+        "--no-recreate",
+        Database.NOTIFICATIONS.container(),
+        Database.ORDERS.container());
+  }
+
+  /**
+   * Starts everything, and waits until it is healthy.
+   *
+   * @param built whether {@link #build} ran; it ignores compose.override.yaml, which may change it
+   */
+  void start(boolean built) {
+    run("The services did not start", UP, built ? new String[] {"--build"} : new String[0]);
+  }
+
+  void stopServices() {
+    run(
+        "Failed to stop the services",
+        List.of("stop", "order-service", "outbox-relay", "notification-service"));
+  }
+
+  /** Whether its service has ever started on this database. */
+  boolean hasTables(Database database, Path work) throws IOException {
+    return query(database, HAS_TABLES, work).equals("t");
+  }
+
+  /**
+   * Identifies the databases by their first migration, which a restore keeps and a loss does not.
+   */
+  String lineage(Path work) throws IOException {
+    var lineage = new StringJoiner("/");
+    for (Database database : Database.values()) {
+      lineage.add(hasTables(database, work) ? query(database, FIRST_MIGRATED_AT, work) : "");
+    }
+    return lineage.toString();
+  }
+
+  private String query(Database database, String sql, Path work) throws IOException {
+    Path output = Files.createTempFile(work, "psql", ".out");
+    check(
+        exec(
+            database, NO_INPUT, Redirect.to(output.toFile()), "psql", "-XAtc", sql, database.url()),
+        "Cannot query the database " + database);
+    return Files.readString(output).strip();
+  }
+
+  void dump(Database database, Path file) {
+    check(
+        exec(
+            database,
+            NO_INPUT,
+            Redirect.to(file.toFile()),
+            "pg_dump",
+            "--format=custom",
+            database.url()),
+        "Failed to dump the database " + database);
+  }
+
+  /** The ledger's restore is declared in the same transaction. */
+  void restore(Database database, Path dump, Release release) {
+    String[] command =
+        Stream.of(
+                List.of(
+                    "bash", "-c", RESTORE_FROM_INPUT, "bash", release.read("databases/restore.sh")),
+                database == Database.NOTIFICATIONS ? List.of("--declare") : List.<String>of(),
+                List.of(database.url()))
+            .flatMap(List::stream)
+            .toArray(String[]::new);
+    check(
+        exec(database, Redirect.from(dump.toFile()), Redirect.DISCARD, command),
+        "Failed to restore the database " + database);
+  }
+
+  private int exec(Database database, Redirect input, Redirect output, String... command) {
+    return compose.run(
+        folder, input, output, concat(List.of("exec", "-T", database.container()), command));
+  }
+
+  private void run(String failure, List<String> command, String... more) {
+    check(compose.run(folder, NO_INPUT, Redirect.INHERIT, concat(command, more)), failure);
+  }
+
+  private static String[] concat(List<String> first, String... more) {
+    return Stream.concat(first.stream(), Stream.of(more)).toArray(String[]::new);
+  }
+
+  private void check(int code, String failure) {
+    if (code != 0) {
+      throw new ServerFailed(
+          "%s; see the output above, and `docker compose logs` in %s.".formatted(failure, folder));
+    }
+  }
+}

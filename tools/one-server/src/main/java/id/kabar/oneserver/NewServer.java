@@ -1,0 +1,176 @@
+package id.kabar.oneserver;
+
+import static id.kabar.oneserver.ServerFolder.PRIVATE;
+import static id.kabar.oneserver.ServerFolder.READABLE;
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.operatorcli.keys.ApiKey;
+import id.kabar.serviceclient.ServerFailed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes a new server folder with generated secrets: all of it, or nothing. */
+public final class NewServer {
+
+  private final SecureRandom random = new SecureRandom();
+  private final ServerFolder folder;
+  private final Addresses addresses;
+  private final Release release;
+
+  /**
+   * Writes nothing yet.
+   *
+   * @throws IllegalArgumentException unless the folder is missing or empty, and can be written
+   */
+  public NewServer(Path path, Addresses addresses, Release release) {
+    this.folder = new ServerFolder(path);
+    this.addresses = addresses;
+    this.release = release;
+    requireUnused(folder.path());
+  }
+
+  public ServerFolder folder() {
+    return folder;
+  }
+
+  /** Returns the shop's API key, of which only the hash is stored. */
+  public String write(Map<Question, String> answers) {
+    ApiKey shop = key("shop", ApiKey.SHOP_SCOPES);
+    ApiKey notifications = key("notifications", ApiKey.NOTIFICATION_SERVICE_SCOPES);
+    claim();
+    try {
+      folder.createFolders();
+      writeSettings(".env", variables());
+      writeSettings("order-service.env", orderSettings(answers, shop, notifications));
+      writeSettings("notification-service.env", notificationSettings(answers));
+      // The container's user must be able to read the file; its folder keeps other users out.
+      folder.write("secrets/orders-key", notifications.secret() + "\n", READABLE);
+      folder.write("Caddyfile", caddyfile(), READABLE);
+      folder.install(release);
+    } catch (ServerFailed e) {
+      removeFiles(e);
+      throw e;
+    }
+    return shop.secret();
+  }
+
+  private static void requireUnused(Path path) {
+    if (ServerFolder.find(path).isPresent()) {
+      throw new IllegalArgumentException(
+          "%s already holds a deployment, and nothing was changed. Edit its .env files to change settings, or choose another folder."
+              .formatted(path));
+    }
+    Path existing = path;
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+      throw new IllegalArgumentException(
+          "%s is not a folder that you can write to. Choose another, or create it with `sudo install -d -o $USER FOLDER`."
+              .formatted(existing));
+    }
+    if (existing.equals(path) && !isEmpty(path)) {
+      throw new IllegalArgumentException(
+          "%s is not empty. Choose a new or empty folder.".formatted(path));
+    }
+  }
+
+  private static boolean isEmpty(Path path) {
+    try (Stream<Path> entries = Files.list(path)) {
+      return entries.findAny().isEmpty();
+    } catch (IOException e) {
+      throw new ServerFailed("Cannot read %s: %s".formatted(path, e), e);
+    }
+  }
+
+  /**
+   * The questions may have taken minutes. Of two concurrent commands, only one creates the file.
+   */
+  private void claim() {
+    requireUnused(folder.path());
+    try {
+      Files.createFile(Files.createDirectories(folder.path()).resolve(".env"));
+    } catch (IOException e) {
+      throw ServerFolder.notWritten(folder.path(), e);
+    }
+  }
+
+  private void removeFiles(ServerFailed failure) {
+    try (var entries = Files.newDirectoryStream(folder.path())) {
+      for (Path entry : entries) {
+        ServerFolder.deleteRecursively(entry);
+      }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  private ApiKey key(String name, String scopes) {
+    return ApiKey.generate(name, List.of(scopes.split(",", -1)), random);
+  }
+
+  private Map<String, String> variables() {
+    Map<String, String> variables = new LinkedHashMap<>();
+    variables.put("COMPOSE_PROJECT_NAME", ServerFolder.newProject(folder.path()));
+    variables.put("ORDER_SERVICE_PORT", Integer.toString(addresses.orders()));
+    variables.put("NOTIFICATION_SERVICE_PORT", Integer.toString(addresses.operators()));
+    variables.put("WEBHOOK_PORT", Integer.toString(addresses.webhooks()));
+    Stream.of("OPERATOR", "POSTGRES", "ORDER_SERVICE", "OUTBOX_RELAY", "NOTIFICATION_SERVICE")
+        .forEach(user -> variables.put(user + "_PASSWORD", password()));
+    return variables;
+  }
+
+  private String password() {
+    byte[] bits = new byte[16];
+    random.nextBytes(bits);
+    return HexFormat.of().formatHex(bits);
+  }
+
+  private static Map<String, String> orderSettings(Map<Question, String> answers, ApiKey... keys) {
+    Map<String, String> settings = settings(answers);
+    settings.keySet().removeIf(name -> !name.startsWith("ORDERS_"));
+    Stream.of(keys).map(ApiKey::settings).forEach(settings::putAll);
+    return settings;
+  }
+
+  private Map<String, String> notificationSettings(Map<Question, String> answers) {
+    Map<String, String> settings = settings(answers);
+    settings.keySet().removeIf(name -> name.startsWith("ORDERS_"));
+    if (answers.containsKey(Question.SMTP_USER) && !"465".equals(answers.get(Question.SMTP_PORT))) {
+      settings.put("SPRING_MAIL_PROPERTIES_MAIL_SMTP_STARTTLS_REQUIRED", "true");
+    }
+    if (addresses.domain() != null) {
+      settings.put("NOTIFICATION_ALERTS_OPERATOR_URL", "https://" + addresses.domain());
+    }
+    return settings;
+  }
+
+  private static Map<String, String> settings(Map<Question, String> answers) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    answers.forEach((question, value) -> settings.put(question.variable(), value));
+    return settings;
+  }
+
+  private void writeSettings(String file, Map<String, String> settings) {
+    String text = ServerFolder.resource(file.replaceFirst("^\\.", "") + ".template");
+    for (var setting : settings.entrySet()) {
+      text = EnvFile.with(text, setting.getKey(), setting.getValue());
+    }
+    folder.write(file, text, PRIVATE);
+  }
+
+  private String caddyfile() {
+    return ServerFolder.resource("Caddyfile.template")
+        .replace("@orders@", Integer.toString(addresses.orders()))
+        .replace("@operators@", Integer.toString(addresses.operators()))
+        .replace("@webhooks@", Integer.toString(addresses.webhooks()))
+        .replace("@domain@", requireNonNullElse(addresses.domain(), "kabar.example.com"));
+  }
+}

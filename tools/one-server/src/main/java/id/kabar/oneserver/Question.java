@@ -1,0 +1,200 @@
+package id.kabar.oneserver;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A setting that only the shop knows, in the order in which {@code kabar init} asks for them. */
+public enum Question {
+  SHOP_NAME(null, "--shop-name", "EMAIL_SHOP_NAME", "Name of the shop"),
+  FROM(null, "--from", "EMAIL_FROM", "Sender, such as Toko Sari <no-reply@toko.example>"),
+  PROVIDER(
+      null,
+      "--provider",
+      "EMAIL_PROVIDER",
+      "Email provider: smtp, resend, ses, postmark, sendgrid or http"),
+  SMTP_HOST("smtp", "--smtp-host", "SPRING_MAIL_HOST", "Host of the mail server"),
+  SMTP_PORT("smtp", "--smtp-port", "SPRING_MAIL_PORT", "Port (empty for 587 or 25)"),
+  SMTP_USER("smtp", "--smtp-user", "SPRING_MAIL_USERNAME", "User name (empty for no login)"),
+  SMTP_PASSWORD("smtp", Question.SECRET_OPTION, "SPRING_MAIL_PASSWORD", "Password"),
+  RESEND_KEY("resend", Question.SECRET_OPTION, "EMAIL_RESEND_API_KEY", "Resend API key"),
+  SES_REGION("ses", "--ses-region", "EMAIL_SES_REGION", "AWS Region, such as ap-southeast-3"),
+  SES_KEY_ID(
+      "ses",
+      "--ses-access-key-id",
+      "EMAIL_SES_ACCESS_KEY_ID",
+      "Access key ID (empty for the instance's role)"),
+  SES_SECRET("ses", Question.SECRET_OPTION, "EMAIL_SES_SECRET_ACCESS_KEY", "Secret access key"),
+  POSTMARK_TOKEN(
+      "postmark", Question.SECRET_OPTION, "EMAIL_POSTMARK_SERVER_TOKEN", "Postmark server token"),
+  SENDGRID_KEY("sendgrid", Question.SECRET_OPTION, "EMAIL_SENDGRID_API_KEY", "SendGrid API key"),
+  HTTP_URL("http", "--http-url", "EMAIL_URL", "Base URL of the email API"),
+  HTTP_CREDENTIALS(
+      "http",
+      Question.SECRET_OPTION,
+      "EMAIL_HTTP_CREDENTIALS",
+      "Authorization header, such as Bearer TOKEN (empty for none)"),
+  CURRENCY(null, "--currency", "ORDERS_DEFAULT_CURRENCY", "Currency, such as IDR or EUR"),
+  TIME_ZONE(null, "--time-zone", "EMAIL_TIME_ZONE", "Time zone, such as Asia/Jakarta");
+
+  /** Each provider has one secret. It is never an argument, which all users can see. */
+  public static final String SECRET_OPTION = "--secret-file";
+
+  private static final List<String> PROVIDERS =
+      List.of("smtp", "resend", "ses", "postmark", "sendgrid", "http");
+
+  private static final String LABEL = "[\\p{L}\\p{N}]([\\p{L}\\p{M}\\p{N}-]*[\\p{L}\\p{M}\\p{N}])?";
+  static final String DOMAIN = LABEL + "(\\." + LABEL + ")*";
+
+  private static final String ADDRESS = "[^\\p{Z}\\p{C}()<>\\[\\]:;@\\\\,\"]+@" + DOMAIN;
+  private static final Pattern SENDER = Pattern.compile(ADDRESS + "|[^<>]*<" + ADDRESS + ">");
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)(.+\\.)?localhost\\.?|127(\\.\\d+){1,3}|0\\.0\\.0\\.0|\\[?::1]?");
+
+  private final @Nullable String provider;
+  private final String option;
+  private final String variable;
+  private final String prompt;
+
+  Question(@Nullable String provider, String option, String variable, String prompt) {
+    this.provider = provider;
+    this.option = option;
+    this.variable = variable;
+    this.prompt = prompt;
+  }
+
+  public String option() {
+    return option;
+  }
+
+  public String variable() {
+    return variable;
+  }
+
+  public String prompt() {
+    return prompt;
+  }
+
+  public boolean isSecret() {
+    return option.equals(SECRET_OPTION);
+  }
+
+  public boolean isOptional() {
+    return List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS).contains(this);
+  }
+
+  /** Whether the earlier answers call for this one. */
+  public boolean follows(Map<Question, String> answers) {
+    return (provider == null || provider.equals(answers.get(PROVIDER)))
+        && (this != SMTP_PASSWORD || answers.containsKey(SMTP_USER))
+        && (this != SES_SECRET || answers.containsKey(SES_KEY_ID));
+  }
+
+  /**
+   * Returns the value of the setting.
+   *
+   * @throws IllegalArgumentException with the fix; the message never quotes the answer
+   */
+  public String read(String answer) {
+    require(!answer.isBlank(), "It must not be empty.");
+    require(
+        !Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]").matcher(answer).find(),
+        "It contains a line break or another control character. Write it on one line.");
+    require(!answer.contains("\uFFFD"), "It is not valid UTF-8. Check the terminal's encoding.");
+    require(
+        !answer.contains("${"),
+        "It contains ${, which the service would read as a reference to another setting. Choose a value without it.");
+    if (isSecret()) {
+      require(answer.equals(answer.strip()), "It starts or ends with a space. Remove the space.");
+    }
+    String text = answer.strip();
+    return switch (this) {
+      case FROM -> sender(text);
+      case PROVIDER -> provider(text.toLowerCase(Locale.ROOT));
+      case SMTP_HOST -> host(text);
+      case SMTP_PORT -> Integer.toString(port(text));
+      case SES_REGION -> region(text);
+      case HTTP_URL -> url(text);
+      case CURRENCY -> currency(text.toUpperCase(Locale.ROOT));
+      case TIME_ZONE -> timeZone(text);
+      default -> text;
+    };
+  }
+
+  private static String sender(String text) {
+    require(
+        SENDER.matcher(text).matches(),
+        "Write one sender, such as no-reply@toko.example or Toko Sari <no-reply@toko.example>.");
+    return text;
+  }
+
+  private static String provider(String name) {
+    require(PROVIDERS.contains(name), "Choose one of " + String.join(", ", PROVIDERS) + ".");
+    return name;
+  }
+
+  private static String host(String host) {
+    require(
+        !LOOPBACK.matcher(host).matches(),
+        "In a container, localhost is the container itself. For a server on this machine, use host.docker.internal, and let it listen on Docker's address too, usually 172.17.0.1.");
+    require(
+        host.matches("[\\w-]+(\\.[\\w-]+)*\\.?"),
+        "Write only a host name or an IPv4 address, such as smtp.example.com, without a scheme or port.");
+    return host;
+  }
+
+  private static int port(String text) {
+    int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+    require(port >= 1 && port <= 65_535, "Write a port between 1 and 65535.");
+    return port;
+  }
+
+  private static String region(String text) {
+    require(text.matches("[a-z]+(-[a-z]+)+-\\d+"), "Write a Region code, such as ap-southeast-3.");
+    return text;
+  }
+
+  private static String url(String text) {
+    String fix = "Write an HTTP or HTTPS URL, such as https://mail.toko.example.";
+    try {
+      URI url = new URI(text);
+      require(String.valueOf(url.getScheme()).matches("https?") && url.getHost() != null, fix);
+      host(url.getHost());
+      return text;
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(fix, e);
+    }
+  }
+
+  private static String currency(String code) {
+    require(
+        Arrays.stream(Locale.getISOCountries())
+            .map(country -> Currency.getInstance(Locale.of("", country)))
+            .anyMatch(currency -> currency != null && currency.getCurrencyCode().equals(code)),
+        "Write the ISO 4217 code of a current currency, such as IDR or EUR.");
+    return code;
+  }
+
+  private static String timeZone(String text) {
+    return ZoneId.getAvailableZoneIds().stream()
+        .filter(text::equalsIgnoreCase)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "Write the name of a time zone, such as Asia/Jakarta, Europe/Berlin or UTC."));
+  }
+
+  private static void require(boolean valid, String fix) {
+    if (!valid) {
+      throw new IllegalArgumentException(fix);
+    }
+  }
+}

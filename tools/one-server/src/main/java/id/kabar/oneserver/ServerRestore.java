@@ -1,0 +1,208 @@
+package id.kabar.oneserver;
+
+import id.kabar.oneserver.Backups.Occasion;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServerFailed;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Restores a backup into a server folder or an empty folder, and leaves it running the given
+ * release. It can be repeated after an interruption at any step.
+ */
+public final class ServerRestore {
+
+  private final BackupFile backup;
+  private final ServerFolder folder;
+  private final Release release;
+  private final Containers containers;
+  private final Backups backups;
+  private final ServerBackup saving;
+
+  /** Checks the file and the folder, and changes nothing. */
+  public ServerRestore(Path file, Path folder, Release release) {
+    this(file, folder, release, Compose.docker(), InstantSource.system());
+  }
+
+  ServerRestore(Path file, Path path, Release release, Compose compose, InstantSource clock) {
+    this.backup = BackupFile.open(file);
+    this.folder = new ServerFolder(path);
+    this.release = release;
+    this.containers = new Containers(folder, compose);
+    this.backups = new Backups(folder);
+    this.saving = new ServerBackup(folder, compose, clock);
+    backup.verify(release.version());
+    requireUsableFolder();
+  }
+
+  public ServerFolder folder() {
+    return folder;
+  }
+
+  public Instant backedUpAt() {
+    return backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** What the owner is asked to confirm. */
+  public String plan() {
+    String source =
+        "the backup of %s (Kabar %s)".formatted(backedUpAt(), backup.manifest().version());
+    return isNew()
+        ? "This sets up Kabar %s in %s from %s, and starts sending. If the old server still runs, first stop its services, and restore a backup made after that."
+            .formatted(release.version(), folder, source)
+        : "%sThis replaces both databases of %s with %s, and starts Kabar %s. Everything since then is undone."
+            .formatted(otherDeployment(), folder, source, release.version());
+  }
+
+  /** A warning, or nothing. A server that was set up from a backup has kept only the password. */
+  private String otherDeployment() {
+    Map<String, String> saved = EnvFile.parse(backup.env());
+    Map<String, String> own = folder.variables();
+    return Stream.of("COMPOSE_PROJECT_NAME", "POSTGRES_PASSWORD")
+            .anyMatch(name -> own.containsKey(name) && own.get(name).equals(saved.get(name)))
+        ? ""
+        : "The backup is of ANOTHER DEPLOYMENT: %s, not %s. Its customers would get emails from this one, with this folder's settings. "
+            .formatted(saved.get("COMPOSE_PROJECT_NAME"), folder.project());
+  }
+
+  /**
+   * Returns when the services are healthy.
+   *
+   * @param save whether to back up the current state first
+   * @param restored runs when the data is restored, before the services start
+   */
+  public void run(boolean save, Runnable restored) {
+    try (var _ = backups.lock()) {
+      if (isNew()) {
+        markUnfinished();
+        OwnersFiles.unpack(backup, folder, release);
+      } else {
+        showKeptFiles();
+      }
+      boolean otherRelease = !folder.release().equals(release);
+      if (otherRelease) {
+        containers.build(release, backups.work());
+      }
+      replaceDatabases(save);
+      Files.deleteIfExists(backups.upgradeMarker());
+      Files.delete(backups.restoreMarker());
+      restored.run();
+      start(otherRelease);
+    } catch (IOException e) {
+      throw backups.failure(e);
+    }
+  }
+
+  private void replaceDatabases(boolean save) {
+    containers.stopServices();
+    saveState(save);
+    try {
+      markUnfinished();
+      for (Database database : Database.values()) {
+        Terminal.info("Restoring the database %s", database);
+        Path dump = backups.work().resolve(database.dumpName());
+        try (OutputStream bytes = Files.newOutputStream(dump)) {
+          backup.read(database.dumpName(), bytes);
+        }
+        containers.restore(database, dump, release);
+      }
+      folder.install(release);
+    } catch (ServerFailed | IOException e) {
+      throw stoppedBy(e, "Fix the cause and repeat the restore.");
+    }
+  }
+
+  /** After the services have stopped, so that the saved state is complete. */
+  private void saveState(boolean save) {
+    try {
+      containers.startDatabases();
+      if (save && hasState()) {
+        if (Files.exists(backups.restoreMarker())) {
+          Terminal.caution(
+              "An earlier restore has not finished. Saved what it left in %s; that file does not undo the restore.",
+              saving.write(Occasion.REPEATED_RESTORE));
+        } else {
+          Terminal.good("Saved the current state in %s", saving.write(Occasion.RESTORE));
+        }
+      }
+    } catch (ServerFailed e) {
+      // Kafka's volume must stay: it shows which repeated reports may have been mailed.
+      throw stoppedBy(
+          e,
+          "No data was changed. If a database is damaged, repeat the restore with --no-save. If it cannot start, delete only its volume and repeat the restore: `docker compose rm --stop --force NAME && docker volume rm %s_NAME`, where NAME is orders-db or notifications-db."
+              .formatted(folder.project()));
+    } catch (IOException e) {
+      throw stoppedBy(e, "No data was changed. Fix the cause and repeat the restore.");
+    }
+  }
+
+  private ServerFailed stoppedBy(Exception cause, String advice) {
+    Exception described = cause instanceof IOException io ? backups.failure(io) : cause;
+    return new ServerFailed(described.getMessage() + " The services are stopped. " + advice, cause);
+  }
+
+  private boolean hasState() throws IOException {
+    return containers.hasTables(Database.NOTIFICATIONS, backups.work())
+        || containers.hasTables(Database.ORDERS, backups.work());
+  }
+
+  private void start(boolean built) {
+    try {
+      containers.start(built);
+    } catch (ServerFailed e) {
+      throw new ServerFailed(
+          "%s The data is restored; do not repeat the restore. Fix the cause, run `docker compose up -d --wait%s` there, and continue with the steps above."
+              .formatted(e.getMessage(), built ? " --build" : ""),
+          e);
+    }
+  }
+
+  private void markUnfinished() throws IOException {
+    backups.mark(backups.restoreMarker(), backup.path().toAbsolutePath() + "\n");
+  }
+
+  /** The folder's own passwords are those of its volumes, and its keys may have been rotated. */
+  private void showKeptFiles() throws IOException {
+    List<String> different = new ArrayList<>();
+    for (String file : backup.ownersFiles()) {
+      if (!file.equals(".env")
+          && !backup.matches(BackupFile.FOLDER + file, folder.path().resolve(file))) {
+        different.add(file);
+      }
+    }
+    if (!different.isEmpty()) {
+      Terminal.caution(
+          "The folder keeps its settings and templates. These differ in the backup, which is a ZIP file: %s",
+          String.join(", ", different));
+    }
+  }
+
+  private boolean isNew() {
+    return ServerFolder.find(folder.path()).isEmpty();
+  }
+
+  private void requireUsableFolder() {
+    if (!isNew() || !Files.exists(folder.path()) || Files.exists(backups.restoreMarker())) {
+      return;
+    }
+    List<Path> allowed = List.of(folder.backups(), backup.path().toAbsolutePath().normalize());
+    try (Stream<Path> files = Files.list(folder.path())) {
+      if (!files.allMatch(allowed::contains)) {
+        throw new IllegalArgumentException(
+            "%s is neither a server folder nor empty. Name one of those with --folder."
+                .formatted(folder));
+      }
+    } catch (IOException e) {
+      throw backups.failure(e);
+    }
+  }
+}

@@ -1,0 +1,226 @@
+package id.kabar.oneserver.command;
+
+import static id.kabar.serviceclient.Programs.quoted;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.oneserver.Addresses;
+import id.kabar.oneserver.NewServer;
+import id.kabar.oneserver.Question;
+import id.kabar.oneserver.Release;
+import id.kabar.oneserver.ServerFolder;
+import id.kabar.operatorcli.deployment.GlobalOptions;
+import id.kabar.operatorcli.output.Terminal;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
+
+@Command(
+    name = "init",
+    description = {
+      "Write a production deployment for Docker Compose, with generated secrets and an API key.",
+      "Asks for what the options leave open. Starts nothing, and never overwrites a file."
+    })
+@SuppressWarnings("UnusedVariable") // the questions' options are read by name
+public final class Init implements Runnable {
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.")
+  private Path path = Path.of("");
+
+  @Option(names = "--shop-name", paramLabel = "NAME", description = "Name of the shop in emails.")
+  private @Nullable String shopName;
+
+  @Option(
+      names = "--from",
+      paramLabel = "SENDER",
+      description = "Sender, as ADDRESS or 'NAME <ADDRESS>'.")
+  private @Nullable String from;
+
+  @Option(
+      names = "--provider",
+      paramLabel = "NAME",
+      description = "smtp, resend, ses, postmark, sendgrid or http.")
+  private @Nullable String provider;
+
+  @Option(
+      names = "--smtp-host",
+      paramLabel = "HOST",
+      description = "Mail server; host.docker.internal for one on this machine.")
+  private @Nullable String smtpHost;
+
+  @Option(
+      names = "--smtp-port",
+      paramLabel = "PORT",
+      description = "Its port. Default: 587 or 25 with a login, otherwise 25.")
+  private @Nullable String smtpPort;
+
+  @Option(
+      names = "--smtp-user",
+      paramLabel = "NAME",
+      description = "User name, if the mail server requires a login. The login requires TLS.")
+  private @Nullable String smtpUser;
+
+  @Option(names = "--ses-region", paramLabel = "REGION", description = "AWS Region of Amazon SES.")
+  private @Nullable String sesRegion;
+
+  @Option(
+      names = "--ses-access-key-id",
+      paramLabel = "ID",
+      description = "AWS access key. Default: the instance's role.")
+  private @Nullable String sesAccessKeyId;
+
+  @Option(names = "--http-url", paramLabel = "URL", description = "Base URL of the provider http.")
+  private @Nullable String httpUrl;
+
+  @Option(
+      names = Question.SECRET_OPTION,
+      paramLabel = "FILE",
+      description =
+          "File with the provider's password, key or token, or - for standard input. Default: the setting's variable, such as SPRING_MAIL_PASSWORD or EMAIL_RESEND_API_KEY, then a prompt.")
+  private @Nullable String secretFile;
+
+  @Option(
+      names = "--currency",
+      paramLabel = "CODE",
+      description = "Currency of orders that name none, such as EUR.")
+  private @Nullable String currency;
+
+  @Option(
+      names = "--time-zone",
+      paramLabel = "ZONE",
+      description = "Time zone of the dates in emails, such as Asia/Jakarta.")
+  private @Nullable String timeZone;
+
+  @Option(
+      names = "--domain",
+      paramLabel = "HOST",
+      description =
+          "Host name of the support page in the Caddyfile and in alerts; the API gets api.HOST.")
+  private @Nullable String domain;
+
+  @Option(
+      names = "--orders-port",
+      paramLabel = "PORT",
+      description = "Port of the orders API on 127.0.0.1 (default: 8080).")
+  private @Nullable Integer ordersPort;
+
+  @Option(
+      names = "--operator-port",
+      paramLabel = "PORT",
+      description = "Port of the support page on 127.0.0.1 (default: 9082).")
+  private @Nullable Integer operatorPort;
+
+  @Option(
+      names = "--webhook-port",
+      paramLabel = "PORT",
+      description = "Port for delivery reports on 127.0.0.1 (default: 9083).")
+  private @Nullable Integer webhookPort;
+
+  @Option(names = "--json", description = "Print the folder, the API key and the URLs as JSON.")
+  private boolean json;
+
+  /** The output of {@code --json}. */
+  record Created(String folder, String project, String key, String orders, String operators) {}
+
+  @Override
+  public void run() {
+    if (FolderOption.of(command).named().isPresent()) {
+      throw new IllegalArgumentException("Name the new folder as an argument, without --folder.");
+    }
+    var addresses =
+        new Addresses(
+            port(ordersPort, 8080), port(operatorPort, 9082), port(webhookPort, 9083), domain);
+    var server = new NewServer(path, addresses, Release.running());
+    var environment = ((GlobalOptions) command.root().userObject()).environment();
+    String key =
+        server.write(new Interview(options(), environment, Interview.terminal()).answers());
+    ServerFolder folder = server.folder();
+    var created =
+        new Created(
+            folder.toString(),
+            folder.project(),
+            key,
+            "http://127.0.0.1:" + addresses.orders(),
+            "http://127.0.0.1:" + addresses.operators());
+    if (json) {
+      Terminal.info("%s", JsonMapper.shared().valueToTree(created).toPrettyString());
+    } else {
+      print(created, folder.release());
+    }
+    addresses.ports().forEach(Init::warnIfInUse);
+  }
+
+  private int port(@Nullable Integer chosen, int standard) {
+    return chosen != null
+        ? chosen
+        : standard + command.root().findOption("--port-offset").<Integer>getValue();
+  }
+
+  private Map<String, String> options() {
+    Map<String, String> options = new HashMap<>();
+    for (Question question : Question.values()) {
+      String value = command.findOption(question.option()).getValue();
+      if (value != null) {
+        options.put(question.option(), value);
+      }
+    }
+    options.computeIfPresent(Question.SECRET_OPTION, (_, file) -> readSecret(file));
+    return options;
+  }
+
+  /** Without the final line break, and the byte order mark that Windows editors add. */
+  private static String readSecret(String file) {
+    try {
+      byte[] bytes =
+          file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
+      return new String(bytes, UTF_8).replaceAll("^\uFEFF|[\r\n]+\\z", "");
+    } catch (IOException e) {
+      // The message omits the name, which may be the secret itself.
+      throw new IllegalArgumentException(
+          "Cannot read --secret-file (%s). Name a file that contains the secret."
+              .formatted(e.getClass().getSimpleName()),
+          e);
+    }
+  }
+
+  private static void print(Created created, Release release) {
+    String kabar = quoted(release.command().toString());
+    Terminal.good("Wrote %s", created.folder());
+    Terminal.info("");
+    Terminal.title("The shop's API key. Store it now; it cannot be shown again:");
+    Terminal.info("%n%s%n", created.key());
+    Terminal.title("Start Kabar and send a test email:");
+    Terminal.info("%n  cd %s", quoted(created.folder()));
+    Terminal.info("  docker compose up -d --wait");
+    Terminal.info("  %s email test --to YOUR_ADDRESS", kabar);
+    Terminal.info("  %s doctor%n", kabar);
+    Terminal.info(
+        "Orders API:   %s, with the header `Authorization: Bearer KEY`", created.orders());
+    Terminal.info(
+        "Support page: %s, user operator, OPERATOR_PASSWORD in .env", created.operators());
+    Terminal.info("Keep %s: the images are built from it.", release.root());
+    Terminal.info("TLS and backups: docs/guides/one-server.md in that folder.");
+  }
+
+  private static void warnIfInUse(int port) {
+    try {
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+    } catch (IOException e) {
+      Terminal.error(
+          "warning: port %s is not available (%s). Stop the program that uses it, or change the port in .env and Caddyfile.",
+          port, e.getMessage());
+    }
+  }
+}

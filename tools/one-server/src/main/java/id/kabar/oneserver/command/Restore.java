@@ -1,0 +1,112 @@
+package id.kabar.oneserver.command;
+
+import id.kabar.oneserver.Release;
+import id.kabar.oneserver.ServerRestore;
+import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.orders.ReconciliationWatch;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServiceClient;
+import java.io.Console;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+
+@Command(
+    name = "restore",
+    description = {
+      "Restore a backup into a server folder, or set up a server from it in an empty folder.",
+      "Verifies the file, saves the current state, restores both databases, and starts the release of this command. Emails that may have been sent become dead letters. Can be repeated after a failure."
+    })
+public final class Restore implements Callable<Integer> {
+
+  private static final Duration RECONCILIATION_TIMEOUT = Duration.ofMinutes(5);
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  @Parameters(paramLabel = "FILE", description = "A file that `kabar backup` wrote.")
+  private Path file = Path.of("");
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean confirmed;
+
+  @Option(
+      names = "--no-save",
+      description = "Do not save the current state first, because a database is damaged.")
+  private boolean noSave;
+
+  @Override
+  public Integer call() {
+    // Never a server folder further up, whose data the user may not mean to replace.
+    Path folder = FolderOption.of(command).named().orElse(Path.of(""));
+    var restore = new ServerRestore(file, folder, Release.running());
+    Terminal.caution("%s", restore.plan());
+    if (!confirmed && !confirm()) {
+      Terminal.error("Nothing was changed.");
+      return 1;
+    }
+    restore.run(!noSave, () -> printDuties(restore.backedUpAt()));
+    Terminal.good(
+        "Restored %s. Waiting for reconciliation; then continue with the steps above.", file);
+    ServiceClient service =
+        restore.folder().deployment().operator(OperatorApi.NOTIFICATION_SERVICE);
+    return awaitResult(service) ? 0 : 1;
+  }
+
+  private static boolean confirm() {
+    Console console =
+        Optional.ofNullable(System.console())
+            .filter(Console::isTerminal)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException("There is no terminal to confirm on. Add --yes."));
+    return "yes"
+        .equalsIgnoreCase(String.valueOf(console.readLine("Type yes to continue: ")).strip());
+  }
+
+  /** Printed before the start, so that the owner has them even if it fails. */
+  private static void printDuties(Instant backedUpAt) {
+    Terminal.title("What to do once the services are running:");
+    Terminal.info(
+        """
+        1. Have the shop report again what happened since %s, including rows of its outbox that are done.
+           If you made this backup after returning to a snapshot of the server, start at the time of the snapshot instead.
+           Send paidAt, refundedAt and shippedAt: a report dated before this restore may have been mailed, and becomes a dead letter.
+           Kabar cannot recognize other reports that it has lost, and may mail them a second time: those without such a time,
+           confirmations, cancellations, tracking numbers and requested emails. "notify": false records a payment or an order without its email.
+        2. Resolve the emails that may have been sent: ./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN
+           Discard those that are in the provider's log, and replay the others with --force.
+        3. Repeat the erasures, address corrections and other operator actions since the backup.
+        4. Run `./kabar backup` and `./kabar doctor --strict`. On a new server, set up the reverse proxy and the scheduled backup.
+        """,
+        backedUpAt);
+  }
+
+  private static boolean awaitResult(ServiceClient service) {
+    var watch = new ReconciliationWatch(service, "");
+    boolean caughtUp = watch.awaitCaughtUp(RECONCILIATION_TIMEOUT);
+    JsonNode report = watch.report();
+    Terminal.info(
+        "Open dead letters with an unknown outcome: %s. Emails still waiting: %s.",
+        service.get("/dead-letters/causes").at("/OUTCOME_UNKNOWN/OPEN").asLong(0),
+        report.at("/balance/waiting").asLong(0));
+    if (service.get("/provider").path("reason").asString("").equals("MANUAL")) {
+      Terminal.caution(
+          "Sending is paused, as it was in the backup. Run `./kabar notifications resume --reason TEXT` before step 2: waiting emails that may have been sent become dead letters only then.");
+    }
+    if (caughtUp) {
+      Terminal.good("The ledger is verified, and no event is missing.");
+    } else {
+      Terminal.error(
+          "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
+    }
+    return caughtUp;
+  }
+}

@@ -1,0 +1,137 @@
+package id.kabar.oneserver;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server folder of version 1.9.0 whose databases are strings. {@code OneServerIT} uses Docker.
+ */
+final class GivenServer implements Compose, InstantSource {
+
+  final ServerFolder folder;
+  final Map<String, String> databases = new HashMap<>();
+  final List<String> steps = new ArrayList<>();
+
+  /** The step that fails. */
+  String failing = "";
+
+  /** When the databases were first migrated. */
+  String migratedAt = "1";
+
+  /** Runs during each step. */
+  Consumer<String> during = _ -> {};
+
+  private final Path root;
+  private Instant now = Instant.parse("2026-12-01T00:00:00Z");
+
+  GivenServer(Path root) throws IOException {
+    this.root = root;
+    folder = new ServerFolder(root.resolve("server"));
+    folder.createFolders();
+    folder.write(
+        ".env",
+        "COMPOSE_PROJECT_NAME=kabar-old\nSECRET=s\nPOSTGRES_PASSWORD=p\n",
+        ServerFolder.PRIVATE);
+    folder.write("order-service.env", "ORDERS_DEFAULT_CURRENCY=EUR\n", ServerFolder.PRIVATE);
+    folder.write("secrets/orders-key", "key", ServerFolder.READABLE);
+    folder.write("templates/receipt/en/subject.txt", "Thanks", ServerFolder.READABLE);
+    folder.install(release("1.9.0"));
+    fill("first");
+  }
+
+  Release release(String version) throws IOException {
+    Path release = root.resolve("kabar-" + version);
+    Files.createDirectories(release.resolve("databases"));
+    for (String file : ServerFolder.KABAR_FILES) {
+      Files.writeString(release.resolve(file), version);
+    }
+    Files.writeString(release.resolve("databases/restore.sh"), "");
+    return new Release(release, version);
+  }
+
+  void fill(String data) {
+    databases.put("orders-db", data);
+    databases.put("notifications-db", data);
+  }
+
+  Path backUp(@Nullable Integer keep) {
+    Path file = new ServerBackup(folder, this, this).run(keep);
+    steps.clear();
+    return file;
+  }
+
+  void restore(Path file, Path target, String version) throws IOException {
+    new ServerRestore(file, target, release(version), this, this)
+        .run(true, () -> steps.add("duties"));
+  }
+
+  String upgrade(String version) throws IOException {
+    return new ServerUpgrade(folder, this, this).to(release(version));
+  }
+
+  /** Everything in backups/ but the lock. */
+  List<Path> backups() throws IOException {
+    try (Stream<Path> files = Files.list(folder.backups())) {
+      return files.filter(file -> !file.endsWith(".lock")).sorted().toList();
+    }
+  }
+
+  /** Each backup is a day later than the previous one. */
+  @Override
+  public Instant instant() {
+    now = now.plusSeconds(86_400);
+    return now;
+  }
+
+  @Override
+  public int run(ServerFolder on, Redirect input, Redirect output, String... arguments) {
+    List<String> words = List.of(arguments);
+    String step =
+        switch (words.getFirst()) {
+          case "up" -> words.contains("orders-db") ? "start databases" : "start";
+          case "exec" ->
+              "%s %s%s"
+                  .formatted(
+                      words.get(3).replace("bash", "restore"),
+                      words.get(2),
+                      words.contains("--declare") ? " declared" : "");
+          default -> words.getFirst();
+        };
+    if (!step.startsWith("psql")) {
+      steps.add(step);
+      during.accept(step);
+    }
+    try {
+      if (step.startsWith("psql") && words.get(5).contains("installed_on")) {
+        write(output, migratedAt);
+      } else if (step.startsWith("psql")) {
+        write(output, databases.containsKey(words.get(2)) ? "t" : "f");
+      } else if (step.startsWith("pg_dump")) {
+        write(output, databases.getOrDefault(words.get(2), ""));
+      } else if (step.startsWith("restore") && !step.equals(failing)) {
+        databases.put(words.get(2), Files.readString(requireNonNull(input.file()).toPath()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return step.equals(failing) ? 1 : 0;
+  }
+
+  private static void write(Redirect output, String text) throws IOException {
+    Files.writeString(requireNonNull(output.file()).toPath(), text);
+  }
+}

@@ -1,0 +1,97 @@
+package id.kabar.oneserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NewServerTest {
+
+  private static final Addresses ADDRESSES = new Addresses(8080, 9082, 9083, null);
+
+  @TempDir Path parent;
+
+  @Test
+  void storesOnlyTheHashOfTheShopsKeyAndKeepsSecretsFromOtherUsers() throws IOException {
+    Path folder = parent.resolve("kabar");
+    String key = write(folder);
+
+    try (Stream<Path> files = Files.walk(folder)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContain(key));
+    }
+    for (String name :
+        List.of(".env", "order-service.env", "notification-service.env", "secrets", "backups")) {
+      assertThat(permissions(folder.resolve(name))).as(name).endsWith("------");
+    }
+    for (String mounted :
+        List.of("secrets/orders-key", "databases/orders.sql", "templates", "plugins")) {
+      assertThat(permissions(folder.resolve(mounted))).as(mounted).matches(".{6}r..");
+    }
+  }
+
+  @Test
+  void foldersOfOneNameShareNoProjectAndNoPassword() {
+    write(parent.resolve("a/Kabar Café_"));
+    write(parent.resolve("b/Kabar Café_"));
+    ServerFolder one = ServerFolder.open(parent.resolve("a/Kabar Café_"));
+    ServerFolder other = ServerFolder.open(parent.resolve("b/Kabar Café_"));
+
+    assertThat(one.project()).matches("kabar-caf-[0-9a-f]{8}").isNotEqualTo(other.project());
+    assertThat(one.variable("OPERATOR_PASSWORD"))
+        .hasSize(32)
+        .isNotIn(one.variable("POSTGRES_PASSWORD"), other.variable("OPERATOR_PASSWORD"));
+  }
+
+  @Test
+  void neverOverwrites() throws IOException {
+    Path folder = parent.resolve("kabar");
+    var slower = new NewServer(folder, ADDRESSES, Release.running());
+    write(folder);
+    String secrets = Files.readString(folder.resolve(".env"));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> slower.write(Map.of()))
+        .withMessageContaining("already holds a deployment");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> write(parent))
+        .withMessageContaining("is not empty");
+    assertThat(Files.readString(folder.resolve(".env"))).isEqualTo(secrets);
+  }
+
+  @Test
+  void leavesNoFileAfterAFailure() {
+    var server = new NewServer(parent, ADDRESSES, new Release(parent.resolve("missing"), "1"));
+
+    assertThatThrownBy(() -> server.write(Map.of())).hasMessageContaining("unpack the release");
+    assertThat(parent).isEmptyDirectory();
+  }
+
+  @Test
+  void rejectsUnusableAddresses() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Addresses(8080, 8080, 9083, null))
+        .withMessageContaining("three different ports");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Addresses(8080, 9082, 9083, "https://toko.example"))
+        .withMessageContaining("--domain");
+  }
+
+  private static String write(Path folder) {
+    return new NewServer(folder, ADDRESSES, Release.running()).write(Map.of());
+  }
+
+  private static String permissions(Path file) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+  }
+}

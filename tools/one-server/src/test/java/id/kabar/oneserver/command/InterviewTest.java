@@ -1,0 +1,89 @@
+package id.kabar.oneserver.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import id.kabar.oneserver.Question;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class InterviewTest {
+
+  private static final Interview.Prompt UNUSED =
+      question -> {
+        throw new AssertionError("Asked for " + question);
+      };
+
+  private final Map<String, String> options =
+      new HashMap<>(
+          Map.of(
+              "--shop-name",
+              "Toko",
+              "--from",
+              "a@toko.example",
+              "--currency",
+              "IDR",
+              "--time-zone",
+              "UTC"));
+
+  @Test
+  void withoutATerminalNamesEveryMissingOption() {
+    var interview =
+        new Interview(Map.of("--provider", "resend", "--currency", "EUR"), Map.of(), null);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(interview::answers)
+        .withMessageContaining(
+            "--shop-name, --from, --secret-file (or the variable EMAIL_RESEND_API_KEY), --time-zone.");
+  }
+
+  @Test
+  void asksOnlyForTheChosenProviderAndAgainAfterAnInvalidAnswer() {
+    var typed = new ArrayDeque<>(List.of("smtp", "localhost", "mail.example", "", "sari", "pa$$"));
+
+    assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers())
+        .containsEntry(Question.SMTP_HOST, "mail.example")
+        .containsEntry(Question.SMTP_PASSWORD, "pa$$")
+        .doesNotContainKey(Question.SMTP_PORT);
+  }
+
+  @Test
+  void completeOptionsNeedNoQuestionAndIgnoreOtherProvidersVariables() {
+    options.putAll(Map.of("--provider", "ses", "--ses-region", "eu-west-1"));
+
+    assertThat(
+            new Interview(options, Map.of("SPRING_MAIL_PASSWORD", "x"), UNUSED).answers().keySet())
+        .noneMatch(Question::isSecret)
+        .contains(Question.SES_REGION);
+  }
+
+  @Test
+  void secretComesFromItsFileOrElseItsVariable() {
+    options.put("--provider", "postmark");
+    var interview =
+        new Interview(options, Map.of("EMAIL_POSTMARK_SERVER_TOKEN", "variable"), UNUSED);
+
+    assertThat(interview.answers()).containsEntry(Question.POSTMARK_TOKEN, "variable");
+    options.put("--secret-file", "file");
+    assertThat(interview.answers()).containsEntry(Question.POSTMARK_TOKEN, "file");
+  }
+
+  @Test
+  void rejectsAnOptionThatWouldBeIgnored() {
+    options.putAll(Map.of("--provider", "smtp", "--smtp-host", "mail", "--secret-file", "x"));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(new Interview(options, Map.of(), UNUSED)::answers)
+        .withMessageContainingAll("do not apply", "--secret-file", "--smtp-user");
+  }
+
+  @Test
+  void endsWithTheInput() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(new Interview(options, Map.of(), _ -> null)::answers)
+        .withMessageContaining("nothing was written");
+  }
+}
