@@ -66,13 +66,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
 				<configuration>
-					<forceCreation>true</forceCreation> <!-- a new commit may change the manifest alone -->
-					<archive>
-						<manifestEntries>
-							<!-- What the command tells as its version -->
-							<Implementation-Version>${project.version} (commit ${buildNumber})</Implementation-Version>
-						</manifestEntries>
-					</archive>
+					<forceCreation>true</forceCreation> <!-- ./kabar renews its class archive when this jar is newer -->
 				</configuration>
 			</plugin>
 			<plugin> <!-- ./kabar starts from plain jars: no unpacking, and the broker gets a class path of its own -->

@@ -15,6 +15,8 @@
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- no image has it -->
+		<kabar.executable>true</kabar.executable>
+		<start-class>id.kabar.oneserver.cli.ServerCli</start-class>
 	</properties>
 
 	<dependencies>
@@ -41,4 +43,37 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-jar-plugin</artifactId>
+				<configuration>
+					<archive>
+						<manifest>
+							<classpathPrefix>./</classpathPrefix>
+						</manifest>
+						<manifestEntries>
+							<!-- What the command prints as its version -->
+							<Implementation-Version>${project.version} (commit ${buildNumber})</Implementation-Version>
+						</manifestEntries>
+					</archive>
+				</configuration>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-dependency-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>lib</id>
+						<configuration>
+							<!-- Beside the jar, as in the folder lib of a release -->
+							<outputDirectory>${project.build.directory}</outputDirectory>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+		</plugins>
+	</build>
 </project>

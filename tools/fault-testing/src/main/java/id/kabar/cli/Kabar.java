@@ -7,36 +7,44 @@ import id.kabar.faulttesting.command.Prove;
 import id.kabar.faulttesting.command.Soak;
 import id.kabar.faulttesting.command.Stub;
 import id.kabar.localstack.command.LocalCli;
-import id.kabar.operatorcli.output.Terminal;
+import id.kabar.oneserver.cli.EntryPoint;
+import id.kabar.oneserver.cli.ServerCli;
+import id.kabar.operatorcli.OperatorCli;
+import id.kabar.serviceclient.ServerFailed;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.IExecutionStrategy;
-import picocli.CommandLine.ScopeType;
 
-/** The complete {@code kabar} command, which the script of that name starts. */
-@Command(
-    scope = ScopeType.INHERIT,
-    subcommands = {Check.class, Chaos.class, Soak.class, Prove.class, Stub.class, Inject.class})
-public final class Kabar extends LocalCli {
+/** The complete {@code kabar} command, composed of the commands of all modules. */
+public final class Kabar {
 
-  private Kabar(Map<String, String> environment) {
-    super(environment);
-  }
+  private static final List<Class<?>> FAULT_COMMANDS =
+      List.of(Check.class, Chaos.class, Soak.class, Prove.class, Stub.class, Inject.class);
+
+  private Kabar() {}
 
   public static void main(String[] args) {
-    CommandLine kabar = commandLine(System.getenv());
-    IExecutionStrategy strategy = kabar.getExecutionStrategy();
-    kabar.setExecutionStrategy(
-        arguments -> {
-          Terminal.suggestCommandsWith(StackOptions.typedIn(arguments));
-          return strategy.execute(arguments);
-        });
-    System.exit(kabar.execute(args));
+    System.exit(EntryPoint.run(commandLine(System.getenv()), args));
   }
 
   static CommandLine commandLine(Map<String, String> environment) {
-    Kabar kabar = new Kabar(environment);
-    return HelpLayout.apply(kabar.commandLine()).setExecutionStrategy(new TargetGuard(kabar));
+    var local = new LocalCli(environment);
+    CommandLine kabar =
+        EntryPoint.compose(
+            local,
+            List.of(OperatorCli.COMMANDS, ServerCli.COMMANDS, LocalCli.COMMANDS, FAULT_COMMANDS),
+            new ProviderGuard(local));
+    var handler = kabar.getExecutionExceptionHandler();
+    return kabar.setExecutionExceptionHandler(
+        (problem, command, arguments) ->
+            handler.handleExecutionException(translate(problem), command, arguments));
+  }
+
+  /** An error of the Kafka client is the failure of a server, not a bug in the command. */
+  private static Exception translate(Exception problem) {
+    return problem instanceof KafkaException
+        ? new ServerFailed(String.valueOf(problem.getMessage()), problem)
+        : problem;
   }
 }

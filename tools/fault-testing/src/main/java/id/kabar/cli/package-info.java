@@ -1,7 +1,4 @@
-/**
- * The entry point of the {@code kabar} command, and what concerns the commands of all modules: the
- * help and the guard against real systems. It is here because no other module sees all commands.
- */
+/** The entry point of the complete {@code kabar} command. No other module sees all commands. */
 @NullMarked
 package id.kabar.cli;
 

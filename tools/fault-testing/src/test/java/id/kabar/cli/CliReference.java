@@ -2,6 +2,8 @@ package id.kabar.cli;
 
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.oneserver.cli.CommandGroup;
+import id.kabar.oneserver.cli.HelpLayout;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,16 +1,20 @@
 package id.kabar.operatorcli;
 
 import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.GlobalOptions;
 import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.Platform;
+import id.kabar.operatorcli.deployment.TargetOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 
 /** One operator command, run in this JVM, and its output. */
 public record CommandRun(int code, String output, String errors) {
@@ -23,7 +27,19 @@ public record CommandRun(int code, String output, String errors) {
   static CommandRun kabar(
       Map<String, String> environment, @Nullable Deployment local, String[] words) {
     var cli =
-        new OperatorCli(environment) {
+        new GlobalOptions() {
+          @Mixin private TargetOptions target = new TargetOptions();
+
+          @Override
+          public TargetOptions target() {
+            return target;
+          }
+
+          @Override
+          public Map<String, String> environment() {
+            return GlobalOptions.withoutBlanks(environment);
+          }
+
           @Override
           public Deployment localDeployment(@Nullable Platform platform) {
             return Optional.ofNullable(local).orElseThrow(() -> new NotRunning("Not running."));
@@ -40,7 +56,8 @@ public record CommandRun(int code, String output, String errors) {
             return !environment.containsKey("SPRING_CONFIG_IMPORT");
           }
         };
-    return of(() -> cli.commandLine().execute(words));
+    return of(
+        () -> RootCommand.compose(cli, "kabar", List.of(OperatorCli.COMMANDS)).execute(words));
   }
 
   private static CommandRun of(IntSupplier command) {

@@ -11,90 +11,69 @@ import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.oneserver.ServerFolder;
-import id.kabar.oneserver.command.Backup;
-import id.kabar.oneserver.command.FolderOption;
-import id.kabar.oneserver.command.Init;
-import id.kabar.oneserver.command.Restore;
-import id.kabar.oneserver.command.Upgrade;
-import id.kabar.operatorcli.OperatorCli;
+import id.kabar.oneserver.command.SharedOptions;
 import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.GlobalOptions;
 import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.Platform;
+import id.kabar.operatorcli.deployment.TargetOptions;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
-/** Adds the options and commands of the local stack to the operator commands. */
-@Command(
-    scope = ScopeType.INHERIT,
-    subcommands = {
-      Init.class,
-      Backup.class,
-      Restore.class,
-      Upgrade.class,
-      Up.class,
-      Status.class,
-      Demo.class,
-      Pay.class,
-      Psql.class,
-      Topic.class,
-      Bench.class
-    })
-public class LocalCli extends OperatorCli {
+/**
+ * The commands of the local stack. As the parent of all commands, it also finds the deployment on
+ * this machine.
+ */
+@Command
+public final class LocalCli implements GlobalOptions {
 
-  @Option(
-      names = "--data",
-      scope = ScopeType.INHERIT,
-      description =
-          "Data folder of the local stack (KABAR_DATA); if set, Compose and kind are not used. Default: .kabar in a checkout, ~/.kabar/stack for a release.",
-      paramLabel = "FOLDER")
-  private @Nullable Path data;
+  public static final List<Class<?>> COMMANDS =
+      List.of(Up.class, Status.class, Demo.class, Pay.class, Psql.class, Topic.class, Bench.class);
 
-  @Option(
-      names = "--port-offset",
-      scope = ScopeType.INHERIT,
-      defaultValue = "${env:KABAR_PORT_OFFSET:-0}",
-      description = "Number added to every port, to run a second stack (KABAR_PORT_OFFSET).",
-      paramLabel = "N")
-  private int portOffset;
-
-  @Mixin(name = FolderOption.NAME)
-  private FolderOption folder = new FolderOption();
+  @Mixin(name = SharedOptions.NAME)
+  private SharedOptions options;
 
   public LocalCli(Map<String, String> environment) {
-    super(environment);
-  }
-
-  public final FolderOption folder() {
-    return folder;
+    options = new SharedOptions(environment);
   }
 
   @Override
-  public final Optional<Path> serverFolder() {
-    return folder.selected().map(ServerFolder::path);
+  public TargetOptions target() {
+    return options.target();
   }
 
   @Override
-  public final Deployment localDeployment(@Nullable Platform platform) {
+  public Map<String, String> environment() {
+    return options.environment();
+  }
+
+  @Override
+  public Optional<Path> serverFolder() {
+    return options.folder().selected().map(ServerFolder::path);
+  }
+
+  @Override
+  public Deployment localDeployment(@Nullable Platform platform) {
     Optional<ServerFolder> server = selectedServer(platform);
     return server.isPresent() ? server.get().deployment() : demoDeployment(platform);
   }
 
-  final Optional<ServerFolder> selectedServer(@Nullable Platform platform) {
-    Optional<ServerFolder> server = folder.selected();
-    boolean other = chosenData().isPresent() || (platform != null && platform != Platform.COMPOSE);
+  Optional<ServerFolder> selectedServer(@Nullable Platform platform) {
+    Optional<ServerFolder> server = options.folder().selected();
+    boolean other =
+        options.data().isPresent() || (platform != null && platform != Platform.COMPOSE);
     if (server.isPresent() && other) {
       throw new IllegalArgumentException(
           "%s is a server folder, but --on, --data or KABAR_DATA selects another deployment. Remove that option, or run the command elsewhere."
@@ -106,8 +85,8 @@ public class LocalCli extends OperatorCli {
   /**
    * Never the deployment of a server folder. A data folder selects its local stack and no other.
    */
-  final LocalDeployment demoDeployment(@Nullable Platform platform) {
-    if (chosenData().isEmpty()) {
+  LocalDeployment demoDeployment(@Nullable Platform platform) {
+    if (options.data().isEmpty()) {
       String composeConfig = environment().get("KABAR_COMPOSE_CONFIG"); // set by the script kabar
       return composeConfig == null
           ? LocalDeployment.find(stack(), platform)
@@ -122,8 +101,12 @@ public class LocalCli extends OperatorCli {
   }
 
   @Override
-  public final Path templateFolder() {
-    return folder.selected().map(ServerFolder::templates).orElseGet(this::templateFolderOfStack);
+  public Path templateFolder() {
+    return options
+        .folder()
+        .selected()
+        .map(ServerFolder::templates)
+        .orElseGet(this::templateFolderOfStack);
   }
 
   private Path templateFolderOfStack() {
@@ -136,19 +119,14 @@ public class LocalCli extends OperatorCli {
   }
 
   @Override
-  public final boolean watchesTemplateFolder() {
-    if (folder.selected().isPresent()) {
+  public boolean watchesTemplateFolder() {
+    if (options.folder().selected().isPresent()) {
       return true;
     }
     LocalStack stack = stack();
     return stack.isRunning()
         ? stack.folder().templates().isPresent()
         : !new TemplateChoice(stack.folder(), environment()).isLeftToConfiguration();
-  }
-
-  @Override
-  protected final boolean isServerFailure(Exception problem) {
-    return super.isServerFailure(problem) || problem instanceof KafkaException;
   }
 
   /** The setting that would make a new stack use the user's own email provider. */
@@ -158,6 +136,7 @@ public class LocalCli extends OperatorCli {
 
   /** The stack of the chosen folder, whether it runs or not. */
   LocalStack stack() {
+    int portOffset = options.portOffset();
     if (portOffset < 0 || portOffset > PortOffsets.MAXIMUM) {
       throw new IllegalArgumentException(
           "The port offset must be between 0 and %s, not %s."
@@ -169,13 +148,7 @@ public class LocalCli extends OperatorCli {
 
   /** The chosen folder, or another where none was chosen. */
   public Path dataOr(Path other) {
-    return chosenData().orElse(other);
-  }
-
-  /** The folder that --data or KABAR_DATA names. */
-  private Optional<Path> chosenData() {
-    return Optional.ofNullable(data)
-        .or(() -> Optional.ofNullable(environment().get("KABAR_DATA")).map(Path::of));
+    return options.data().orElse(other);
   }
 
   /** The stack of the chosen folder, if anything of it runs. */

@@ -29,6 +29,6 @@ public final class Backup implements Runnable {
     if (keep != null && keep < 1) {
       throw new IllegalArgumentException("--keep must be at least 1.");
     }
-    new ServerBackup(FolderOption.of(command).required()).run(keep);
+    new ServerBackup(SharedOptions.of(command).folder().required()).run(keep);
   }
 }

@@ -2,18 +2,13 @@ package id.kabar.oneserver.command;
 
 import id.kabar.oneserver.ServerFolder;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** Selects a server folder. It is mixed into the root command, and all commands inherit it. */
 public final class FolderOption {
-
-  /** The name of the mixin. */
-  public static final String NAME = "folder";
 
   @Option(
       names = "--folder",
@@ -22,10 +17,6 @@ public final class FolderOption {
       description =
           "Server folder that `kabar init` wrote. Default: the current folder, if it is one.")
   private @Nullable Path folder;
-
-  public static FolderOption of(CommandSpec command) {
-    return (FolderOption) Objects.requireNonNull(command.root().mixins().get(NAME)).userObject();
-  }
 
   /** The value of the option. */
   public Optional<Path> named() {

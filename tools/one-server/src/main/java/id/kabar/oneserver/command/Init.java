@@ -8,7 +8,6 @@ import id.kabar.oneserver.NewServer;
 import id.kabar.oneserver.Question;
 import id.kabar.oneserver.Release;
 import id.kabar.oneserver.ServerFolder;
-import id.kabar.operatorcli.deployment.GlobalOptions;
 import id.kabar.operatorcli.output.Terminal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -136,14 +135,14 @@ public final class Init implements Runnable {
 
   @Override
   public void run() {
-    if (FolderOption.of(command).named().isPresent()) {
+    if (SharedOptions.of(command).folder().named().isPresent()) {
       throw new IllegalArgumentException("Name the new folder as an argument, without --folder.");
     }
     var addresses =
         new Addresses(
             port(ordersPort, 8080), port(operatorPort, 9082), port(webhookPort, 9083), domain);
     var server = new NewServer(path, addresses, Release.running());
-    var environment = ((GlobalOptions) command.root().userObject()).environment();
+    var environment = SharedOptions.of(command).environment();
     String key =
         server.write(new Interview(options(), environment, Interview.terminal()).answers());
     ServerFolder folder = server.folder();
@@ -163,9 +162,7 @@ public final class Init implements Runnable {
   }
 
   private int port(@Nullable Integer chosen, int standard) {
-    return chosen != null
-        ? chosen
-        : standard + command.root().findOption("--port-offset").<Integer>getValue();
+    return chosen != null ? chosen : standard + SharedOptions.of(command).portOffset();
   }
 
   private Map<String, String> options() {

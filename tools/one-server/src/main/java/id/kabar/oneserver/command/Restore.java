@@ -45,7 +45,7 @@ public final class Restore implements Callable<Integer> {
   @Override
   public Integer call() {
     // Never a server folder further up, whose data the user may not mean to replace.
-    Path folder = FolderOption.of(command).named().orElse(Path.of(""));
+    Path folder = SharedOptions.of(command).folder().named().orElse(Path.of(""));
     var restore = new ServerRestore(file, folder, Release.running());
     Terminal.caution("%s", restore.plan());
     if (!confirmed && !confirm()) {

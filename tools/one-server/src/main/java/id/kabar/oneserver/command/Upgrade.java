@@ -20,7 +20,7 @@ public final class Upgrade implements Runnable {
   @Override
   public void run() {
     Release release = Release.running();
-    String back = new ServerUpgrade(FolderOption.of(command).required()).to(release);
+    String back = new ServerUpgrade(SharedOptions.of(command).folder().required()).to(release);
     Terminal.good("Kabar %s is running. Check it with `./kabar doctor`.", release.version());
     Terminal.info("Let the scheduled backup run %s from now on.", release.command());
     Terminal.info("To go back, which also undoes everything since the backup: %s", back);

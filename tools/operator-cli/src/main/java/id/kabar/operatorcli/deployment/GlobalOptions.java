@@ -1,6 +1,7 @@
 package id.kabar.operatorcli.deployment;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,13 @@ public interface GlobalOptions {
 
   /** The environment variables that are not blank. */
   Map<String, String> environment();
+
+  /** A blank variable counts as unset. */
+  static Map<String, String> withoutBlanks(Map<String, String> environment) {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.values().removeIf(String::isBlank);
+    return variables;
+  }
 
   /**
    * The deployment on this machine.

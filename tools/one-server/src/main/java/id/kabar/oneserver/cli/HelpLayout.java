@@ -1,4 +1,4 @@
-package id.kabar.cli;
+package id.kabar.oneserver.cli;
 
 import static java.util.stream.Collectors.joining;
 
@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Lays out {@code --help}: commands by group, and a command's own options before shared ones. */
-final class HelpLayout {
+public final class HelpLayout {
 
   private HelpLayout() {}
 
@@ -33,14 +33,14 @@ final class HelpLayout {
     return root;
   }
 
-  static Stream<CommandLine> withDescendants(CommandLine command) {
+  public static Stream<CommandLine> withDescendants(CommandLine command) {
     return Stream.concat(
         Stream.of(command),
         command.getSubcommands().values().stream().distinct().flatMap(HelpLayout::withDescendants));
   }
 
   /** The other ways to spell a command, such as {@code kabar forget}. */
-  static List<String> aliases(CommandSpec command) {
+  public static List<String> aliases(CommandSpec command) {
     return spellings(command).filter(name -> !name.equals(command.qualifiedName())).toList();
   }
 
@@ -51,7 +51,7 @@ final class HelpLayout {
             .flatMap(parent -> command.names().stream().map(name -> parent + " " + name));
   }
 
-  static boolean isShared(OptionSpec option) {
+  public static boolean isShared(OptionSpec option) {
     return option.usageHelp()
         || option.versionHelp()
         || option.scopeType() == CommandLine.ScopeType.INHERIT;

@@ -1,4 +1,4 @@
-package id.kabar.cli;
+package id.kabar.oneserver.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,8 @@ class StackOptionsTest {
 
   @Test
   void suggestedCommandsSelectTheSameServerFolder() {
-    var typed = Kabar.commandLine(Map.of()).parseArgs("backup", "--folder", "my shop", "--keep=2");
+    var typed =
+        ServerCli.commandLine(Map.of()).parseArgs("backup", "--folder", "my shop", "--keep=2");
 
     assertThat(StackOptions.typedIn(typed)).isEqualTo(" --folder 'my shop'");
   }

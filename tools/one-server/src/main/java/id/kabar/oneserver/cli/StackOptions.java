@@ -1,4 +1,4 @@
-package id.kabar.cli;
+package id.kabar.oneserver.cli;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,22 +1,24 @@
-package id.kabar.cli;
+package id.kabar.oneserver.cli;
 
+import id.kabar.oneserver.ServerFolder;
+import id.kabar.oneserver.command.SharedOptions;
 import id.kabar.operatorcli.output.Terminal;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParseResult;
 
-/** Keeps commands that inject faults or place test orders away from real systems. */
+/**
+ * Keeps test commands away from server folders, and local commands away from remote deployments.
+ */
 final class TargetGuard implements IExecutionStrategy {
 
-  /** These start stacks that inherit the environment and send many test emails. */
-  private static final Set<String> LOAD_COMMANDS = Set.of("chaos", "soak", "bench", "prove");
+  private final SharedOptions options;
+  private final IExecutionStrategy next;
 
-  private final Kabar kabar;
-
-  TargetGuard(Kabar kabar) {
-    this.kabar = kabar;
+  TargetGuard(SharedOptions options, IExecutionStrategy next) {
+    this.options = options;
+    this.next = next;
   }
 
   @Override
@@ -26,21 +28,20 @@ final class TargetGuard implements IExecutionStrategy {
       return helpExitCode;
     }
     CommandLine command = arguments.asCommandLineList().getLast();
-    Optional<String> rejection =
-        serverFolder(command).or(() -> remoteTarget(command)).or(() -> realProvider(command));
+    Optional<String> rejection = serverFolder(command).or(() -> remoteTarget(command));
     if (rejection.isPresent()) {
       Terminal.error("%s", rejection.get());
       return CommandLine.ExitCode.USAGE;
     }
-    return new CommandLine.RunLast().execute(arguments);
+    return next.execute(arguments);
   }
 
   private Optional<String> serverFolder(CommandLine command) {
-    if (kabar.folder().named().isPresent()
-        && kabar.target().selectedBy(kabar.environment()).isPresent()) {
+    if (options.folder().named().isPresent()
+        && options.target().selectedBy(options.environment()).isPresent()) {
       return Optional.of(
           "--folder selects a deployment on this machine, but %1$s selects a remote one. Remove one of them."
-              .formatted(kabar.target().selectedBy(kabar.environment()).orElseThrow()));
+              .formatted(options.target().selectedBy(options.environment()).orElseThrow()));
     }
     if (command.getParent() == null
         || CommandGroup.OPERATE.contains(command)
@@ -48,10 +49,10 @@ final class TargetGuard implements IExecutionStrategy {
         || command.getCommandSpec().qualifiedName().equals("kabar status")) {
       return Optional.empty();
     }
-    return kabar
+    return options
         .folder()
         .named()
-        .or(kabar::serverFolder)
+        .or(() -> options.folder().selected().map(ServerFolder::path))
         .map(
             folder ->
                 "`%s` is for demos and tests, and does not act on the server folder %s. Use `docker compose` there to start, stop or read logs, and `./kabar email test --to ADDRESS` to send a test email."
@@ -60,28 +61,16 @@ final class TargetGuard implements IExecutionStrategy {
 
   private Optional<String> remoteTarget(CommandLine command) {
     boolean explicitlyLocal =
-        command.getParseResult().hasMatchedOption("--on") && !kabar.target().isExplicit();
+        command.getParseResult().hasMatchedOption("--on") && !options.target().isExplicit();
     if (command.getParent() == null || CommandGroup.OPERATE.contains(command) || explicitlyLocal) {
       return Optional.empty();
     }
-    return kabar
+    return options
         .target()
-        .selectedBy(kabar.environment())
+        .selectedBy(options.environment())
         .map(
             selector ->
                 "`%1$s` works only on this machine, but %2$s selects a remote deployment. Remove %2$s, or check that deployment with `./kabar doctor`."
                     .formatted(command.getCommandSpec().qualifiedName(), selector));
-  }
-
-  private Optional<String> realProvider(CommandLine command) {
-    if (!LOAD_COMMANDS.contains(command.getCommandName())) {
-      return Optional.empty();
-    }
-    return kabar
-        .externalProvider()
-        .map(
-            setting ->
-                "`kabar %s` sends test emails, but %s selects your own email provider. Remove that setting first."
-                    .formatted(command.getCommandName(), setting));
   }
 }

@@ -1,4 +1,4 @@
-package id.kabar.cli;
+package id.kabar.oneserver.cli;
 
 import java.util.List;
 import java.util.Objects;
@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** The sections of {@code kabar --help}. Only {@link #OPERATE} can target a remote deployment. */
-enum CommandGroup {
+public enum CommandGroup {
   RUN(
       "Run on this machine",
       "up down status demo pay start stop scale logs token psql topic where"),
@@ -25,14 +25,15 @@ enum CommandGroup {
     this.names = names;
   }
 
-  String heading() {
+  public String heading() {
     return heading;
   }
 
-  List<CommandLine> commands(CommandLine root) {
+  /** Those of its commands that this entry point has. */
+  public List<CommandLine> commands(CommandLine root) {
     return Stream.of(names.split(" ", -1))
         .map(root.getSubcommands()::get)
-        .map(Objects::requireNonNull)
+        .filter(Objects::nonNull)
         .toList();
   }
 

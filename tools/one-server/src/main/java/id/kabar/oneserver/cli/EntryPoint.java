@@ -1,0 +1,44 @@
+package id.kabar.oneserver.cli;
+
+import id.kabar.oneserver.command.SharedOptions;
+import id.kabar.operatorcli.RootCommand;
+import id.kabar.operatorcli.output.Terminal;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionStrategy;
+
+/** Makes a command behave the same from both entry points. */
+public final class EntryPoint {
+
+  private EntryPoint() {}
+
+  /**
+   * Adds the version, the help layout and the guard to {@link RootCommand#compose}.
+   *
+   * @param root has {@link SharedOptions} as a mixin
+   * @param execution runs a command that the guard has accepted
+   */
+  public static CommandLine compose(
+      Object root, List<List<Class<?>>> parts, IExecutionStrategy execution) {
+    CommandLine kabar = HelpLayout.apply(RootCommand.compose(root, version(), parts));
+    return kabar.setExecutionStrategy(
+        new TargetGuard(SharedOptions.of(kabar.getCommandSpec()), execution));
+  }
+
+  /** Runs the process's only command, and returns its exit code. */
+  public static int run(CommandLine kabar, String[] args) {
+    IExecutionStrategy strategy = kabar.getExecutionStrategy();
+    kabar.setExecutionStrategy(
+        arguments -> {
+          Terminal.suggestCommandsWith(StackOptions.typedIn(arguments));
+          return strategy.execute(arguments);
+        });
+    return kabar.execute(args);
+  }
+
+  private static String version() {
+    String built = EntryPoint.class.getPackage().getImplementationVersion();
+    return "kabar " + Objects.requireNonNullElse(built, "(classes without a jar)");
+  }
+}
