@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Sourced by ./kabar, which has set $checkout, $jar and $libraries: builds what is missing or older than its sources. No release has this.
+# Sourced by ./kabar, which has set $checkout, $entry, $jar and $libraries: builds what is missing or older than its sources. No release has this.
 
-cli=tools/fault-testing # its jar and libraries have all commands
+cli=tools/$entry
 parts='email-stub order-service outbox-relay notification-service'
 baselines='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
 
@@ -48,7 +48,7 @@ build() {
 
 # Only commands that start services rebuild stale jars, and KABAR_BUILD=no prevents even that.
 starts_services() {
-  [ "${KABAR_BUILD:-}" != no ] || return 1
+  [ "${KABAR_BUILD:-}" != no ] && [ "$entry" != one-server ] || return 1
   for argument in "$@"; do
     case $argument in
       up | start | scale | bench | chaos | soak) return 0 ;;
@@ -102,6 +102,7 @@ build_what_is_stale() {
   fi
   # shellcheck disable=SC2086 # a list of words
   [ -z "$needed" ] || build $needed
+  [ "$entry" != one-server ] || return 0
   case " $* " in
     *' prove '*) # it has Maven build, which may replace our jars; their copies come first on the class path
       copies=$checkout/target/prove-jars

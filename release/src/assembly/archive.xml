@@ -119,6 +119,7 @@
 			<useProjectArtifact>false</useProjectArtifact>
 			<includes>
 				<include>id.kabar:fault-testing</include>
+				<include>id.kabar:one-server</include>
 			</includes>
 			<fileMode>0644</fileMode>
 		</dependencySet>
@@ -128,6 +129,7 @@
 			<useProjectArtifact>false</useProjectArtifact>
 			<excludes>
 				<exclude>id.kabar:fault-testing</exclude>
+				<exclude>id.kabar:one-server</exclude>
 			</excludes>
 			<fileMode>0644</fileMode>
 		</dependencySet>

@@ -135,6 +135,22 @@ class InstallIT {
   }
 
   @Test
+  void archiveWritesAServerFolderWithoutTheTestTools() throws Exception {
+    Run init =
+        run(
+            """
+            set -eu
+            tar xzf "$ARCHIVE" --strip-components=1 --exclude=services
+            rm lib/fault-testing.jar lib/local-stack-* lib/embedded-* lib/kafka*
+            XDG_CACHE_HOME=$PWD/cache bin/kabar init server --json --shop-name Toko --from toko@toko.example \\
+              --currency EUR --time-zone UTC --provider smtp --smtp-host mail
+            """);
+
+    assertThat(init.code()).as(init.output()).isZero();
+    assertThat(folder.resolve("server/compose.yaml")).exists();
+  }
+
+  @Test
   void archiveContainsEveryPageThatItsManualLinksTo() throws Exception {
     assertThat(run("tar xzf \"$ARCHIVE\" --strip-components=1 --exclude='*.jar'").code()).isZero();
 

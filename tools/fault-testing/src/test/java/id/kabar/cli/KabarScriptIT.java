@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Help.Ansi;
 
 /** The script that starts the command, in fresh, edited and unusual checkouts. */
 @Tag("slow")
@@ -81,6 +82,41 @@ class KabarScriptIT {
     Run run = run(checkout, Map.of(), "./kabar --data './kabar data' status --port-offset=7");
 
     assertThat(run.output()).contains("`./kabar --data './kabar data' --port-offset 7 up`");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "init shop",
+        "backup --folder up",
+        "--folder shop restore FILE",
+        "--folder=shop upgrade"
+      })
+  void serverCommandBuildsOnlyItsOwnModule(String command) throws Exception {
+    assertThat(run(checkout("fresh"), Map.of(), "./kabar " + command).output())
+        .contains("Building tools/one-server;");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--data backup status", "logs backup", "--folder", ""})
+  void otherArgumentsSelectTheCompleteCommand(String command) throws Exception {
+    assertThat(run(checkout("fresh"), Map.of(), "./kabar " + command).output())
+        .contains("Building tools/fault-testing;");
+  }
+
+  @Test
+  void serverCommandRunsWithoutTheTestTools() throws Exception {
+    Path checkout = checkout("server");
+    links.add(
+        Files.createSymbolicLink(
+            checkout.resolve("tools/one-server"), CHECKOUT.resolve("tools/one-server")));
+
+    Run help = run(checkout, Map.of(), "./kabar backup --help");
+
+    assertThat(help.output())
+        .isEqualToIgnoringWhitespace(
+            Kabar.commandLine(Map.of()).getSubcommands().get("backup").getUsageMessage(Ansi.OFF));
+    assertThat(help.code()).isZero();
   }
 
   @Test
