@@ -31,14 +31,13 @@ record Containers(ServerFolder folder, Compose compose) {
 
   /** Builds a release's images from a copy of the settings, so that a failure changes nothing. */
   void build(Release release, Path work) throws IOException {
-    var next = new ServerFolder(Files.createTempDirectory(work, "next"));
+    var next = new ServerFolder(FolderOwner.leave(Files.createTempDirectory(work, "next")));
     for (String file : OwnersFiles.in(folder.path())) {
       if (file.matches("[^/]*\\.env")) {
         Files.copy(folder.path().resolve(file), next.path().resolve(file));
       }
     }
     next.install(release);
-    FolderOwner.leave(next.path());
     check(
         compose.run(next, NO_INPUT, Redirect.INHERIT, "build"),
         "Failed to build the images of Kabar " + release.version());

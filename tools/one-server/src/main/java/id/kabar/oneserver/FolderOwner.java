@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** After a command with sudo, even an interrupted one, the owner's commands must still work. */
 final class FolderOwner {
@@ -15,18 +14,15 @@ final class FolderOwner {
 
   private FolderOwner() {}
 
-  /** Gives what root has created at and below this path to the owner of the enclosing folder. */
-  static void leave(Path path) throws IOException {
+  /**
+   * Gives a file or folder that root has just created to the owner of the enclosing folder, and
+   * returns it.
+   */
+  static Path leave(Path path) throws IOException {
     Object owner = Files.getAttribute(requireNonNull(path.getParent()), "unix:uid");
-    if (ROOT.equals(owner)) {
-      return;
+    if (!ROOT.equals(owner) && ROOT.equals(Files.getAttribute(path, "unix:uid", NOFOLLOW_LINKS))) {
+      Files.setAttribute(path, "unix:uid", owner, NOFOLLOW_LINKS);
     }
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.toList()) {
-        if (ROOT.equals(Files.getAttribute(file, "unix:uid", NOFOLLOW_LINKS))) {
-          Files.setAttribute(file, "unix:uid", owner, NOFOLLOW_LINKS);
-        }
-      }
-    }
+    return path;
   }
 }

@@ -96,7 +96,7 @@ public final class NewServer {
   private void claim() {
     requireUnused(folder.path());
     try {
-      Files.createFile(Files.createDirectories(folder.path()).resolve(".env"));
+      FolderOwner.leave(Files.createFile(Files.createDirectories(folder.path()).resolve(".env")));
     } catch (IOException e) {
       throw ServerFolder.notWritten(folder.path(), e);
     }

@@ -65,7 +65,6 @@ final class OwnersFiles {
    * a new project name, so that it cannot reach the volumes of the folder that was backed up.
    */
   static void unpack(BackupFile backup, ServerFolder folder, Release release) throws IOException {
-    List<Path> existing = entriesOf(folder); // may be root's, such as a copied backup
     folder.createFolders();
     String project = ServerFolder.newProject(folder.path());
     folder.write(
@@ -77,24 +76,13 @@ final class OwnersFiles {
       }
     }
     unpack(backup, LAST, folder);
-    for (Path each : entriesOf(folder)) {
-      if (!existing.contains(each)) {
-        FolderOwner.leave(each);
-      }
-    }
-  }
-
-  private static List<Path> entriesOf(ServerFolder folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder.path())) {
-      return entries.toList();
-    }
   }
 
   private static void unpack(BackupFile backup, String file, ServerFolder folder)
       throws IOException {
     Path target = folder.path().resolve(file);
-    createReadable(requireNonNull(target.getParent()));
-    Path partial = Files.createTempFile(folder.path(), ".kabar", ".tmp");
+    ServerFolder.createFolder(requireNonNull(target.getParent()), ServerFolder.READABLE_FOLDER);
+    Path partial = FolderOwner.leave(Files.createTempFile(folder.path(), ".kabar", ".tmp"));
     try (OutputStream bytes = Files.newOutputStream(partial)) {
       backup.read(BackupFile.FOLDER + file, bytes);
     }
@@ -103,13 +91,5 @@ final class OwnersFiles {
         partial,
         PosixFilePermissions.fromString(readable ? ServerFolder.READABLE : ServerFolder.PRIVATE));
     Files.move(partial, target, ATOMIC_MOVE);
-  }
-
-  private static void createReadable(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      createReadable(requireNonNull(folder.getParent()));
-      Files.createDirectory(folder);
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
   }
 }

@@ -37,6 +37,8 @@ public final class ServerFolder {
   /** The containers run as other users than the owner. */
   static final String READABLE = "rw-r--r--";
 
+  static final String READABLE_FOLDER = "rwxr-xr-x";
+
   private static final String ENV = ".env";
 
   private final Path path;
@@ -131,17 +133,18 @@ public final class ServerFolder {
 
   /** Creates the subfolders that are missing, with these permissions whatever the umask is. */
   public void createFolders() {
-    createFolder("templates", "rwxr-xr-x");
-    createFolder("plugins", "rwxr-xr-x");
-    createFolder("backups", "rwx------");
-    createFolder("secrets", "rwx------");
+    createFolder(path.resolve("templates"), READABLE_FOLDER);
+    createFolder(path.resolve("plugins"), READABLE_FOLDER);
+    createFolder(path.resolve("backups"), "rwx------");
+    createFolder(path.resolve("secrets"), "rwx------");
   }
 
-  private void createFolder(String name, String permissions) {
-    Path folder = path.resolve(name);
+  /** Creates the folder and its parents, where they are missing. */
+  static void createFolder(Path folder, String permissions) {
     try {
       if (!Files.isDirectory(folder)) {
-        Files.createDirectories(folder);
+        createFolder(requireNonNull(folder.getParent()), READABLE_FOLDER);
+        FolderOwner.leave(Files.createDirectory(folder));
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(permissions));
       }
     } catch (IOException e) {
@@ -210,10 +213,11 @@ public final class ServerFolder {
   void write(String file, String text, String permissions) {
     Path target = path.resolve(file);
     try {
-      Path parent = Files.createDirectories(requireNonNull(target.getParent()));
+      Path parent = requireNonNull(target.getParent());
+      createFolder(parent, READABLE_FOLDER);
       Path temporary = Files.createTempFile(parent, ".kabar", ".tmp");
       try {
-        Files.writeString(temporary, text);
+        Files.writeString(FolderOwner.leave(temporary), text);
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
         // After `sudo kabar upgrade`, the owner must still be able to read .env.
         if (Files.exists(target) && !Files.getOwner(target).equals(Files.getOwner(temporary))) {

@@ -116,6 +116,23 @@ class ServerRestoreTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "user.name", matches = "root")
+  void restoreInterruptedWhileUnpackingLeavesNothingToRoot() throws IOException {
+    Path target = Files.setAttribute(Files.createDirectory(root.resolve("new")), "unix:uid", 4242);
+    Path file = server.backUp(14);
+    var restore = new ServerRestore(file, target, server.release("1.9.0"), server, server);
+    try (FileSystem zip = FileSystems.newFileSystem(file)) {
+      Files.delete(zip.getPath("folder/order-service.env"));
+    }
+
+    assertThatThrownBy(() -> restore.run(true, () -> {}))
+        .hasMessageContaining("has no folder/order-service.env");
+
+    assertThat(target.resolve("templates/receipt/en/subject.txt")).exists();
+    assertThat(Programs.output(target, List.of("find", ".", "-uid", "0"))).isEmpty();
+  }
+
+  @Test
   void interruptedRestoreStartsNothingBlocksBackupsAndCanBeRepeated() throws IOException {
     Path file = server.backUp(14);
     server.fill("second");
