@@ -115,7 +115,7 @@ class OneServerIT {
     // Now with the volumes intact, and a container removed as for a database that cannot start.
     sh("docker compose rm --stop --force notifications-db");
     assertThat(restoreAndAccountForEveryEmail(backup, "newer")).contains("Saved the current state");
-    kabar("backup");
+    backUpWithAnInvalidComposeFile();
     kabar("doctor --strict");
   }
 
@@ -187,6 +187,19 @@ class OneServerIT {
     try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
       Path file = files.filter(each -> each.toString().endsWith(".zip")).findAny().orElseThrow();
       return Files.copy(file, home.resolve("copy.zip"));
+    }
+  }
+
+  /** `docker compose exec` needs only the project's name, which it reads from .env. */
+  private void backUpWithAnInvalidComposeFile() throws IOException {
+    Path override = folder.resolve("compose.override.yaml");
+    String valid = Files.readString(override);
+    Files.writeString(override, "services: [");
+    try {
+      assertThat(run("docker compose config").code()).isNotZero();
+      assertThat(kabar("backup")).contains("Wrote");
+    } finally {
+      Files.writeString(override, valid);
     }
   }
 
