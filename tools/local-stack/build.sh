@@ -2,6 +2,7 @@
 # Sourced by ./kabar, which has set $checkout, $entry, $jar and $libraries: builds what is missing or older than its sources. No release has this.
 
 cli=tools/$entry
+own_libraries='service-client embedded-servers operator-cli one-server local-stack'
 parts='email-stub order-service outbox-relay notification-service'
 baselines='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
 
@@ -90,6 +91,15 @@ before_java() {
   fi
 }
 
+# Maven leaves the jars of earlier versions among the libraries, where their classes could hide the current ones.
+remove_other_versions() {
+  for module in $own_libraries; do
+    for library in "$libraries/$module"-*.jar; do
+      [ ! -f "$library" ] || [ -z "$(find "$libraries/$module"-*.jar -newer "$library")" ] || rm -f "$library"
+    done
+  done
+}
+
 build_what_is_stale() {
   needed=''
   if [ ! -f "$jar" ]; then needed=$cli; fi
@@ -103,13 +113,14 @@ build_what_is_stale() {
   # shellcheck disable=SC2086 # a list of words
   [ -z "$needed" ] || build $needed
   [ "$entry" != one-server ] || return 0
+  remove_other_versions
   case " $* " in
     *' prove '*) # it has Maven build, which may replace our jars; their copies come first on the class path
       copies=$checkout/target/prove-jars
       rm -rf "$copies"
       mkdir -p "$copies/lib"
       cp "$jar" "$copies"
-      for module in service-client embedded-servers operator-cli one-server local-stack; do cp "$libraries/$module"-*.jar "$copies/lib"; done
+      for module in $own_libraries; do cp "$libraries/$module"-*.jar "$copies/lib"; done
       jar=$copies/${jar##*/} libraries="$copies/lib/*:$libraries" ;;
   esac
 }

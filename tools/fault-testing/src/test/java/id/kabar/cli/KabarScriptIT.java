@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,21 @@ class KabarScriptIT {
         .isEqualToIgnoringWhitespace(
             Kabar.commandLine(Map.of()).getSubcommands().get("backup").getUsageMessage(Ansi.OFF));
     assertThat(help.code()).isZero();
+  }
+
+  @Test
+  void jarOfAnEarlierVersionLeavesTheClassPath() throws Exception {
+    Path checkout = checkout("pulled");
+    Path lib = Files.createDirectories(checkout.resolve("tools/fault-testing/target/lib"));
+    Files.createFile(lib.resolveSibling("fault-testing.jar"));
+    Path earlier = Files.createFile(lib.resolve("local-stack-1.9.0.jar"));
+    Files.setLastModifiedTime(earlier, FileTime.fromMillis(0));
+    Path current = Files.createFile(lib.resolve("local-stack-1.10.0.jar"));
+
+    run(checkout, Map.of(), "./kabar --version");
+
+    assertThat(earlier).doesNotExist();
+    assertThat(current).exists();
   }
 
   @Test
