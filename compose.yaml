@@ -48,7 +48,7 @@ services:
 
   email-stub:
     extends: {file: compose.base.yaml, service: hardened}
-    image: kabar/email-stub:0.3.0
+    image: kabar/email-stub:0.4.0
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
       EMAIL_STUB_JOURNAL: /data/journal # keeps emails and idempotency keys across restarts
@@ -59,7 +59,7 @@ services:
 
   order-service:
     extends: {file: compose.base.yaml, service: order-service}
-    image: kabar/order-service:0.3.0
+    image: kabar/order-service:0.4.0
     build: {context: ., target: order-service, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *order-service-password
@@ -81,7 +81,7 @@ services:
 
   outbox-relay:
     extends: {file: compose.base.yaml, service: outbox-relay}
-    image: kabar/outbox-relay:0.3.0
+    image: kabar/outbox-relay:0.4.0
     build: {context: ., target: outbox-relay, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *outbox-relay-password
@@ -95,7 +95,7 @@ services:
 
   notification-service:
     extends: {file: compose.base.yaml, service: notification-service}
-    image: kabar/notification-service:0.3.0
+    image: kabar/notification-service:0.4.0
     build: {context: ., target: notification-service, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
@@ -156,7 +156,7 @@ services:
 
   cli: # without Java, the kabar command and the chaos scripts run their commands here
     extends: {file: compose.base.yaml, service: hardened}
-    image: kabar/cli:0.3.0
+    image: kabar/cli:0.4.0
     build: {context: ., target: cli}
     profiles: [cli]
     restart: "no"
