@@ -144,7 +144,12 @@ class OneServerIT {
     Files.writeString(
         folder.resolve("compose.override.yaml"),
         """
+        x-quick-start: &quick-start # each service starts four times, and sends only a few emails
+          environment: {JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1"}
         services:
+          order-service: *quick-start
+          outbox-relay: *quick-start
+          notification-service: *quick-start
           mail:
             image: eclipse-temurin:25-jre
             entrypoint: [/mailpit, --database=/mail/mailpit.db, --disable-version-check, --smtp-disable-rdns, --block-remote-css-and-fonts]
