@@ -9,7 +9,7 @@ ARG JARS_FROM=checkout
 # Jars are reproducible, so unchanged services keep their library and application layers.
 # They run on any processor, so a build for another platform does not emulate Maven.
 FROM --platform=$BUILDPLATFORM eclipse-temurin:25-jdk AS checkout
-ENV MAVEN_ARGS="--batch-mode --no-transfer-progress --quiet -P image,without-checks"
+ENV MAVEN_ARGS="--batch-mode --quiet -P image"
 # Enables the optimizing compiler: the bill of materials computes eight checksums per library.
 ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4"
 WORKDIR /build

@@ -32,6 +32,9 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Added for Kabar: on JDK 25, Maven compiles in its own JVM instead of starting two compilers per module.
+if jdk=$("$(dirname "$0")/kabar" --java-home 2>/dev/null); then export JAVA_HOME="$jdk"; fi
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -35,7 +35,7 @@ build() {
   (
     cd "$checkout"
     # The tests of a part need test-servers to be built; they themselves are neither compiled nor run here.
-    ./mvnw -B -ntp -pl "$modules" -am -Dmaven.test.skip=true -Dsurefire.skip=true package && echo built >"$log.done" || rm -f "$log.done"
+    ./mvnw -B -Pall -pl "$modules" -am -Dmaven.test.skip=true -Dsurefire.skip=true package && echo built >"$log.done" || rm -f "$log.done"
   ) 2>&1 | tee "$log" | name_modules >&2
   if [ ! -f "$log.done" ]; then
     grep '^\[ERROR\]' "$log" | head -n 20 >&2 || true
@@ -80,8 +80,13 @@ print_commands() {
   printf '\nNothing is built yet. Run `./kabar up`, or see docs/reference/cli.md for the options.\n'
 }
 
-# before_java COMMAND…: help needs neither a build nor Java
+# before_java COMMAND…: handles what needs neither a build nor a JVM
 before_java() {
+  if [ "$*" = --java-home ]; then # for mvnw and .ci/run
+    found=$(find_java JDK javac) || fail "$found"
+    printf '%s\n' "$found"
+    exit
+  fi
   if requests_help "$@"; then
     if [ ! -f "$jar" ]; then
       print_commands

@@ -73,7 +73,7 @@ public final class Prove implements Callable<Integer> {
       return tests.isEmpty()
           ? List.of("./kabar", "soak", "--minutes", "15")
           : List.of(
-              ("./mvnw -B -ntp -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
+              ("./mvnw -B -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
                       + " -Dmaven.test.redirectTestOutputToFile=false"
                       // The classes of a proof mostly wait, so all of them run at once.
                       + " -Djunit.jupiter.execution.parallel.config.fixed.parallelism=3"

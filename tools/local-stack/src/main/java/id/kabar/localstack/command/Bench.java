@@ -30,7 +30,7 @@ final class Bench implements Callable<Integer> {
     Path target = checkout.resolve("tools/benchmarks/target");
     if (!Files.exists(target.resolve("benchmarks.jar"))) {
       throw new ServerFailed(
-          "The benchmarks are not built: `./mvnw -pl :benchmarks -am -Dmaven.test.skip=true package` builds them.");
+          "The benchmarks are not built: `./mvnw -Pall -pl :benchmarks -am -Dmaven.test.skip=true package` builds them.");
     }
     List<String> command =
         new ArrayList<>(

@@ -1,0 +1,114 @@
+package id.kabar.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.systemtests.Script.Run;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The scripts that run the checks, as far as they can be tried without running those. */
+@Tag("slow")
+class CiScriptsTest {
+
+  /** Copies the scripts as a source archive has them, and replaces Maven by one that fails. */
+  private static final String IN_AN_ARCHIVE =
+      """
+      tar c .ci kabar tools/local-stack/build.sh tests/system-tests/src/test/java | tar x -C "$1"
+      cd "$1"
+      printf '#!/bin/sh\\nexit 1\\n' >mvnw
+      chmod +x mvnw
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  void unknownStageIsRejectedBeforeAnyStageRuns() throws Exception {
+    Run run = shell(IN_AN_ARCHIVE + ".ci/run quick contianers");
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.output())
+        .contains("Unknown stage 'contianers'", "containers")
+        .doesNotContain("===");
+  }
+
+  @Test
+  void sourceArchiveSkipsTheRollingUpgrade() throws Exception {
+    Run run = shell(IN_AN_ARCHIVE + ".ci/run upgrade");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output())
+        .contains("git fetch --unshallow")
+        .endsWith("0 passed, 0 failed, 1 skipped\n");
+  }
+
+  @Test
+  void failedStageEndsTheRun() throws Exception {
+    Run run = shell(IN_AN_ARCHIVE + ".ci/run quick upgrade");
+
+    assertThat(run.code()).isOne();
+    assertThat(run.output())
+        .contains("upgrade (not run)")
+        .endsWith("0 passed, 1 failed, 0 skipped\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "docker, micromamba is required to install mailpit",
+    "all, apt-get is required to install postfix"
+  })
+  void installationNamesAMissingPrerequisite(String group, String message) throws Exception {
+    Run run =
+        shell(
+            """
+            for program in bash dirname mkdir; do ln -s "$(command -v $program)" "$1"; done
+            PATH=$1 .ci/install-tools "$1/tools" %s
+            """
+                .formatted(group));
+
+    assertThat(run.code()).isOne();
+    assertThat(run.output()).contains(message);
+  }
+
+  @Test
+  void workflowRunsEveryDefaultStage() throws Exception {
+    String stages = shell(".ci/run --help | sed -n 's/^Default stages: *//p'").output().strip();
+
+    assertThat(stages).contains("data-loss").doesNotContain("proofs");
+    assertThat(Script.CHECKOUT.resolve(".github/workflows/ci.yml"))
+        .content()
+        .contains("stage: [" + stages.replace(" ", ", ") + "]");
+  }
+
+  @Test
+  void mavenRunsOnJdk25AlthoughJavaHomeNamesAnotherFolder() throws Exception {
+    Run run = shell("PATH=\"$JAVA_HOME/bin:$PATH\" JAVA_HOME=$1 ./mvnw --version");
+
+    assertThat(run.output()).contains("Java version: 25");
+  }
+
+  /** The quick tier omits these modules, and CI's slow stage runs only tagged tests. */
+  @ParameterizedTest
+  @ValueSource(strings = {"tests/container-tests", "tools/outgrow", "tools/benchmarks"})
+  void everyTestOfAnOptionalModuleIsTaggedSlow(String module) throws Exception {
+    try (Stream<Path> files = Files.walk(Script.CHECKOUT.resolve(module, "src/test"))) {
+      assertThat(files.filter(file -> file.toString().matches(".*(Test|IT)\\.java")))
+          .isNotEmpty()
+          .allSatisfy(test -> assertThat(test).content().contains("\n@Tag(\"slow\")"));
+    }
+  }
+
+  private Run shell(String script) throws Exception {
+    return Script.run(
+        Map.of("JAVA_HOME", System.getProperty("java.home")),
+        List.of("sh", "-ec", script, "sh", folder.toString()));
+  }
+}
