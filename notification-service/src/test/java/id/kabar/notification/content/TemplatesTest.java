@@ -41,9 +41,11 @@ class TemplatesTest {
         .startsWith("Pengembalian");
   }
 
-  @Test
-  void folderExportedBy56b6b35RendersAsBefore() {
-    var content = new GivenContent("templates", "src/test/resources/released/56b6b35-templates");
+  @ParameterizedTest
+  @CsvSource({"56b6b35, has shipped", "5c86e2f, has shipped (package SH-0031)"})
+  void exportedFolderRendersAsBefore(String release, String shipped) {
+    var content =
+        new GivenContent("templates", "src/test/resources/released/" + release + "-templates");
 
     assertThat(content.email("receipt", "{}").text())
         .contains(
@@ -64,8 +66,18 @@ class TemplatesTest {
             """);
     assertThat(content.email("refund", "{}").html()).contains("Rp 40.000", "RF-0007");
     assertThat(content.email("shipment", "{}").subject())
-        .isEqualTo("Your order INV/2026/0042 has shipped");
+        .isEqualTo("Your order INV/2026/0042 " + shipped);
     assertThat(content.email("cancellation", "{}").text()).contains("No payment is due.");
+  }
+
+  @Test
+  void kindsThat5c86e2fAddedRenderAsBefore() {
+    var content = new GivenContent("templates", "src/test/resources/released/5c86e2f-templates");
+
+    assertThat(content.email("confirmation", "{}").text())
+        .contains("INV/2026/0042", "Total: Rp 150.000");
+    assertThat(content.email("tracking", "{}").subject())
+        .isEqualTo("Tracking details for order INV/2026/0042 (package SH-0031)");
   }
 
   @Test

@@ -21,10 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The items of a replay job, their audit rows, and the jobs of version 0.2.0. */
+/** The items of a replay job, their audit rows, and the jobs of released versions. */
 @Tag("slow")
 @Tag("sql")
 class ReplayItemsIT {
+
+  private static final String CURRENT = "current";
 
   private static final ReplayRequest REQUEST = new ReplayRequest("dewi", "fixed", "all", 1);
 
@@ -39,11 +41,6 @@ class ReplayItemsIT {
 
   private List<Long> ids = List.of();
 
-  enum Version {
-    CURRENT,
-    RELEASED
-  }
-
   @BeforeEach
   void threeDeadLetters() {
     store.empty();
@@ -53,7 +50,7 @@ class ReplayItemsIT {
 
   @Test
   void auditsAnItemOnceWhenItCanNoLongerBeCancelled() {
-    long job = start(Version.CURRENT);
+    long job = start(CURRENT);
     audit.auditReachedItems();
     assertThat(audited(store)).isEmpty();
     List<DeadLetter.Action> shown = queries.actions(ids.getFirst());
@@ -71,7 +68,7 @@ class ReplayItemsIT {
 
   @Test
   void prunesAJobOnlyAfterItsItemsAreAudited() {
-    long job = start(Version.CURRENT);
+    long job = start(CURRENT);
     failFirst(store);
     store.run("update replay_job set ended_at = now() - interval '10 years'");
 
@@ -85,7 +82,7 @@ class ReplayItemsIT {
 
   @Test
   void cancellingADueItemLeavesNoTraceInItsHistory() {
-    long job = start(Version.CURRENT);
+    long job = start(CURRENT);
     audit.auditReachedItems();
 
     replays.cancel(job);
@@ -96,18 +93,26 @@ class ReplayItemsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"CURRENT, CURRENT", "CURRENT, RELEASED", "RELEASED, CURRENT", "RELEASED, RELEASED"})
-  void eitherVersionCancelsTheJobOfEitherVersion(Version starts, Version cancels) {
+  @CsvSource({
+    "current, current",
+    "current, 56b6b35",
+    "56b6b35, current",
+    "56b6b35, 56b6b35",
+    "current, 5c86e2f",
+    "5c86e2f, current",
+    "5c86e2f, 5c86e2f"
+  })
+  void eitherVersionCancelsTheJobOfEitherVersion(String starts, String cancels) {
     long job = start(starts);
     failFirst(store);
     assertThat(progress(replays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
 
-    if (cancels == Version.CURRENT) {
+    if (cancels.equals(CURRENT)) {
       replays.cancel(job);
     } else {
       store
           .jdbc
-          .sql(released("cancel-replay-job"))
+          .sql(released(cancels, "cancel-replay-job"))
           .param("job", job)
           .param("operator", "dewi")
           .param("reason", null)
@@ -127,7 +132,7 @@ class ReplayItemsIT {
     try (var old = new GivenStore(database)) {
       var oldReplays = new GivenReplays(old);
       long job = oldReplays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
-      replayAsReleased(old, deadLetters(old), job);
+      replayAsReleased("56b6b35", old, deadLetters(old), job);
       failFirst(old);
       List<String> allThree = audited(old);
 
@@ -146,10 +151,10 @@ class ReplayItemsIT {
     }
   }
 
-  private long start(Version version) {
+  private long start(String version) {
     long job = replays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
-    if (version == Version.RELEASED) {
-      replayAsReleased(store, ids, job);
+    if (!version.equals(CURRENT)) {
+      replayAsReleased(version, store, ids, job);
     } else {
       replays.queue.replay(ids, REQUEST, ReplayKind.REPLAY, job, false);
       for (String table : List.of("inbox", "replay_item")) {
@@ -163,10 +168,10 @@ class ReplayItemsIT {
     return job;
   }
 
-  private static void replayAsReleased(GivenStore store, List<Long> ids, long job) {
+  private static void replayAsReleased(String release, GivenStore store, List<Long> ids, long job) {
     store
         .jdbc
-        .sql(released("replay"))
+        .sql(released(release, "replay"))
         .param("ids", ids.toArray(Long[]::new))
         .param("operator", REQUEST.by())
         .param("reason", REQUEST.reason())
@@ -178,8 +183,8 @@ class ReplayItemsIT {
         .update();
   }
 
-  private static String released(String statement) {
-    return SqlFile.read(ReplayItemsIT.class, "/released/56b6b35-" + statement + ".sql");
+  private static String released(String release, String statement) {
+    return SqlFile.read(ReplayItemsIT.class, "/released/" + release + "-" + statement + ".sql");
   }
 
   /** Without today's enqueue statement, which needs the latest schema. */

@@ -216,5 +216,6 @@ class OperatorIT extends RunningService {
     JsonNode api = get("/v3/api-docs");
 
     assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
   }
 }

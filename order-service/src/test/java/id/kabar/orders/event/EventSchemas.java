@@ -13,15 +13,26 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The published schemas under docs/events. */
+/** The published schemas: those under docs/events, and those of a release. */
 public final class EventSchemas {
+
+  private static final Path CURRENT = Path.of("../docs/events");
 
   private EventSchemas() {}
 
   public static Schema schema(String text) throws IOException {
+    return schema(text, CURRENT);
+  }
+
+  public static Schema releasedSchema(String release, String type) throws IOException {
+    Path folder = Path.of("src/test/resources/released", release + "-events");
+    return schema(read(folder, type), folder);
+  }
+
+  private static Schema schema(String text, Path folder) throws IOException {
     Map<String, String> referenced = new HashMap<>();
     for (String type : List.of("OrderPaid", "OrderShipped", "OrderCancelled")) {
-      referenced.put("https://kabar.id/events/" + fileOf(type), schemaOf(type));
+      referenced.put("https://kabar.id/events/" + fileOf(type), read(folder, type));
     }
     return SchemaRegistry.withDefaultDialect(
             SpecificationVersion.DRAFT_2020_12, registry -> registry.schemas(referenced))
@@ -29,7 +40,11 @@ public final class EventSchemas {
   }
 
   public static String schemaOf(String type) throws IOException {
-    return Files.readString(Path.of("../docs/events", fileOf(type)));
+    return read(CURRENT, type);
+  }
+
+  private static String read(Path folder, String type) throws IOException {
+    return Files.readString(folder.resolve(fileOf(type)));
   }
 
   /** The fields that an event's own class has: all except the summary of its attachments. */

@@ -109,6 +109,7 @@ class OrderTest {
   @Test
   void requestedEmailsMatchTheirSchemaWithAndWithoutPersonalFields() throws IOException {
     Schema schema = schema(schemaOf(EmailRequested.TYPE));
+    Schema released = EventSchemas.releasedSchema("5c86e2f", EmailRequested.TYPE);
     var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id");
     List<EmailRequested> emails = new ArrayList<>(List.of(email(standalone, EventPosition.FIRST)));
     events().forEach(event -> emails.add(email(event.order(), event.position())));
@@ -120,6 +121,7 @@ class OrderTest {
       fields.addAll(JSON.readTree(complete).propertyNames());
 
       assertThat(schema.validate(complete, InputFormat.JSON)).isEmpty();
+      assertThat(released.validate(complete, InputFormat.JSON)).isEmpty();
       assertThat(schema.validate(anonymous, InputFormat.JSON)).isEmpty();
       assertThat(anonymous).doesNotContain("private");
     }
@@ -153,6 +155,15 @@ class OrderTest {
     assertThat(List.of(BODY, WEIGHED, voucher))
         .map(body -> pay(order(body)).toOutboxEvent(JSON, true).payload())
         .allSatisfy(payload -> assertThat(released.validate(payload, InputFormat.JSON)).isEmpty());
+  }
+
+  @ParameterizedTest
+  @MethodSource("events")
+  void eventsMatchTheSchemasOf5c86e2f(OrderEvent event) throws IOException {
+    Schema released = EventSchemas.releasedSchema("5c86e2f", event.type());
+
+    assertThat(released.validate(event.toOutboxEvent(JSON, true).payload(), InputFormat.JSON))
+        .isEmpty();
   }
 
   @Test

@@ -269,5 +269,6 @@ class OperatorIT {
     JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
 
     assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
   }
 }

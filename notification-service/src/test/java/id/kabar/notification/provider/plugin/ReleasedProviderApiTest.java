@@ -75,9 +75,11 @@ class ReleasedProviderApiTest {
     }
   }
 
-  @Test
-  void mailgunExampleOf56b6b35CompilesAndSends(@TempDir Path folder) throws IOException {
-    build("56b6b35", "MailgunProvider", folder);
+  @ParameterizedTest
+  @CsvSource({"56b6b35, false", "5c86e2f, true"})
+  void mailgunExampleCompilesAndSends(String release, boolean sendsFiles, @TempDir Path folder)
+      throws IOException {
+    build(release, "MailgunProvider", folder);
     server.answersAt("/v3/mg.toko.example/messages", "{\"id\":\"<m-1>\"}");
 
     try (var context =
@@ -90,7 +92,7 @@ class ReleasedProviderApiTest {
       var mailgun = context.getBeanFactory().createBean(EmailProviders.class).primary();
 
       assertThat(mailgun.send(UUID.randomUUID(), EMAIL, Handover.NONE)).contains("m-1");
-      assertThat(mailgun.supportsAttachments()).isFalse();
+      assertThat(mailgun.supportsAttachments()).isEqualTo(sendsFiles);
     }
   }
 
@@ -115,6 +117,7 @@ class ReleasedProviderApiTest {
             """);
   }
 
+  /** The manual of 5c86e2f has the same example. */
   @Test
   void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
     build("56b6b35", "PickupEmail", folder);
