@@ -2,7 +2,9 @@ package id.kabar.systemtests;
 
 import static id.kabar.localstack.Service.KAFKA;
 import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
+import static id.kabar.localstack.Service.ORDER_SERVICE;
 import static id.kabar.localstack.Service.OUTBOX_RELAY;
+import static id.kabar.localstack.Service.POSTGRES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.LocalStack;
@@ -16,6 +18,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +48,10 @@ class UpgradeIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final String ACCOUNTING = "accounting@example.com";
+  private static final String REQUESTED1 =
+      """
+      {"kind": "low-stock", "key": "requested1", "to": "requested1@example.com", "data": {"name": "Tea", "sku": "T-1", "left": 3}}
+      """;
 
   @Test
   void dataOf2577262OpensWhole() throws IOException {
@@ -106,40 +115,107 @@ class UpgradeIT {
   @Test
   void dataOf56b6b35OpensWhole() throws IOException {
     try (Kabar kabar = open("56b6b35")) {
-      ServiceClient orders = kabar.shop().orders();
-      int sentBefore = kabar.provider().acceptedInAll();
-      int copiesBefore = kabar.provider().acceptedFor(ACCOUNTING);
-      JsonNode mailed = find(kabar, "mailed1@example.com");
-      assertThat(mailed.required("items")).hasSize(1);
-      assertThat(mailed.required("taxIncluded").asBoolean()).isTrue();
-      assertThat(
-              orders.get("/orders?orderNumber=R/erased1").at("/orders/0/customerEmail").asString())
-          .isEqualTo("erased@kabar.invalid");
-      orders.call("POST", "/payments", paymentOf(mailed)).expect(200);
-      orders.call("POST", "/payments", paymentOf(find(kabar, "pending1@example.com"))).expect(201);
-
-      kabar.operate(Kabar.RELAY, "/outbox/resume", Map.of());
-      kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "upgraded"));
-      assertThat(kabar.operator().replay("REJECTED", 10)).isEqualTo(1);
-
-      // The inbox, Kafka, the outbox, a dead letter, a pending order, and two copies of refunds
-      int expected = sentBefore + 3 + 2 + 3 + 1 + 1 + 2;
-      Kabar.patiently(expected + " emails")
-          .until(() -> kabar.provider().acceptedInAll() >= expected);
-      kabar.awaitConsumed();
-      assertThat(kabar.provider().acceptedInAll()).isEqualTo(expected);
-      assertThat(kabar.provider().acceptedFor(ACCOUNTING)).isEqualTo(copiesBefore + 2);
-      Map.of(
-              "mailed1", List.<String>of(),
-              "mailed2", List.of("shipped"),
-              "ininbox1", List.of("Payment", "shipped", "Refund"),
-              "inkafka1", List.of("Payment", "shipped"),
-              "inoutbox1", List.of("Payment", "Refund"),
-              "rejected1", List.of("Payment"),
-              "pending1", List.of("Payment"))
-          .forEach((name, subjects) -> assertSubjects(kabar, name, subjects));
+      resumeAndAssertCommonOrders(kabar, Map.of());
       assertHasMetricsOf("56b6b35", kabar);
     }
+  }
+
+  @Test
+  void dataOf5c86e2fOpensWhole() throws IOException, SQLException {
+    LocalStack stack = unpack("5c86e2f");
+    Path templates = stack.home().resolve("templates").toAbsolutePath();
+    PathUtils.copyDirectory(RELEASED.resolve("5c86e2f-templates"), templates);
+    stack.with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
+    renewRejectedReports(stack);
+    try (Kabar kabar = start(stack)) {
+      ServiceClient orders = kabar.shop().orders();
+      orders
+          .call("POST", "/shipments", Map.of("orderNumber", "R/later1", "reference", "1"))
+          .expect(201);
+      orders.call("POST", "/payments", paymentOf(find(kabar, "later1@example.com"))).expect(201);
+      orders.call("POST", "/payments", paymentOf(find(kabar, "row1@example.com"))).expect(200);
+      orders.call("POST", "/emails", REQUESTED1).expect(200);
+
+      resumeAndAssertCommonOrders(
+          kabar,
+          Map.of(
+              "requested1", List.of(),
+              "row1", List.of(),
+              "later1", List.of("shipped", "Payment"),
+              "requested2", List.of("Low stock: Tea"),
+              "row2", List.of("Payment"),
+              "attached1", List.of("Payment"),
+              "mistyped1", List.of(),
+              "corrected1", List.of("Payment received for order R/mistyped1"),
+              "badrow1", List.of(),
+              "notemplate1", List.of()));
+
+      JsonNode receipt = kabar.provider().messagesFor("attached1@example.com").getFirst();
+      assertThat(receipt.required("attachments").findValuesAsString("name"))
+          .containsExactly("Rechnung ä.txt");
+      assertThat(orders.get("/shop-outbox").required("rows").valueStream())
+          .map(
+              row ->
+                  row.required("orderNumber").asString() + " " + row.required("status").asString())
+          .containsExactly("R/badrow1 failed");
+      assertThat(orders.get("/rejected-reports").findValuesAsString("orderNumber"))
+          .containsExactly("R/badrow1");
+      assertSentOnceItsTemplatesExist(kabar, templates);
+      assertHasMetricsOf("5c86e2f", kabar);
+    }
+  }
+
+  private static void assertSentOnceItsTemplatesExist(Kabar kabar, Path templates)
+      throws IOException {
+    Path welcome = Files.createDirectory(kabar.stack().home().resolve("welcome"));
+    Files.writeString(welcome.resolve("subject.txt"), "Welcome");
+    Files.writeString(welcome.resolve("body.txt"), "Your account is ready.");
+
+    Files.move(welcome, templates.resolve("en/welcome"));
+
+    kabar.awaitMessages("notemplate1@example.com", 1);
+    kabar.awaitConsumed();
+    assertSubjects(kabar, "notemplate1", List.of("Welcome"));
+  }
+
+  /**
+   * Checks the orders that every archive since 56b6b35 has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertCommonOrders(Kabar kabar, Map<String, List<String>> others) {
+    ServiceClient orders = kabar.shop().orders();
+    int sentBefore = kabar.provider().acceptedInAll();
+    int copiesBefore = kabar.provider().acceptedFor(ACCOUNTING);
+    JsonNode mailed = find(kabar, "mailed1@example.com");
+    assertThat(mailed.required("items")).hasSize(1);
+    assertThat(mailed.required("taxIncluded").asBoolean()).isTrue();
+    assertThat(orders.get("/orders?orderNumber=R/erased1").at("/orders/0/customerEmail").asString())
+        .isEqualTo("erased@kabar.invalid");
+    orders.call("POST", "/payments", paymentOf(mailed)).expect(200);
+    orders.call("POST", "/payments", paymentOf(find(kabar, "pending1@example.com"))).expect(201);
+
+    kabar.operate(Kabar.RELAY, "/outbox/resume", Map.of());
+    kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "upgraded"));
+    assertThat(kabar.operator().replay("REJECTED", 10)).isEqualTo(1);
+
+    // The inbox, Kafka, the outbox, a dead letter, a pending order, and two copies of refunds
+    int common = 3 + 2 + 3 + 1 + 1 + 2;
+    int expected = sentBefore + common + others.values().stream().mapToInt(List::size).sum();
+    Kabar.patiently(expected + " emails").until(() -> kabar.provider().acceptedInAll() >= expected);
+    kabar.awaitConsumed();
+    assertThat(kabar.provider().acceptedInAll()).isEqualTo(expected);
+    assertThat(kabar.provider().acceptedFor(ACCOUNTING)).isEqualTo(copiesBefore + 2);
+    Map.of(
+            "mailed1", List.<String>of(),
+            "mailed2", List.of("shipped"),
+            "ininbox1", List.of("Payment", "shipped", "Refund"),
+            "inkafka1", List.of("Payment", "shipped"),
+            "inoutbox1", List.of("Payment", "Refund"),
+            "rejected1", List.of("Payment"),
+            "pending1", List.of("Payment"))
+        .forEach((name, subjects) -> assertSubjects(kabar, name, subjects));
+    others.forEach((name, subjects) -> assertSubjects(kabar, name, subjects));
   }
 
   /** The stub has kept only the keys of the emails from before the upgrade. */
@@ -176,6 +252,10 @@ class UpgradeIT {
   }
 
   private static Kabar open(String version) throws IOException {
+    return start(unpack(version));
+  }
+
+  private static LocalStack unpack(String version) throws IOException {
     Path folder = Path.of("target", "released-" + version);
     PathUtils.delete(folder);
     try (InputStream archive = Files.newInputStream(RELEASED.resolve(version + ".tar.xz"))) {
@@ -183,6 +263,8 @@ class UpgradeIT {
     }
     LocalStack stack =
         LocalStack.onFreePorts(folder.resolve("rel"))
+            .with(ORDER_SERVICE, "ORDERS_ATTACHMENTS_RETENTION", "36500d")
+            .with(ORDER_SERVICE, "ORDERS_EMAILS_RETENTION", "36500d")
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVED", "order.moved")
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVEDAGAIN", "order.moved")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_SETTLEDLETTERRETENTION", "36500d")
@@ -192,8 +274,24 @@ class UpgradeIT {
     // Otherwise the first retention check may delete the old records before they are protected.
     ((KafkaServer) stack.with(KAFKA, 1).instance("kafka"))
         .configure(Map.of("log.initial.task.delay.ms", "600000"));
+    return stack;
+  }
+
+  private static Kabar start(LocalStack stack) {
     stack.start(UpgradeIT::ageless);
     return new Kabar(stack);
+  }
+
+  /** They are deleted after 30 days, which no setting changes. */
+  private static void renewRejectedReports(LocalStack stack) throws SQLException {
+    stack.folder().claim();
+    stack.with(POSTGRES, 1).postgres().start();
+    try (Connection connection = stack.postgres().connect("orders");
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate("update rejected_report set last_at = now()");
+    } finally {
+      stack.postgres().stop();
+    }
   }
 
   /**
