@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class ReleasedVersion {
 
-  private static final String COMMIT = "56b6b35";
+  private static final String COMMIT = "5c86e2f";
 
   /** It takes some three minutes, and longer where Maven has to download. */
   private static final int BUILD_SECONDS = 1_800;
@@ -27,9 +27,10 @@ final class ReleasedVersion {
     if (given != null) {
       return Path.of(given);
     }
-    boolean known = run("git cat-file -e " + COMMIT + "^{commit}").code() == 0;
+    boolean known = run("test -e .git && git cat-file -e " + COMMIT + "^{commit}").code() == 0;
     String why =
-        "this clone lacks the released commit " + COMMIT + "; `git fetch --unshallow` brings it";
+        "needs the released commit %s: run `git fetch --unshallow` in a shallow clone, or use `git clone` instead of a source archive"
+            .formatted(COMMIT);
     if (!known) {
       System.out.println("SKIPPED: " + why); // for the table of ./kabar prove
     }

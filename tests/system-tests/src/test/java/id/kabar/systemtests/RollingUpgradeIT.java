@@ -103,8 +103,7 @@ class RollingUpgradeIT {
   private static void watch(LocalStack stack, Runnable event) {
     long seed = Long.getLong("kabar.prove.seed", 19);
     Options options = new Options(seed, Duration.ofMinutes(5), Set.of(), 6, 8);
-    Experiment experiment =
-        new Experiment(stack, options, System.out::println).withReleasedApiOnly();
+    Experiment experiment = new Experiment(stack, options, System.out::println);
     try (stack) {
       Verdict verdict =
           experiment.run(
