@@ -2,6 +2,7 @@ package id.kabar.release;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MarkdownLinks;
@@ -48,9 +49,10 @@ class InstallIT {
 
   @Test
   void cloneStartsWithTheFirstCommandOfTheReadme() throws Exception {
-    if (run("git -C \"$CHECKOUT\" rev-parse HEAD").code() != 0) {
-      throw ExternalProgram.missing("git is not installed or this is not a git repository");
-    }
+    assumeTrue(
+        Files.exists(CHECKOUT.resolve(".git")),
+        "needs a Git repository: use `git clone` instead of a source archive");
+    ExternalProgram.require("git");
     Matcher first = FIRST_COMMANDS.matcher(Files.readString(CHECKOUT.resolve("README.md")));
     assertThat(first.find()).isTrue();
 

@@ -26,9 +26,7 @@ final class Circumstances {
         "started",
         LocalDateTime.now(ZoneOffset.UTC).format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm"))
             + " UTC");
-    all.put(
-        "commit",
-        Programs.run(checkout, List.of("git", "describe", "--always", "--dirty")).output().strip());
+    all.put("commit", commit(checkout));
     all.put(
         "machine",
         "%s × %s, %s"
@@ -54,6 +52,12 @@ final class Circumstances {
       all.put("warm-up", "%s s for each variant".formatted(plan.warmUp().toSeconds()));
     }
     return all;
+  }
+
+  private static String commit(Path checkout) {
+    return Files.exists(checkout.resolve(".git")) && Programs.isInstalled("git")
+        ? Programs.run(checkout, List.of("git", "describe", "--always", "--dirty")).output().strip()
+        : "unknown";
   }
 
   private static String line(Path file, String name) throws IOException {

@@ -149,8 +149,8 @@ class KabarScriptIT {
 
   @Test
   void cloneMadeAsOnWindowsHasTheLineEndsThatScriptsNeed() throws Exception {
-    assumeThat(run(CHECKOUT, Map.of(), "git rev-parse HEAD").code())
-        .as("this is a git repository")
+    assumeThat(run(CHECKOUT, Map.of(), "test -e .git && git rev-parse HEAD").code())
+        .as("needs a Git repository: use `git clone` instead of a source archive")
         .isZero();
     Path clone = folder.resolve("clone");
 
