@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.ServiceClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,6 +65,8 @@ final class Pods implements AutoCloseable {
     try {
       await(workload + " starts")
           .atMost(pod.patience())
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofSeconds(1)) // each probe starts a Docker client
           .until(() -> pod.passes("startupProbe") && pod.passes("readinessProbe"));
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(e.getMessage() + "\n" + pod.logs(), e);
