@@ -156,7 +156,40 @@ begin
     return null;
 end $$;
 
-CREATE FUNCTION public.dead_letter_overview(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text, reason text)
+CREATE FUNCTION public.dead_letter_overview(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text)
+    LANGUAGE sql STABLE
+    AS $$
+    select d.id, d.event_id, d.order_id, d.cause, d.detail, d.state,
+           d.attempts, d.replays, d.redrives, d.first_failed_at, d.last_failed_at,
+           d.headers, p.type, d.origin_topic, coalesce(d.origin_partition, 0), coalesce(d.origin_offset, 0), d.origin_at,
+           quarantined, redrives_automatically,
+           case when redrives_automatically
+                then d.last_failed_at + least(backoff * (power(2, least(d.redrives, 20)) - 1), max_backoff)
+           end,
+           coalesce(obstacle, case when quarantined then 'TOO_MANY_REPLAYS' end)
+    from dead_letter d
+    left join lateral (select * from processed_event where event_id = d.event_id offset 0) p on true
+    cross join lateral (
+        select case when d.state = 'OPEN' and is_reported_failure(d.cause) then
+                        case when is_resent(d.event_id) then 'ALREADY_RESENT'
+                             when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED'
+                        end
+                    when p.state = 'SENT' and d.state in ('OPEN', 'REPLAYED') then 'ALREADY_SENT'
+                    when d.state = 'REPLAYED' then 'ON_ITS_WAY'
+                    when d.state <> 'OPEN' then 'NOT_OPEN'
+                    when p.unknown_since is not null
+                         and not idempotency_key_is_valid(p.unknown_since, p.unknown_provider, key_windows)
+                        then 'OUTCOME_UNKNOWN'
+               end as obstacle) replay
+    cross join lateral (
+        select d.state = 'OPEN' and d.replays >= max_replays as quarantined,
+               awaits_redrive(d.state, d.cause, d.redrives, max_redrives)
+                   and obstacle is null and d.event_id is not null as redrives_automatically) limits
+$$;
+
+COMMENT ON FUNCTION public.dead_letter_overview(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) IS 'Only version 0.3.0 calls this function. dead_letter_status replaces it.';
+
+CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text, reason text)
     LANGUAGE sql STABLE
     AS $$
     select d.id, d.event_id, d.order_id, d.cause, d.detail, d.state,

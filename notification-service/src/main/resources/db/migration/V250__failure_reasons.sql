@@ -87,11 +87,12 @@ begin
     return move_to_dead_letters(entry, cause, null, detail, reopen);
 end $$;
 
-drop function dead_letter_overview;
+-- Another column in its result would fail the prepared statements of running instances.
+comment on function dead_letter_overview is 'Only version 0.3.0 calls this function. dead_letter_status replaces it.';
 
 -- Each dead letter without its record, with what the ledger and the settings allow to be done with it.
 -- The planner inlines it, so the caller's conditions use the indexes.
-create function dead_letter_overview(
+create function dead_letter_status(
     max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json)
 returns table (
     id bigint, event_id uuid, order_id uuid, cause text, detail text, state text,

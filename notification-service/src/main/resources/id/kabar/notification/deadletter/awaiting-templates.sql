@@ -1,5 +1,5 @@
 select id
-from dead_letter_overview(
+from dead_letter_status(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
 where redrives_automatically
   and state = 'OPEN' and cause = 'UNEXPECTED' and reason = 'TEMPLATES_MISSING'

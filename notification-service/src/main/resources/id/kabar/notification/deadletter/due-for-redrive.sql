@@ -1,5 +1,5 @@
 select id
-from dead_letter_overview(
+from dead_letter_status(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
 where awaits_redrive(state, cause, redrives, :maxRedrives) -- implied by next_retry_at, but this can use an index
   and next_retry_at <= now()

@@ -1,4 +1,4 @@
 select *
-from dead_letter_overview(
+from dead_letter_status(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
 where id = :id

@@ -2,7 +2,7 @@ select d.*
 from matching_dead_letters(
     cast(:cause as text), cast(:state as text), cast(:orderId as uuid), cast(:types as text[]),
     cast(:since as timestamptz), cast(:until as timestamptz), cast(:ids as bigint[])) m
-join dead_letter_overview(
+join dead_letter_status(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json)) d
     on d.id = m.id
 where cast(:before as bigint) is null or m.id < :before
