@@ -580,7 +580,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- The same for a unit test -->
+			<!-- A unit test that is selected by name also runs whatever its tier; the modules above still need -Pall -->
 			<id>named-unit-test</id>
 			<activation>
 				<property>
@@ -661,6 +661,9 @@
 		<profile>
 			<!-- ./mvnw -Pall,lint: Error Prone, NullAway and Spotless. They need Maven itself on Java 25, with the options of .mvn/jvm.config -->
 			<id>lint</id>
+			<modules>
+				<module>release</module>
+			</modules>
 			<build>
 				<defaultGoal>test-compile</defaultGoal>
 				<!-- A separate folder, because the compiler would skip the classes that another build has compiled without checks -->
