@@ -47,6 +47,7 @@ class NemesisIT {
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
         .contains("History check: clean", "seed %s: all guarantees held".formatted(seed))
+        .containsPattern("Faults that were in place during requests: [1-9]")
         .containsPattern("shop's outbox: [1-9][\\d,]* committed")
         .containsPattern("confirmed, shipped and then paid, with an email for each: [1-9]");
   }

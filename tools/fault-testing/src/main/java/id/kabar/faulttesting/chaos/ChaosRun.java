@@ -3,7 +3,9 @@ package id.kabar.faulttesting.chaos;
 import id.kabar.faulttesting.chaos.Experiment.Options;
 import id.kabar.faulttesting.chaos.FaultInjector.Link;
 import id.kabar.faulttesting.chaos.Schedule.Injection;
+import id.kabar.faulttesting.history.Fact;
 import id.kabar.faulttesting.history.Fact.Disturbance;
+import id.kabar.faulttesting.history.Fact.Operation;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.LocalStack;
@@ -13,8 +15,11 @@ import id.kabar.serviceclient.Polling;
 import id.kabar.serviceclient.ServerFailed;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -29,6 +34,7 @@ public final class ChaosRun {
   private final Consumer<String> live;
   private final Experiment experiment;
   private final FaultInjector injector;
+  private final Queue<Disturbance> injected = new ConcurrentLinkedQueue<>();
   private volatile long begun;
 
   /**
@@ -44,23 +50,53 @@ public final class ChaosRun {
     injector = new FaultInjector(stack, experiment.shop(), live);
   }
 
-  /** Stops the stack and unmounts its disks at the end, also if the JVM is terminated. */
+  /**
+   * Stops the stack and unmounts its disks at the end, also if the JVM is terminated.
+   *
+   * @throws ServerFailed if the history is clean, but no fault was in place during a request
+   */
   public Verdict run() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::undo, "heal"));
     try {
-      return experiment.run(
-          injector.url(Link.CUSTOMERS_TO_ORDERS),
-          () -> {
-            try (ExecutorService writing = Executors.newVirtualThreadPerTaskExecutor()) {
-              new Probes(Sources.of(stack), experiment.notes()).write(writing, options.seed());
-              breakBySchedule();
-              live.accept("Reverting all faults ...");
-              heal();
-            }
-          });
+      Verdict verdict =
+          experiment.run(
+              injector.url(Link.CUSTOMERS_TO_ORDERS),
+              () -> {
+                try (ExecutorService writing = Executors.newVirtualThreadPerTaskExecutor()) {
+                  new Probes(Sources.of(stack), experiment.notes()).write(writing, options.seed());
+                  breakBySchedule();
+                  live.accept("Reverting all faults ...");
+                  heal();
+                }
+              });
+      if (verdict.isCleanAndAtRest()) {
+        live.accept(
+            "Faults that were in place during requests: "
+                + requireFaultsUnderLoad(injected, experiment.notes()));
+      }
+      return verdict;
     } finally {
       undo();
     }
+  }
+
+  /** Returns how many of the faults overlap a request; at least one must. */
+  static long requireFaultsUnderLoad(Collection<Disturbance> faults, Collection<Fact> facts) {
+    long count =
+        faults.stream()
+            .filter(fault -> facts.stream().anyMatch(fact -> overlaps(fault, fact)))
+            .count();
+    if (count == 0) {
+      throw new ServerFailed(
+          "No fault was in place during a request, so the run proves nothing. Increase --minutes or --per-second, or change --seed or --only.");
+    }
+    return count;
+  }
+
+  private static boolean overlaps(Disturbance fault, Fact fact) {
+    return fact instanceof Operation call
+        && call.requestedAt().isBefore(fault.until())
+        && call.respondedAt().isAfter(fault.from());
   }
 
   /** Idempotent, because the shutdown hook calls it again. */
@@ -93,20 +129,26 @@ public final class ChaosRun {
     }
     Instant from = Instant.now();
     log("%s, for %s s".formatted(fault, injection.lasts().toMillis() / 1e3));
-    attempt(fault, fault.inject());
+    boolean began = attempt(fault, fault.inject());
     Polling.pause(injection.lasts());
-    attempt(fault, fault.revert());
-    experiment.notes().add(new Disturbance(fault.toString(), fault.parties(), from, Instant.now()));
+    boolean ended = attempt(fault, fault.revert()); // storage faults delete their data here
+    var disturbance = new Disturbance(fault.toString(), fault.parties(), from, Instant.now());
+    experiment.notes().add(disturbance); // a failed injection may have had a partial effect
+    if (began && ended) {
+      injected.add(disturbance);
+    }
     log("  reverted: " + fault);
   }
 
   /** A fault that cannot be injected is reported, but is not a failure of Kabar. */
-  private void attempt(Fault fault, Consumer<FaultInjector> action) {
+  private boolean attempt(Fault fault, Consumer<FaultInjector> action) {
     try {
       action.accept(injector);
+      return true;
     } catch (ServerFailed e) {
       String problem = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       log("  (injection failed: %s: %s)".formatted(fault, problem));
+      return false;
     }
   }
 

@@ -1,7 +1,10 @@
 package id.kabar.faulttesting.chaos;
 
 import id.kabar.faulttesting.history.Fact;
+import id.kabar.faulttesting.history.Fact.Action;
 import id.kabar.faulttesting.history.Fact.DeadLetter;
+import id.kabar.faulttesting.history.Fact.Operation;
+import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.faulttesting.history.Fact.Run;
 import id.kabar.faulttesting.history.Fact.Sample;
 import id.kabar.faulttesting.history.History;
@@ -122,6 +125,7 @@ public final class Experiment {
       long healedNanos; // the machine's clock may be set meanwhile
       try (ExecutorService buying = Executors.newVirtualThreadPerTaskExecutor()) {
         new Customers(orders, shop, options, notes, releasedApiOnly).buy(buying);
+        awaitFirstPayment();
         event.run();
         healed = Instant.now();
         healedNanos = System.nanoTime();
@@ -129,6 +133,21 @@ public final class Experiment {
       drained = drain(healedNanos);
     }
     return judge(new Run(options.seed(), begun, healed, drained));
+  }
+
+  private void awaitFirstPayment() {
+    if (!Polling.until(
+        Duration.ofMinutes(5),
+        Duration.ofMillis(100),
+        () -> notes.stream().anyMatch(Experiment::isPayment))) {
+      throw new ServerFailed("No order was paid within five minutes, so the run did not begin.");
+    }
+  }
+
+  private static boolean isPayment(Fact fact) {
+    return fact instanceof Operation call
+        && call.outcome() == Outcome.OK
+        && (call.action() == Action.PAY || call.action() == Action.PLACE_AND_PAY);
   }
 
   /** Records the consumer offsets if Kafka is available. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParentCommand;
     name = "chaos",
     description = {
       "Inject random faults into a separate stack under load and check the guarantees.",
-      "The same seed injects the same faults at the same times. Ctrl-C stops the stack."
+      "The same seed injects the same faults at the same times. The run fails if no fault was in place during a request. Ctrl-C stops the stack."
     })
 public final class Chaos implements Callable<Integer> {
 

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.faulttesting.chaos.Experiment.Options;
+import id.kabar.faulttesting.history.Fact;
+import id.kabar.faulttesting.history.Fact.Action;
+import id.kabar.faulttesting.history.Fact.Disturbance;
+import id.kabar.faulttesting.history.Fact.Operation;
+import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.localstack.LocalStack;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +34,35 @@ class ChaosRunTest {
         .isInstanceOf(ServerFailed.class)
         .hasMessageContainingAll(folder.toString(), "--data");
     assertThat(kept).exists();
+  }
+
+  @Test
+  void runFailsUnlessAFaultWasInPlaceDuringARequest() {
+    List<Fact> requests =
+        List.of(
+            new Operation(
+                "customer",
+                Action.PAY,
+                "key",
+                "order",
+                1,
+                Instant.ofEpochSecond(10),
+                Instant.ofEpochSecond(12),
+                Outcome.OK,
+                "200"));
+
+    assertThat(ChaosRun.requireFaultsUnderLoad(List.of(fault(1, 9), fault(11, 20)), requests))
+        .isOne();
+    assertThatThrownBy(
+            () -> ChaosRun.requireFaultsUnderLoad(List.of(fault(1, 9), fault(13, 20)), requests))
+        .hasMessageContaining("proves nothing");
+    assertThatThrownBy(() -> ChaosRun.requireFaultsUnderLoad(List.of(), requests))
+        .hasMessageContaining("proves nothing");
+  }
+
+  private static Disturbance fault(int from, int until) {
+    return new Disturbance(
+        "SIGKILL", Set.of(), Instant.ofEpochSecond(from), Instant.ofEpochSecond(until));
   }
 
   @Test
