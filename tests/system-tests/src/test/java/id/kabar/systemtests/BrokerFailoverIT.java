@@ -60,8 +60,9 @@ class BrokerFailoverIT {
       assertThat(partition.replicas()).hasSize(3);
 
       orders.addAll(emails.buy(40));
-      var duringFailover = CompletableFuture.supplyAsync(() -> emails.buy(ORDERS - 50));
+      var duringFailover = CompletableFuture.supplyAsync(() -> emails.buy(ORDERS - 80));
       brokers.get(partition.leader().id()).kill();
+      orders.addAll(emails.buy(30)); // after the kill, however long it took
       orders.addAll(duringFailover.get());
 
       assertThat(emails.awaitBalance(from, ORDERS).required("recovered").asInt()).isZero();

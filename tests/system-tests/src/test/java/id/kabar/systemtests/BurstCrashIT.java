@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -64,6 +65,11 @@ class BurstCrashIT {
     Kabar.patiently("sending has ramped up")
         .pollInterval(Duration.ofMillis(20))
         .until(() -> kabar.provider().acceptedInAll() >= accepted + EMAILS / 3);
+    // The calls end in waves, and a kill between two waves would interrupt none.
+    Instant rampedUp = Instant.now();
+    Kabar.patiently("the next calls are in flight")
+        .pollInterval(Duration.ofMillis(20))
+        .until(() -> kabar.databases().inFlightSince(rampedUp) >= 3);
     kabar.kill(NOTIFICATION);
 
     assertThat(kabar.databases().unsent(purchases.stream().map(Purchase::orderId).toList()))
@@ -72,7 +78,7 @@ class BurstCrashIT {
     long handedOver =
         purchases.stream().map(kabar::eventOf).filter(kabar.databases()::mayBeSent).count();
     System.out.println("Recorded as may be sent at the kill: " + handedOver);
-    assertThat(handedOver).isLessThanOrEqualTo(10);
+    assertThat(handedOver).isBetween(1L, 10L);
     kabar.provider().works();
     kabar.start(NOTIFICATION);
     return purchases;

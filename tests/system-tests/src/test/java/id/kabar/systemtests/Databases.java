@@ -4,6 +4,7 @@ import id.kabar.faulttesting.history.Sources;
 import id.kabar.localstack.servers.Provisioning;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +127,14 @@ record Databases(Sources sources) {
             "select count(unknown_since) from processed_event where event_id = ?::uuid",
             eventId)
         == 1;
+  }
+
+  /** Emails that were handed over after this time and have no result yet. */
+  long inFlightSince(Instant time) {
+    return number(
+        sources.notifications(),
+        "select count(*) from processed_event where state = 'SENDING' and unknown_since > ?::timestamptz",
+        time.toString());
   }
 
   /** Events that are neither published nor parked. */

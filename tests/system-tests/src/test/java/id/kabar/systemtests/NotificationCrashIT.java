@@ -59,6 +59,7 @@ class NotificationCrashIT {
 
   @Test
   void consumersKilledAgainAndAgainUnderLoadMailEveryPaymentOnce(Kabar kabar) {
+    int duplicateRequests = kabar.figures().repeatedCalls(); // of earlier tests on this stack
     // The answer comes late: at any moment there are emails accepted and not yet written down.
     kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":700,\"afterAccepting\":true}");
     try (Load _ = new Load(kabar.shop(), 3)) {
@@ -76,7 +77,7 @@ class NotificationCrashIT {
 
     kabar.awaitConsumed();
     assertThat(kabar.figures().sending()).isZero();
-    assertThat(kabar.figures().repeatedCalls()).isPositive();
+    assertThat(kabar.figures().repeatedCalls()).isGreaterThan(duplicateRequests);
   }
 
   @Test
@@ -92,6 +93,9 @@ class NotificationCrashIT {
     Kabar.patiently("the replay is under way")
         .until(() -> kabar.provider().acceptedInAll() >= accepted + 4);
     kabar.kill(NOTIFICATION);
+    assertThat(kabar.databases().unsent(purchases.stream().map(Purchase::orderId).toList()))
+        .as("emails that the replay had not sent at the kill")
+        .isPositive();
     kabar.start(NOTIFICATION);
 
     purchases.forEach(kabar::awaitResolved);

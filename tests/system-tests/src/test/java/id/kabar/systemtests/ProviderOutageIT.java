@@ -69,8 +69,11 @@ class ProviderOutageIT {
   void aFlappingProviderLosesNothing(Kabar kabar) {
     List<Purchase> purchases = new ArrayList<>();
     for (int flap = 0; flap < 2; flap++) {
+      int refused = kabar.provider().refused();
       kabar.provider().breaks("{\"mode\": \"status\", \"status\": 503}");
       purchases.addAll(buy(kabar, 30));
+      // Sending may still be suspended by the previous outage.
+      Kabar.patiently("a call fails").until(() -> kabar.provider().refused() > refused);
       awaitMetric(kabar, "notification_paused");
       kabar.provider().works();
       purchases.addAll(buy(kabar, 10));
