@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Shared by the scripts in this folder. An experiment pays orders during a fault, reverts the fault, and runs `kabar check`.
+# Shared by the scripts in this folder. An experiment pays orders during a fault, waits for its effect, reverts it,
+# and runs `kabar check`.
 set -eu
 
 name=$(basename -- "$0")
@@ -36,7 +37,7 @@ experiment() {
   mkdir -p "$notes"
   began=$(date +%s)
   since=$(date -u +%Y-%m-%dT%H:%M:%SZ)
-  heal='' load=''
+  heal='' load='' unavailable='' observed=''
   trap finish EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM
@@ -67,8 +68,9 @@ finish() {
   code=$?
   trap - EXIT
   trap '' INT TERM
-  [ -z "$load" ] || kill "$load" 2>/dev/null || true
+  stop_payments
   healed || code=1
+  [ "$code" -ne 0 ] || [ -n "$observed" ] || fail 'the fault had no observed effect' || code=1
   took=$(($(date +%s) - began))
   case $code in
     0) result=PASS ;;
@@ -83,39 +85,75 @@ to_heal() { heal="$1${heal:+; $heal}"; }
 
 healed() {
   eval "$heal"
-  heal=''
+  heal='' unavailable=''
 }
 
 # Steps of an experiment
 
 kabar() { "$kabar" "$@" --on "$on"; }
 
-pay() { kabar pay --orders "$orders"; }
-
-pay_meanwhile() { # slowly, so that the fault falls between payments
-  "$kabar" pay --orders "$orders" --per-second 4 --on "$on" &
-  load=$!
+# effect TEXT COMMAND…: the command observes what the fault did. No experiment passes without an effect.
+effect() {
+  text=$1
+  shift
+  "$@" || fail "could not confirm that $text" || return
+  printf 'Effect: %s.\n' "$text"
+  observed=yes
 }
+
+# shellcheck disable=SC2120 # further options are optional
+pay() { kabar pay --orders "$orders" "$@"; }
+
+# Returns after the first payment, while more follow. $last orders are held back for pay_last, so that a fault
+# falls between payments however long its injection takes.
+begin_payments() {
+  [ "$orders" -ge 2 ] || orders=2
+  last=$((orders < 40 ? (orders + 3) / 4 : 10))
+  pay_in_background first $((orders - last))
+  await_progress paid || fail 'no order was paid'
+  echo 'Payments have begun.'
+}
+
+# shellcheck disable=SC2120 # further options are optional
+pay_last() { kabar pay --orders "$last" "$@"; }
+
+pay_in_background() { # NAME ORDERS: sets $payer and $progress, and adds to $load. The timeout allows for a slow restart.
+  progress=$notes/payments-$$-$1
+  : >"$progress"
+  "$kabar" pay --orders "$2" --rate 4 --timeout 600 --progress --on "$on" >>"$progress" &
+  payer=$! load="$load $!"
+}
+
+await_progress() { # paid|retry [COUNT]: fails if the latest background payments end without it
+  while kill -0 "$payer" 2>/dev/null && ! has_progress "$@"; do sleep 0.2; done
+  has_progress "$@"
+}
+
+has_progress() { [ "$(grep -cx "$1" "$progress")" -ge "${2:-1}" ]; }
 
 all_paid() {
-  wait "$load"
+  for payer in $load; do wait "$payer"; done
   load=''
+  grep -hvx -e paid -e retry "$notes/payments-$$"-*
 }
+
+stop_payments() {
+  for payer in $load; do
+    if kill "$payer" 2>/dev/null; then wait "$payer" || true; fi # its status is that of the signal
+  done
+  load=''
+  rm -f "$notes/payments-$$"-*
+}
+
+published_without_relay() { pay_last --await published && still_unavailable; }
 
 # Waits for all events, replays dead letters, and checks that each payment got one email.
-check_guarantees() {
-  kabar check --since "$since" --payments "$orders" --repeats "${repeats:-0}" --replay
-}
+# shellcheck disable=SC2120 # further options are optional
+check_guarantees() { kabar check --since "$since" --payments "$orders" --replay "$@"; }
 
-provider_fails() { # FAULT [--until-felt N]
+provider_fails() { # FAULT [--await N]
   to_heal reset_provider
   kabar stub fail "$@"
-}
-
-pay_meanwhile_provider_fails() { # FAULT N: injects the fault before the first payment and waits until it has affected N requests
-  provider_fails "$1"
-  pay_meanwhile
-  provider_fails "$1" --until-felt "$2"
 }
 
 reconciled() { kabar reconcile --from "$since" --wait 120; }
@@ -145,7 +183,7 @@ fail() {
 
 local_name() { case $1 in *-db) echo postgres ;; *) echo "$1" ;; esac; }
 
-# SIGKILL for one instance. On kind, the kubelet restarts its container at once.
+# SIGKILL for one instance. It stays down until it is healed.
 kill_one() {
   case $on in
     local)
@@ -157,9 +195,13 @@ kill_one() {
       docker kill "$container" >/dev/null
       crashed "$container" "$(docker wait "$container")" ;;
     kind)
-      kill_pod "$1"
-      to_heal "await_restart $pod $restarts" ;;
+      select_pod "$1"
+      replicas=$(k get "$(workload "$1")" --output 'jsonpath={.spec.replicas}')
+      to_heal "start $1 $replicas"
+      kill_pod # first, because scaling down sends SIGTERM
+      remove_pod "$1" ;;
   esac
+  unavailable=killed
 }
 
 crashed() { # INSTANCE EXIT_CODE
@@ -167,23 +209,11 @@ crashed() { # INSTANCE EXIT_CODE
   printf 'Killed %s (exit code 137).\n' "$1"
 }
 
-# Kills a single-instance service and keeps it down until `start`.
-take_down() {
-  if [ "$on" = kind ]; then
-    to_heal "start $1"
-    kill_pod "$1" # first, because scaling down sends SIGTERM
-    k scale "$(workload "$1")" --replicas 0
-    k wait "pod/$pod" --for delete --timeout 180s
-  else
-    kill_one "$1"
-  fi
-}
-
-start() {
+start() { # SERVICE [REPLICAS]
   case $on in
     local) "$kabar" start "$(local_name "$1")" ;;
     compose) docker compose start "$1" && await_healthy "$1" ;;
-    kind) k scale "$(workload "$1")" --replicas 1 && k rollout status "$(workload "$1")" --timeout 180s ;;
+    kind) k scale "$(workload "$1")" --replicas "${2:-1}" && k rollout status "$(workload "$1")" --timeout 360s ;;
   esac
 }
 
@@ -202,6 +232,14 @@ freeze_one() {
       to_heal "thaw_pod $pod $node $container"
       signal_container "$node" "$container" SIGSTOP
       printf 'Suspended %s.\n' "$pod" ;;
+  esac
+  unavailable=frozen
+}
+
+still_unavailable() { # only the kubelet ends a fault before it is healed
+  case $on-$unavailable in
+    *-) fail 'no instance is killed or frozen' ;;
+    kind-frozen) [ -n "$(docker exec "$node" crictl ps --quiet --id "$container")" ] || fail "the kubelet has restarted $pod" ;;
   esac
 }
 
@@ -228,26 +266,26 @@ k() { kubectl --context kind-kabar --namespace kabar-demo "$@"; }
 
 workload() { case $1 in *-db | kafka) echo "statefulset/$1" ;; *) echo "deployment/$1" ;; esac; }
 
-select_pod() { # SERVICE: sets $pod, $node, $container and $restarts to those of a ready pod that is not being deleted
+select_pod() { # SERVICE: sets $pod, $node and $container to those of a ready pod that is not being deleted
   state='.status.containerStatuses[0]'
-  fields="{.metadata.name} {.spec.nodeName} {$state.containerID} {$state.restartCount} {$state.ready}{.metadata.deletionTimestamp}"
+  fields="{.metadata.name} {.spec.nodeName} {$state.containerID} {$state.ready}{.metadata.deletionTimestamp}"
   found=$(k get pod --selector "app.kubernetes.io/name=$1" --output "jsonpath={range .items[*]}$fields{\"\\n\"}{end}")
   found=$(printf '%s\n' "$found" | grep ' true$') || fail "$1 has no ready pod"
-  read -r pod node container restarts _ <<FIELDS
+  read -r pod node container _ <<FIELDS
 $found
 FIELDS
   container=${container#containerd://}
 }
 
-kill_pod() { # SERVICE: with a timeout of 0, containerd sends only SIGKILL and waits for the exit
-  select_pod "$1"
+kill_pod() { # with a timeout of 0, containerd sends only SIGKILL and waits for the exit
   docker exec "$node" crictl stop --timeout 0 "$container" >/dev/null
   crashed "$pod" "$(docker exec "$node" crictl inspect --output go-template --template '{{.status.exitCode}}' "$container")"
 }
 
-await_restart() { # POD RESTARTS: the pod still counts as ready until the kubelet has noticed the crash
-  k wait "pod/$1" --for "jsonpath={.status.containerStatuses[0].restartCount}=$(($2 + 1))" --timeout 360s >/dev/null &&
-    await_ready "$1"
+remove_pod() { # SERVICE: the kubelet would restart the container. Scaling down removes the pod with the lowest cost.
+  k annotate "pod/$pod" --overwrite controller.kubernetes.io/pod-deletion-cost=-1 >/dev/null
+  k scale "$(workload "$1")" --replicas $((replicas - 1))
+  k wait "pod/$pod" --for delete --timeout 180s
 }
 
 await_ready() { k wait "pod/$1" --for condition=Ready --timeout 360s; } # the restart back-off grows to five minutes

@@ -2,7 +2,7 @@
 # Stands in for kind, kubectl, docker and a node's crictl and ctr, by the name that it is called with. It keeps a cluster's
 # state in $SIMULATION, and rejects names, labels and contexts that the manifests do not have.
 # A workload's folder has pods/POD, each with its node and its current container, and `ends`, with a line for each ended
-# container. Each node's folder has its containers. The kubelet acts only while a script waits for it.
+# container. Each node's folder has its containers. The kubelet acts only when a test runs it.
 set -euo pipefail
 shopt -s nullglob
 cluster=${SIMULATION:?}/cluster
@@ -34,10 +34,9 @@ next() { # prints a new number
 
 container_of() { echo "$cluster/nodes/$(<"$1/node")/$(<"$1/container")"; } # POD_FOLDER
 
-start_container() { # POD_FOLDER RESTARTS
+start_container() { # POD_FOLDER
   local container
   echo "id$(next)" >"$1/container"
-  echo "$2" >"$1/restarts"
   container=$(container_of "$1")
   mkdir -p "$container"
   (cd "$1/../.." && pwd) >"$container/workload"
@@ -51,7 +50,7 @@ end_container() { # FOLDER SIGNAL EXIT_CODE
 }
 
 start_pods() { # FOLDER: replaces the pods gracefully; a new pod runs the build of its image that the node has
-  local image each nodes replica
+  local image each
   image=$(<"$1/image")
   for each in "$1"/pods/*; do end_container "$(container_of "$each")" SIGTERM 143; done
   rm -rf "$1/running" "$1/ready" "$1/pods"
@@ -60,19 +59,42 @@ start_pods() { # FOLDER: replaces the pods gracefully; a new pod runs the build 
     kabar/*) [ ! -f "$cluster/images/$image" ] || cp "$cluster/images/$image" "$1/running" ;;
     *) echo public >"$1/running" ;;
   esac
+  add_pods "$1" 0
+}
+
+add_pods() { # FOLDER EXISTING
+  local each nodes replica
   read -ra nodes <"$SIMULATION/nodes"
-  for ((replica = 0; replica < $(<"$1/replicas"); replica++)); do
+  for ((replica = $2; replica < $(<"$1/replicas"); replica++)); do
     each=$1/pods/${1##*/}-$(next)
     mkdir -p "$each"
     echo "$(<"$cluster/name")-${nodes[replica % ${#nodes[@]}]}" >"$each/node"
-    start_container "$each" 0
+    start_container "$each"
+    rm -f "$1/ready"
   done
+}
+
+scale() { # FOLDER REPLICAS: removes a pod with a negative deletion cost first, otherwise the last
+  local pods=("$1"/pods/*) each victim
+  echo "$2" >"$1/replicas"
+  if [ "$2" = 0 ] || [ ${#pods[@]} = 0 ]; then
+    start_pods "$1"
+    return
+  fi
+  while [ ${#pods[@]} -gt "$2" ]; do
+    victim=${pods[${#pods[@]} - 1]}
+    for each in "${pods[@]}"; do [ ! -f "$each/negative-cost" ] || victim=$each; done
+    end_container "$(container_of "$victim")" SIGTERM 143
+    rm -r "$victim"
+    pods=("$1"/pods/*)
+  done
+  add_pods "$1" ${#pods[@]}
 }
 
 print_pod() { # FOLDER TEMPLATE: the real kubectl evaluates the template
   "$REAL_KUBECTL" label --local --filename - simulated=true --output "jsonpath=$2" <<JSON
 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "$(cd "$1" && basename "$PWD")"}, "spec": {"nodeName": "$(<"$1/node")"},
- "status": {"containerStatuses": [{"containerID": "containerd://$(<"$1/container")", "restartCount": $(<"$1/restarts"), "ready": true}]}}
+ "status": {"containerStatuses": [{"containerID": "containerd://$(<"$1/container")", "ready": true}]}}
 JSON
 }
 
@@ -91,15 +113,11 @@ await() { # pod/NAME CONDITION
   folder=$(pod "$1")
   case $2 in
     condition=Ready) mark_ready "$folder/../.." ;;
-    jsonpath=*=*)
-      restart_if_ended "$folder"
-      set -- "${2#jsonpath=}"
-      [ "$(print_pod "$folder" "${1%=*}")" = "${1##*=}" ] || fail 'timed out waiting for the condition' ;;
     *) fail "$2 is not simulated" ;;
   esac
 }
 
-restart_if_ended() { [ ! -f "$(container_of "$1")/exit" ] || start_container "$1" $(($(<"$1/restarts") + 1)); } # POD_FOLDER
+restart_if_ended() { [ ! -f "$(container_of "$1")/exit" ] || start_container "$1"; } # POD_FOLDER
 
 kubelet() { # the liveness probe of each frozen container has failed
   local each
@@ -192,11 +210,13 @@ kubectl() {
     'get pods') echo 'order-service-1 Pending' ;;
     'get events') echo '0/1 nodes are available: 1 Insufficient cpu.' ;;
     'wait pod/'*) await "$2" "$(option --for "$@")" ;;
-    'scale '*)
-      folder=$(workload "$2")
-      [ "$(option --replicas "$@")" != "$(<"$folder/replicas")" ] || return 0
-      option --replicas "$@" >"$folder/replicas"
-      start_pods "$folder" ;;
+    'get deployment/'* | 'get statefulset/'*)
+      [ "$(option --output "$@")" = 'jsonpath={.spec.replicas}' ] || fail "kubectl $* is not simulated"
+      folder=$(workload "$2") && cat "$folder/replicas" ;;
+    'annotate pod/'*)
+      [[ ${*: -1} = controller.kubernetes.io/pod-deletion-cost=-* ]] || fail "kubectl $* is not simulated"
+      folder=$(pod "$2") && touch "$folder/negative-cost" ;;
+    'scale '*) folder=$(workload "$2") && scale "$folder" "$(option --replicas "$@")" ;;
     'rollout restart')
       for each in "${@:3}"; do folder=$(workload "$each") && start_pods "$folder"; done ;;
     'rollout status')

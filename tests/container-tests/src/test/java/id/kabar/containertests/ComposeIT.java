@@ -236,7 +236,10 @@ class ComposeIT {
     assertThat(run.code()).as(run.text()).isZero();
     assertThat(run.output())
         .containsSubsequence(
-            "email-stub-1 (exit code 137)", "3 emails: 3 sent", "PASS kill-email-stub on compose");
+            "email-stub-1 (exit code 137)",
+            "Effect: provider calls failed",
+            "3 emails: 3 sent",
+            "PASS kill-email-stub on compose");
     assertThat(run.errors()).contains("JDK 25 is required but was not found");
     awaitEverythingMailed(paidBefore + 3);
   }

@@ -110,12 +110,33 @@ class KindScriptsTest {
   void serviceCrashesAndStaysDownUntilItIsHealed(String service) {
     succeeded(UP);
 
-    String heal = healAfter("take_down " + service);
+    String heal = healAfter("kill_one " + service);
     assertThat(cluster.stateOf(service))
         .isEqualTo(new State(0, null, false, 0, List.of("SIGKILL")));
 
     chaos(heal);
     assertThat(cluster.stateOf(service).ready()).isTrue();
+  }
+
+  @Test
+  void killedRelayStaysDownWhileTheOtherKeepsRunning() {
+    succeeded(UP);
+
+    chaos("kill_one outbox-relay");
+
+    assertThat(cluster.stateOf("outbox-relay"))
+        .isEqualTo(new State(1, "first", false, 0, List.of("SIGKILL")));
+  }
+
+  @Test
+  void frozenRelayIsUnavailableOnlyUntilTheKubeletRestartsIt() {
+    succeeded(UP);
+
+    assertThat(
+            failed(
+                CHAOS
+                    + "freeze_one outbox-relay; still_unavailable; echo frozen >&2; kubelet; still_unavailable"))
+        .containsSubsequence("frozen", "the kubelet has restarted outbox-relay");
   }
 
   @Test

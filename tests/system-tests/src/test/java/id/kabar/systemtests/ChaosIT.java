@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
 import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chaos scripts: they break what they say, and tell a broken promise from a kept one. */
@@ -23,8 +25,10 @@ class ChaosIT {
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .contains(
+        .containsSubsequence(
+            "Payments have begun",
             "Killed outbox-relay#1",
+            "Effect: events were published while the relay was down",
             "8 orders, 8 paid",
             "8 emails: 8 sent",
             "PASS kill-relay on local");
@@ -73,6 +77,27 @@ class ChaosIT {
     assertThat(run.code()).as(run.output()).isEqualTo(1);
     assertThat(run.output())
         .contains("MAILED_TWICE (K-3)", "guarantees are violated", "FAIL email-resets on local");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders-db-restart, requests failed and were retried",
+    "kafka-restart, events waited in the outbox"
+  })
+  void scriptFailsIfItsFaultIsLeftOut(String script, String effect, Kabar kabar) throws Exception {
+    String withoutFault =
+        Files.readString(Script.CHECKOUT.resolve("chaos/" + script))
+            .replaceFirst("(?m)^kill_one .*$", "")
+            .replace("--await", "--timeout 1 --await");
+
+    Run run =
+        Script.run(kabar, "sh", "-c", withoutFault, "chaos/" + script, "--on=local", "--orders=2");
+
+    assertThat(run.code()).as(run.output()).isEqualTo(1);
+    assertThat(run.output())
+        .containsSubsequence(
+            "Payments have begun", "could not confirm that " + effect, "FAIL " + script)
+        .doesNotContain("PASS", "Effect:");
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -78,6 +79,23 @@ class ChaosScriptsTest {
 
     assertThat(run.code()).isEqualTo(2);
     assertThat(run.output()).contains(answer, "--help");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "effect 'calls failed' true,  0, Effect: calls failed., PASS",
+    "effect 'calls failed' false, 1, could not confirm that calls failed, FAIL",
+    "true,                        1, the fault had no observed effect, FAIL",
+    "effect x still_unavailable,  1, no instance is killed or frozen, FAIL",
+    "kabar=false; begin_payments, 1, no order was paid, FAIL"
+  })
+  void experimentPassesOnlyWithAnObservedEffect(
+      String steps, int code, String message, String result, @TempDir Path notes) throws Exception {
+    Run run =
+        shell(". chaos/lib.sh; kabar=true notes='%s'; experiment a b; %s".formatted(notes, steps));
+
+    assertThat(run.code()).as(run.output()).isEqualTo(code);
+    assertThat(run.output()).containsSubsequence(message, result);
   }
 
   private static Run shell(String command) throws Exception {

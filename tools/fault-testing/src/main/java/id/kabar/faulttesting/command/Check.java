@@ -9,6 +9,7 @@ import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.command.LocalDeploymentOption;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.orders.ReconciliationWatch;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.serviceclient.Polling;
@@ -50,6 +51,19 @@ public final class Check implements Callable<Integer> {
       names = {"--duplicates", "--repeats"},
       description = "Require at least this many duplicate records.")
   private int duplicates;
+
+  @Option(
+      names = "--duplicate-requests",
+      paramLabel = "N",
+      description =
+          "Require at least this many requests that the provider recognized as duplicates.")
+  private int duplicateRequests;
+
+  @Option(
+      names = "--recovered",
+      paramLabel = "N",
+      description = "Require at least this many events that reconciliation has recovered.")
+  private int recovered;
 
   @Option(
       names = "--all-mailed",
@@ -106,10 +120,14 @@ public final class Check implements Callable<Integer> {
     while (true) {
       boolean late = System.nanoTime() - begun > timeoutSeconds * 1e9;
       try {
-        Verdict verdict = judge(sources);
-        List<String> missing = missing(verdict);
+        History facts = read(sources);
+        Verdict verdict = HistoryCheck.judge(facts);
+        List<String> missing = missing(verdict, facts);
         boolean lasts = verdict.isAtRest() && !verdict.isClean() && verdict.equals(before);
         if (missing.isEmpty() || lasts || late) {
+          if (missing.isEmpty()) {
+            missing = missingEffects(verdict.figures(), operator);
+          }
           Terminal.info(verdict.toString().stripTrailing());
           if (!missing.isEmpty()) {
             Terminal.error("%s.", String.join("; ", missing));
@@ -132,7 +150,7 @@ public final class Check implements Callable<Integer> {
     }
   }
 
-  private Verdict judge(Sources sources) {
+  private History read(Sources sources) {
     List<Delivery> inbox = List.of();
     try {
       inbox = sources.inbox();
@@ -141,11 +159,11 @@ public final class Check implements Callable<Integer> {
         throw unavailable;
       }
     }
-    return HistoryCheck.judge(sources.read(inbox).since(since));
+    return sources.read(inbox).since(since);
   }
 
   /** Describes each expectation that is not met. */
-  private List<String> missing(Verdict verdict) {
+  private List<String> missing(Verdict verdict, History facts) {
     Figures figures = verdict.figures();
     List<String> missing = new ArrayList<>();
     if (!verdict.isClean()) {
@@ -165,9 +183,34 @@ public final class Check implements Callable<Integer> {
           "found %s duplicate records, expected at least %s"
               .formatted(figures.duplicates(), duplicates));
     }
+    // A duplicate that has not been processed could still cause a second email.
+    if (duplicates > 0 && !allowInFlight && facts.hasQueuedEvents()) {
+      missing.add("some records have not been processed");
+    }
     int expected = figures.emails() - (allMailed ? 0 : figures.withheld());
     if ((allMailed || replay) && figures.mailed() < expected) {
       missing.add("%s of %s emails were sent".formatted(figures.mailed(), expected));
+    }
+    return missing;
+  }
+
+  /** These counts are final once all emails are sent, so there is nothing to wait for. */
+  private List<String> missingEffects(Figures figures, ServiceClient operator) {
+    List<String> missing = new ArrayList<>();
+    if (figures.repeatedCalls() < duplicateRequests) {
+      missing.add(
+          "found %s duplicate requests to the provider, expected at least %s"
+              .formatted(figures.repeatedCalls(), duplicateRequests));
+    }
+    if (recovered > 0) {
+      int found =
+          new ReconciliationWatch(operator, "?from=" + since)
+              .report()
+              .requiredAt("/balance/recovered")
+              .asInt();
+      if (found < recovered) {
+        missing.add("found %s recovered events, expected at least %s".formatted(found, recovered));
+      }
     }
     return missing;
   }

@@ -9,6 +9,7 @@ import id.kabar.serviceclient.ServerFailed;
 import java.time.Duration;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +35,7 @@ final class Pay implements Runnable {
   @Option(
       names = {"--timeout", "--patience"},
       paramLabel = "SECONDS",
-      description = "Retry timeout (default: ${DEFAULT-VALUE}).")
+      description = "Timeout for retries and for --await (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 120;
 
   @Option(
@@ -42,6 +43,19 @@ final class Pay implements Runnable {
       description =
           "Insert the payments into kabar_outbox in the sample database shop instead of calling the API.")
   private boolean shopOutbox;
+
+  @Option(
+      names = "--await",
+      paramLabel = "EFFECT",
+      description =
+          "Then wait for an effect of a fault, and print its count: ${COMPLETION-CANDIDATES}.")
+  private @Nullable FaultEffect effect;
+
+  @Option(
+      names = "--progress",
+      description =
+          "For scripts: print the line `paid` after each payment, and `retry` before each retry.")
+  private boolean progress;
 
   private int retries;
 
@@ -51,18 +65,26 @@ final class Pay implements Runnable {
       throw new IllegalArgumentException(
           "--orders must be between 1 and 100000 and --per-second at least 1.");
     }
-    long begun = System.nanoTime();
     try (LocalDeployment deployment = on.localDeployment()) {
-      if (shopOutbox) {
-        insertRows(deployment);
+      if (effect == null) {
+        pay(deployment);
       } else {
-        Shop shop = new Shop(deployment);
-        forEachOrder(
-            number -> {
-              Shop.Order order = withRetries(() -> shop.place(number));
-              withRetries(() -> shop.pay(order));
-            });
+        effect.awaitAfter(() -> pay(deployment), deployment, Duration.ofSeconds(timeoutSeconds));
       }
+    }
+  }
+
+  private void pay(LocalDeployment deployment) {
+    long begun = System.nanoTime();
+    if (shopOutbox) {
+      insertRows(deployment);
+    } else {
+      Shop shop = new Shop(deployment);
+      forEachOrder(
+          number -> {
+            Shop.Order order = withRetries(() -> shop.place(number));
+            withRetries(() -> shop.pay(order));
+          });
     }
     Terminal.info(
         "%s orders paid in %.1f s; %s requests were retried.",
@@ -82,6 +104,13 @@ final class Pay implements Runnable {
     for (int number = 1; number <= orders; number++) {
       Polling.pauseUntil(begun + (number - 1) * 1_000_000_000L / perSecond);
       pay.accept(number);
+      report("paid");
+    }
+  }
+
+  private void report(String step) {
+    if (progress) {
+      Terminal.info(step);
     }
   }
 
@@ -98,6 +127,7 @@ final class Pay implements Runnable {
               failure);
         }
         retries++;
+        report("retry");
         Polling.pause(Duration.ofMillis(250));
       }
     }

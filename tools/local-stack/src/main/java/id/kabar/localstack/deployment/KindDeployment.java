@@ -12,6 +12,9 @@ import id.kabar.operatorcli.deployment.Health;
 import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.serviceclient.ServerFailed;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,21 +95,34 @@ final class KindDeployment implements LocalDeployment {
 
   @Override
   public Endpoints endpoints() {
-    String url = "jdbc:postgresql://localhost:%s/%s";
     return new Endpoints(
-        url.formatted(forward("statefulset/orders-db", 5432), "orders"),
-        url.formatted(forward("statefulset/notifications-db", 5432), "notifications"),
+        jdbcUrl("orders"),
+        jdbcUrl("notifications"),
         PostgresServer.SUPERUSER,
-        variable("statefulset/orders-db", "POSTGRES_PASSWORD"),
+        password("orders"),
         "localhost:" + forward("statefulset/kafka", KAFKA),
         url(Service.EMAIL_STUB).toString());
   }
 
+  /** Forwards only this port, because a forward to a workload without a pod fails. */
+  @Override
+  public Connection connect(String database) throws SQLException {
+    return DriverManager.getConnection(
+        jdbcUrl(database), PostgresServer.SUPERUSER, password(database));
+  }
+
   @Override
   public ShopDatabase shopDatabase() {
-    return new ShopDatabase(
-        "jdbc:postgresql://localhost:%s/shop".formatted(forward("statefulset/shop-db", 5432)),
-        variable("statefulset/shop-db", "POSTGRES_PASSWORD"));
+    return new ShopDatabase(jdbcUrl("shop"), password("shop"));
+  }
+
+  private String jdbcUrl(String database) {
+    int port = forward("statefulset/%s-db".formatted(database), 5432);
+    return "jdbc:postgresql://localhost:%s/%s".formatted(port, database);
+  }
+
+  private String password(String database) {
+    return variable("statefulset/%s-db".formatted(database), "POSTGRES_PASSWORD");
   }
 
   @Override

@@ -15,6 +15,9 @@ import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -90,6 +93,13 @@ public interface LocalDeployment extends Deployment {
 
   /** The addresses of its databases, broker and stub. */
   Endpoints endpoints();
+
+  /** Connects to {@code orders} or {@code notifications}, also while other servers are down. */
+  default Connection connect(String database) throws SQLException {
+    Endpoints all = endpoints();
+    String url = database.equals("orders") ? all.orders() : all.notifications();
+    return DriverManager.getConnection(url, all.user(), all.password());
+  }
 
   /** The sample database; never the database of the user's own shop. */
   ShopDatabase shopDatabase();
