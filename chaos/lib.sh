@@ -145,7 +145,7 @@ stop_payments() {
   rm -f "$notes/payments-$$"-*
 }
 
-published_without_relay() { pay_last --await published && still_unavailable; }
+published_without_relay() { pay_last --await published && still_unavailable outbox-relay; }
 
 # Waits for all events, replays dead letters, and checks that each payment got one email.
 # shellcheck disable=SC2120 # further options are optional
@@ -236,10 +236,15 @@ freeze_one() {
   unavailable=frozen
 }
 
-still_unavailable() { # only the kubelet ends a fault before it is healed
+still_unavailable() { # SERVICE: queries the platform, because a healthy stack also publishes events
   case $on-$unavailable in
     *-) fail 'no instance is killed or frozen' ;;
-    kind-frozen) [ -n "$(docker exec "$node" crictl ps --quiet --id "$container")" ] || fail "the kubelet has restarted $pod" ;;
+    local-*) kabar status | grep -E "^ *$1.* (DOWN|FROZEN)" >/dev/null || fail "every $1 is running" ;;
+    compose-*) docker inspect --format '{{.State.Status}}' "$container" | grep -qx -e exited -e paused || fail "$container is running" ;;
+    kind-killed) ;; # kill_one has waited until the pod was deleted
+    kind-frozen)
+      [ -n "$(docker exec "$node" crictl ps --quiet --id "$container")" ] || fail "the kubelet has restarted $pod" || return
+      k wait "pod/$pod" --for condition=Ready=false --timeout 60s >/dev/null ;;
   esac
 }
 

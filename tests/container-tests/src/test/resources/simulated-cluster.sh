@@ -113,6 +113,7 @@ await() { # pod/NAME CONDITION
   folder=$(pod "$1")
   case $2 in
     condition=Ready) mark_ready "$folder/../.." ;;
+    condition=Ready=false) [ -f "$(container_of "$folder")/frozen" ] || fail 'timed out waiting for the condition' ;;
     *) fail "$2 is not simulated" ;;
   esac
 }

@@ -82,13 +82,14 @@ class ChaosIT {
   @ParameterizedTest
   @CsvSource({
     "orders-db-restart, requests failed and were retried",
+    "kill-relay, events were published while the relay was down",
     "kafka-restart, events waited in the outbox"
   })
   void scriptFailsIfItsFaultIsLeftOut(String script, String effect, Kabar kabar) throws Exception {
     String withoutFault =
         Files.readString(Script.CHECKOUT.resolve("chaos/" + script))
-            .replaceFirst("(?m)^kill_one .*$", "")
-            .replace("--await", "--timeout 1 --await");
+            .replaceFirst("(?m)^kill_one .*$", "unavailable=killed")
+            .replace("--await", "--timeout 8 --await"); // a backlog shows after 5 s
 
     Run run =
         Script.run(kabar, "sh", "-c", withoutFault, "chaos/" + script, "--on=local", "--orders=2");
