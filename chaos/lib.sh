@@ -10,7 +10,6 @@ kabar=./kabar notes=$checkout/target/chaos
 if [ ! -f kabar ]; then # a release, whose folder may be read-only
   kabar=bin/kabar notes=${HOME:-}/.kabar/chaos
 fi
-export KABAR_BUILD=no # restart the same build that was running
 
 # experiment WHAT EXPECTED "$@": parses the options, finds the stack and prints the description
 experiment() {
@@ -33,6 +32,7 @@ experiment() {
   case $on in '' | local | compose | kind) ;; *) usage_error "--on must be local, compose or kind, not '$on'" ;; esac
   case $orders in '' | *[!0-9]* | 0*) usage_error "--orders must be a positive number, not '$orders'" ;; esac
   on=$("$kabar" where ${on:+--on "$on"}) || exit $?
+  export KABAR_BUILD=no # restart the same build that was running
   notes=$notes/$on-${KABAR_PORT_OFFSET:-0}
   mkdir -p "$notes"
   began=$(date +%s)

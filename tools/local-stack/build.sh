@@ -47,7 +47,7 @@ build() {
   done
 }
 
-# Only commands that start services rebuild stale jars, and KABAR_BUILD=no prevents even that.
+# Only commands that start services rebuild them. KABAR_BUILD=no prevents every rebuild.
 starts_services() {
   [ "${KABAR_BUILD:-}" != no ] && [ "$entry" != one-server ] || return 1
   for argument in "$@"; do
@@ -60,6 +60,14 @@ starts_services() {
     esac
   done
   return 1
+}
+
+# init and upgrade write files from the command's jar, and each chaos script begins with where.
+needs_current_cli() {
+  case "$entry $* " in
+    'one-server'*' init '* | 'one-server'*' upgrade '* | 'fault-testing where '*) [ "${KABAR_BUILD:-}" != no ] ;;
+    *) starts_services "$@" ;;
+  esac
 }
 
 requests_help() {
@@ -108,8 +116,8 @@ remove_other_versions() {
 build_what_is_stale() {
   needed=''
   if [ ! -f "$jar" ]; then needed=$cli; fi
+  if needs_current_cli "$@" && stale "$cli"; then needed=$cli; fi
   if starts_services "$@"; then
-    if stale "$cli"; then needed=$cli; fi
     case " $* " in *' bench '*) parts="$parts $baselines tools/benchmarks" ;; esac
     for part in $parts; do
       if stale "$part"; then needed="$needed $part"; fi

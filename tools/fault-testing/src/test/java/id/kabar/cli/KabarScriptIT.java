@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
@@ -103,6 +104,25 @@ class KabarScriptIT {
   void otherArgumentsSelectTheCompleteCommand(String command) throws Exception {
     assertThat(run(checkout("fresh"), Map.of(), "./kabar " + command).output())
         .contains("Building tools/fault-testing;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "where, fault-testing, true",
+    "upgrade, one-server, true",
+    "backup, one-server, false"
+  })
+  void outdatedCommandIsRebuiltOnlyWhereItsVersionMatters(
+      String command, String module, boolean rebuilt) throws Exception {
+    Path checkout = checkout("pulled");
+    Path target = Files.createDirectories(checkout.resolve("tools", module, "target"));
+    Files.setLastModifiedTime(
+        Files.createFile(target.resolve(module + ".jar")), FileTime.fromMillis(0));
+    Files.createFile(checkout.resolve("pom.xml"));
+
+    String output = run(checkout, Map.of("KABAR_BUILD", ""), "./kabar " + command).output();
+
+    assertThat(output.contains(BUILD)).as(output).isEqualTo(rebuilt);
   }
 
   @Test
