@@ -1,0 +1,221 @@
+package id.kabar.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.serviceclient.Programs;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.ExternalProgram;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The current release upgrades a server folder and restores a backup that 0.3.0 wrote. The README
+ * beside those fixtures lists their emails.
+ */
+@Tag("slow")
+@ResourceLock("the ports in the fixtures")
+class ReleasedServerIT {
+
+  private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
+
+  @TempDir private static Path release;
+  @TempDir private Path folder;
+
+  /** The server folder as 0.3.0 left it, and the dumps of its backup. */
+  @TempDir private static Path original;
+
+  @BeforeAll
+  static void unpack() {
+    if (!Programs.isInstalled("docker") || Programs.run(List.of("docker", "info")).code() != 0) {
+      throw ExternalProgram.missing("no Docker engine is running");
+    }
+    sh(release, "tar xzf '%s' --strip-components=1".formatted(System.getProperty("ARCHIVE")));
+    sh(
+        original,
+        """
+        mkdir server
+        tar xpzf "$FIXTURE-server.tar.gz" -C server
+        "$JAVA_HOME/bin/jar" xf "$FIXTURE-backup.zip" orders.dump notifications.dump
+        """);
+  }
+
+  @AfterEach
+  void removeContainersAndImages() {
+    if (Files.exists(folder.resolve("order-service.env"))) {
+      sh(
+          """
+          docker compose down --volumes --timeout 0
+          for image in $(docker image ls --format '{{.Repository}}:{{.Tag}}' '%s/*'); do docker image rm "$image"; done
+          """
+              .formatted(variable("COMPOSE_PROJECT_NAME")));
+    }
+  }
+
+  @Test
+  void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
+    givenReleasedServer();
+
+    assertThat(sh("kabar upgrade")).contains("/opt/kabar-0.3.0/", "before-upgrade.zip");
+
+    assertRunsThisReleaseWithTheOwnersFiles();
+    resumeAndRepeatPayments();
+    awaitBalance(4, 1);
+    assertThat(openDeadLetters()).containsExactly("REJECTED");
+    replayAndAssertEachUnsentEmailArrivedOnce();
+  }
+
+  @Test
+  void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
+    assertThat(sh("kabar restore --yes \"$FIXTURE-backup.zip\""))
+        .contains("(Kabar 0.3.0)", "Sending is paused", "no event is missing");
+
+    assertRunsThisReleaseWithTheOwnersFiles();
+    resumeAndRepeatPayments();
+    awaitBalance(2, 3);
+    assertThat(openDeadLetters())
+        .containsExactlyInAnyOrder("REJECTED", "OUTCOME_UNKNOWN", "OUTCOME_UNKNOWN");
+    assertThat(emails()).isEmpty();
+    replayAndAssertEachUnsentEmailArrivedOnce();
+  }
+
+  /**
+   * The folder's own Compose files create the databases, so no image of 0.3.0 is needed. Kafka's
+   * volume is new, which is declared as in a move to new servers.
+   */
+  private void givenReleasedServer() {
+    sh(
+        """
+        cp -Rp '%1$s/server/.' .
+        docker compose down --volumes --timeout 0 # after an interrupted run
+        docker compose up --detach --wait orders-db notifications-db
+        for name in orders notifications; do
+          docker compose exec -T $name-db pg_restore --username=postgres --dbname=$name --schema=public --single-transaction <'%1$s'/$name.dump
+        done
+        docker compose exec -T notifications-db psql --username=postgres --command="update ledger_checkpoint set server = 'moved'" notifications </dev/null
+        """
+            .formatted(original));
+  }
+
+  private void assertRunsThisReleaseWithTheOwnersFiles() throws IOException {
+    assertThat(Path.of(variable("KABAR_RELEASE")).toRealPath()).isEqualTo(release.toRealPath());
+    assertThat(sh("docker compose ps --format '{{.Image}}'").lines())
+        .filteredOn(image -> image.endsWith(":" + System.getProperty("VERSION")))
+        .hasSize(3);
+    sh(
+        "for file in order-service.env notification-service.env compose.override.yaml Caddyfile secrets templates; do diff -r '%s/server'/$file $file; done"
+            .formatted(original));
+  }
+
+  private void resumeAndRepeatPayments() throws IOException {
+    operator().post("/provider/resume", Map.of("reason", "test"));
+    String key = Files.readString(folder.resolve("secrets/shop-key")).strip();
+    ServiceClient shop =
+        ServiceClient.of(url("ORDER_SERVICE_PORT"))
+            .withTimeout(Duration.ofMinutes(1))
+            .with("Authorization", "Bearer " + key);
+    for (String order : List.of("sent1", "sent2", "rejected1", "waiting1")) {
+      var payment =
+          Map.of(
+              "orderNumber", order, "customerEmail", order + "@example.com", "totalAmount", 1500);
+      shop.call("POST", "/payments", payment).expect(200);
+    }
+  }
+
+  private void replayAndAssertEachUnsentEmailArrivedOnce() {
+    for (String cause : openDeadLetters().stream().distinct().toList()) {
+      operator()
+          .post("/dead-letters/replay", Map.of("cause", cause, "force", true, "reason", "test"));
+    }
+    awaitBalance(5, 0);
+    assertThat(emails())
+        .containsExactlyInAnyOrder(
+            "rejected1@example.com: Payment received for order rejected1, 1 attached",
+            "waiting1@example.com: Payment received for order waiting1, 1 attached",
+            "waiting2@example.com: Welcome, Sari, 0 attached");
+  }
+
+  private void awaitBalance(int sent, int deadLetters) {
+    await()
+        .pollInterval(Duration.ofMillis(500))
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () -> {
+              JsonNode report = operator().get("/reconciliation");
+              assertThat(List.of("expected", "sent", "deadLetters"))
+                  .as("%s", report)
+                  .map(field -> report.path("balance").path(field).asInt(-1))
+                  .containsExactly(sent + deadLetters, sent, deadLetters);
+            });
+  }
+
+  private List<String> openDeadLetters() {
+    return operator().get("/dead-letters?state=OPEN").findValuesAsString("cause");
+  }
+
+  private List<String> emails() {
+    return ServiceClient.of(URI.create("http://" + sh("docker compose port mail 8025").strip()))
+        .get("/api/v1/messages")
+        .required("messages")
+        .valueStream()
+        .map(
+            email ->
+                "%s: %s, %s attached"
+                    .formatted(
+                        email.at("/To/0/Address").asString(),
+                        email.required("Subject").asString(),
+                        email.required("Attachments").asInt()))
+        .toList();
+  }
+
+  private ServiceClient operator() {
+    return ServiceClient.asOperator(url("NOTIFICATION_SERVICE_PORT"), variable("OPERATOR_PASSWORD"))
+        .withTimeout(Duration.ofMinutes(1));
+  }
+
+  private URI url(String portVariable) {
+    return URI.create("http://127.0.0.1:" + variable(portVariable));
+  }
+
+  private String variable(String name) {
+    return Programs.output(folder, List.of("sh", "-euc", ". ./.env; echo \"$" + name + "\""))
+        .strip();
+  }
+
+  private String sh(String script) {
+    return sh(folder, script);
+  }
+
+  private static String sh(Path directory, String script) {
+    Programs.Result result =
+        Programs.run(
+            directory,
+            List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "XDG_CACHE_HOME=" + original.resolve("cache"),
+                "PATH=" + release.resolve("bin") + ":" + System.getenv("PATH"),
+                "FIXTURE=" + RELEASED.resolve("5c86e2f"),
+                "MAILPIT=" + ExternalProgram.require("mailpit"),
+                "sh",
+                "-euc",
+                script),
+            Duration.ofMinutes(15));
+    System.out.printf("%s $ %s%n%s%n", Instant.now(), script, result.text());
+    assertThat(result.code()).as("%s%n%s", script, result.text()).isZero();
+    return result.output();
+  }
+}
