@@ -45,18 +45,16 @@ final class Customers {
   private final Shop shop;
   private final Options options;
   private final Queue<Fact> notes;
-  private final boolean releasedApiOnly;
   private final AtomicLong amounts = new AtomicLong(10_000);
 
   /**
    * @param orders where they reach order-service
    */
-  Customers(URI orders, Shop shop, Options options, Queue<Fact> notes, boolean releasedApiOnly) {
+  Customers(URI orders, Shop shop, Options options, Queue<Fact> notes) {
     this.orders = orders;
     this.shop = shop;
     this.options = options;
     this.notes = notes;
-    this.releasedApiOnly = releasedApiOnly;
   }
 
   /** So many customers place so many orders in a second, until the threads are shut down. */
@@ -77,7 +75,7 @@ final class Customers {
   }
 
   private void buy(String name, Random random) {
-    if (!releasedApiOnly && random.nextInt(4) == 0) {
+    if (random.nextInt(4) == 0) {
       shop.sell(random);
       return;
     }
@@ -90,10 +88,10 @@ final class Customers {
     if (flow < 2) {
       Call payment = place.next(Action.PLACE_AND_PAY, "payment", null);
       order = retry(givesUp, payment);
-      if (order != null && !releasedApiOnly && random.nextInt(3) == 0) {
+      if (order != null && random.nextInt(3) == 0) {
         requestEmail(payment.next(Action.EMAIL, EMAIL_OF_ORDER, order), givesUp, random);
       }
-    } else if (flow == 2 && !releasedApiOnly) {
+    } else if (flow == 2) {
       order = cashOnDelivery(place, givesUp);
     } else {
       order = placeThenPay(place, givesUp, random.nextInt(20));
@@ -109,7 +107,7 @@ final class Customers {
         retry(givesUp, change);
       }
     }
-    if (!releasedApiOnly && random.nextInt(10) == 0) {
+    if (random.nextInt(10) == 0) {
       requestEmail(place.next(Action.EMAIL, "standalone", null), givesUp, random);
     }
   }

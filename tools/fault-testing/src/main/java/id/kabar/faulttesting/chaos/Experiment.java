@@ -53,7 +53,6 @@ public final class Experiment {
   private final Consumer<String> live;
   private final Queue<Fact> notes = new ConcurrentLinkedQueue<>();
   private final Shop shop;
-  private boolean releasedApiOnly;
 
   /**
    * Takes the stack's folder: a new one, or that of an earlier run, which is emptied.
@@ -81,12 +80,6 @@ public final class Experiment {
     }
   }
 
-  /** Limits the run to the requests of the last release, as required during a rolling upgrade. */
-  public Experiment withReleasedApiOnly() {
-    releasedApiOnly = true;
-    return this;
-  }
-
   /** Facts recorded during the run; thread-safe. */
   Queue<Fact> notes() {
     return notes;
@@ -104,11 +97,9 @@ public final class Experiment {
    * @throws ServerFailed also if a log contains a customer's address
    */
   public Verdict run(URI orders, Runnable event) {
-    if (!releasedApiOnly) { // the last release rejects a folder for which it has no class
-      Path templates = stack.home().resolve("templates").toAbsolutePath();
-      EmailRequests.writeTemplates(templates);
-      stack.with(Service.NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
-    }
+    Path templates = stack.home().resolve("templates").toAbsolutePath();
+    EmailRequests.writeTemplates(templates);
+    stack.with(Service.NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
     stack.with(Service.NOTIFICATION_SERVICE, Schedule.USUAL).start();
     Instant begun = Instant.now();
     Instant healed;
@@ -124,7 +115,7 @@ public final class Experiment {
           });
       long healedNanos; // the machine's clock may be set meanwhile
       try (ExecutorService buying = Executors.newVirtualThreadPerTaskExecutor()) {
-        new Customers(orders, shop, options, notes, releasedApiOnly).buy(buying);
+        new Customers(orders, shop, options, notes).buy(buying);
         awaitFirstPayment();
         event.run();
         healed = Instant.now();
