@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.testservers.OrdersDatabase;
 import id.kabar.testservers.ReleasedSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -16,6 +17,7 @@ import org.springframework.test.context.ContextConfiguration;
     properties = "management.server.port=0")
 @Import(OrdersDatabase.class)
 @ContextConfiguration(initializers = ReleasedSettings.class)
+@Tag("slow")
 class ReleasedSettingsIT {
 
   @Test

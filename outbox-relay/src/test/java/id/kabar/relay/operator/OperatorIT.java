@@ -30,6 +30,7 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 
 /** What an operator can do with an outbox: inspect it, pause it, and decide about single events. */
+@Tag("slow")
 class OperatorIT {
 
   private static final String PARKED = "/outbox/parked";
@@ -163,7 +164,6 @@ class OperatorIT {
   }
 
   @Test
-  @Tag("slow")
   void replayKeepsIdsAndOrderAndLimitsItsRate() {
     String key = "replayed";
     List<UUID> published = List.of(outbox.append(key), outbox.append(key), outbox.append(key));
@@ -247,7 +247,6 @@ class OperatorIT {
   }
 
   @Test
-  @Tag("slow")
   void openApiDescriptionPassesRedocly(@TempDir Path folder) throws Exception {
     JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
 

@@ -25,6 +25,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+@Tag("slow")
 class DatabaseSupportIT {
 
   private static final String TABLE_OWNERS =
@@ -48,7 +49,6 @@ class DatabaseSupportIT {
           AutoConfigurations.of(FlywayAutoConfiguration.class, MigrationAutoConfiguration.class));
 
   @Test
-  @Tag("slow")
   void migrationMayTakeLongerThanAStatementOfTheService() {
     // Like a session that a connection pooler has already lent to the service.
     database.execute("alter database " + name(database) + " set statement_timeout = '1s'");
@@ -132,7 +132,6 @@ class DatabaseSupportIT {
   }
 
   @Test
-  @Tag("slow")
   void connectionThroughAPoolerPreparesStatementsOnlyIfConfiguredTo() {
     try (PgBouncer bouncer = PgBouncer.start(database, "session")) {
       String url = "spring.datasource.url=" + bouncer.database().jdbcUrl();
