@@ -79,7 +79,7 @@ abstract class DataLossIT {
     Instant from = run(true);
     Failover orders = failOverToLaggingStandby();
 
-    emails.awaitBalance(from, 30);
+    assertThat(emails.awaitBalance(from, 30).required("recovered").asInt()).isPositive();
 
     boolean keys = provider.equals("http");
     assertThat(orders.sent()).allMatch(each -> emails.sentFor(each) == 1);
