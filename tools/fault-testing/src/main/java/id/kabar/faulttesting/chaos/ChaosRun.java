@@ -111,7 +111,8 @@ public final class ChaosRun {
    */
   private void breakBySchedule() {
     begun = System.nanoTime();
-    for (List<Injection> group : Schedule.of(options.seed(), options.length())) {
+    for (List<Injection> group :
+        Schedule.withAtLeastOne(options.seed(), options.length(), injector::allows)) {
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         group.stream()
             .filter(it -> options.kinds().isEmpty() || options.kinds().contains(it.fault().kind()))

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -95,6 +96,15 @@ final class Schedule {
       at = at.plus(millis(random, 1_000, 5_000));
     }
     return groups;
+  }
+
+  /** Extends the schedule, if necessary, up to the first fault that this machine supports. */
+  static List<List<Injection>> withAtLeastOne(
+      long seed, Duration length, Predicate<Fault> supported) {
+    List<List<Injection>> groups = of(seed, length);
+    return groups.stream().flatMap(List::stream).map(Injection::fault).anyMatch(supported)
+        ? groups
+        : withAtLeastOne(seed, length.plusSeconds(1), supported);
   }
 
   /** One to three faults that overlap. */

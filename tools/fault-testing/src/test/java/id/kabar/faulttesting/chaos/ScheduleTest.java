@@ -21,6 +21,20 @@ class ScheduleTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
   @Test
+  void scheduleWithoutASupportedFaultIsExtendedToTheFirstOne() {
+    Duration length = Duration.ofSeconds(24);
+    var usual = Schedule.of(19, length);
+    var unsupported =
+        usual.stream().flatMap(List::stream).map(it -> it.fault().toString()).toList();
+
+    assertThat(Schedule.withAtLeastOne(19, length, _ -> true)).hasToString(usual.toString());
+    assertThat(
+            Schedule.withAtLeastOne(19, length, fault -> !unsupported.contains(fault.toString()))
+                .getLast())
+        .anyMatch(it -> !unsupported.contains(it.fault().toString()));
+  }
+
+  @Test
   void sameSeedBreaksTheSameAtTheSameTime() {
     assertThat(written(7, HOUR)).isEqualTo(written(7, HOUR)).isNotEqualTo(written(8, HOUR));
   }
