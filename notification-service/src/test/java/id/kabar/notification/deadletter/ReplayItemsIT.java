@@ -3,15 +3,11 @@ package id.kabar.notification.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.inbox.Lane;
-import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
@@ -201,15 +197,13 @@ class ReplayItemsIT {
     return store.jdbc.sql("select id from dead_letter order by id").query(Long.class).list();
   }
 
-  /** Without today's claim statement, which needs the latest schema. */
+  /** Without today's statements for claims and results, which need the latest schema. */
   private static void failFirst(GivenStore store) {
     String claim =
         "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null)";
     UUID event = store.jdbc.sql(claim).query(UUID.class).single();
-    var envelope = new Envelope(event, event, "any", new byte[0]);
-    store.deadLetter(
-        new ClaimedEmail(envelope, "claim", Map.of(), 0, null, false, false, Lane.SMALL, null, 0),
-        Cause.REJECTED);
+    String fail = "select withdraw_email(?, 'REJECTED', 'failed', reopen => true)";
+    assertThat(store.jdbc.sql(fail).param(event).query(Boolean.class).single()).isTrue();
   }
 
   private static String progress(GivenReplays replays, long id) {
