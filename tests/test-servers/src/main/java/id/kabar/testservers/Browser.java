@@ -255,6 +255,6 @@ public final class Browser
     return Awaitility.await()
         .atMost(Duration.ofSeconds(40))
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(20));
+        .pollInterval(Duration.ofMillis(200)); // each poll runs a large script in the browser
   }
 }
