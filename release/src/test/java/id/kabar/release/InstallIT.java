@@ -172,9 +172,9 @@ class InstallIT {
             mkdir 'Päckchen für 東京'
             tar xzf "$ARCHIVE" -C 'Päckchen für 東京'
             cd Päckchen*/kabar-*
-            # Names of its own, so that the checkout's images stay as they are.
+            # Names of its own, so that the checkout's images stay as they are; and a quicker start.
             for name in order-service outbox-relay notification-service email-stub; do
-              echo "  $name: {image: kabar-install-test/$name}"
+              echo "  $name: {image: kabar-install-test/$name, environment: [JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1]}"
             done | sed '1i services:' >compose.override.yaml
             chmod -R a-w .
             export COMPOSE_PROJECT_NAME=kabar-install-test COMMIT=of-another-repository

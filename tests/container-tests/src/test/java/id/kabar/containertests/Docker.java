@@ -29,7 +29,7 @@ final class Docker {
   }
 
   /** Builds every image of compose.yaml that is not up to date. */
-  static void buildImages() {
+  static synchronized void buildImages() {
     run("compose", "build", "--quiet");
   }
 

@@ -43,6 +43,9 @@ final class Pod implements AutoCloseable {
     line.addAll(pod.rights());
     line.addAll(pod.resources());
     line.addAll(pod.volumes(folder));
+    // A pod sends only a few emails. ComposeIT tests the memory limits with the optimizing
+    // compiler.
+    line.add("--env=JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
     workload
         .environment()
         .forEach((key, value) -> line.addAll(List.of("--env", key + "=" + value)));
