@@ -36,6 +36,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -44,6 +46,7 @@ import tools.jackson.databind.JsonNode;
  * and emails paused.
  */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT) // otherwise this long class runs alone at the end
 class UpgradeIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
