@@ -44,7 +44,7 @@ public final class Prove implements Callable<Integer> {
       schedules    | 16 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
       crashes      | 12 | system-tests: NotificationCrashIT | consumers killed 100 times under load send each customer one email
       outage       |  4 | system-tests: ProviderOutageIT    | 2,000 events survive a provider outage, and each customer gets one email
-      data-loss    | 12 | system-tests: *DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
+      data-loss    |  8 | system-tests: *DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       shops        |  9 | system-tests: LaravelExampleIT,VendureExampleIT | Laravel and Vendure each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
