@@ -57,10 +57,21 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
+              "id.kabar.orders.order.request",
               "id.kabar.orders.order.web",
               "id.kabar.orders.api",
               "org.springframework.http..",
               "io.swagger..");
+
+  @ArchTest
+  static final ArchRule sharedUseCasesDependOnNeitherEntrance =
+      noClasses()
+          .that()
+          .resideInAnyPackage("id.kabar.orders.order.request", "id.kabar.orders.report")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "id.kabar.orders.order.web", "id.kabar.orders.shopoutbox..", "jakarta.servlet..");
 
   @ArchTest
   static final ArchRule nothingKnowsKafka =

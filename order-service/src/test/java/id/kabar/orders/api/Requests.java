@@ -1,7 +1,7 @@
 package id.kabar.orders.api;
 
 import id.kabar.orders.attachment.GivenAttachments;
-import id.kabar.orders.order.web.GivenRequests;
+import id.kabar.orders.order.request.GivenRequests;
 import jakarta.validation.Validation;
 import java.time.Clock;
 import java.time.Instant;

@@ -16,7 +16,7 @@ import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.Parcel;
-import id.kabar.orders.order.web.GivenRequests;
+import id.kabar.orders.order.request.GivenRequests;
 import id.kabar.orders.receipt.Details;
 import java.io.IOException;
 import java.nio.file.Files;

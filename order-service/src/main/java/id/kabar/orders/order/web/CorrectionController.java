@@ -4,6 +4,8 @@ import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.request.CorrectAddress;
+import id.kabar.orders.order.request.OrderRequests;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;

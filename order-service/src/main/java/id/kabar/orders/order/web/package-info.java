@@ -1,7 +1,4 @@
-/**
- * The HTTP API of orders: controllers, request and response types, and the mapping of rejections to
- * problems. The rules are in the parent package, which does not depend on this one.
- */
+/** The controllers and response types of orders. The rules are in the parent package. */
 @NullMarked
 package id.kabar.orders.order.web;
 

@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;

@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import static java.util.Objects.requireNonNull;
 
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Carries out valid reports, whether they arrive over HTTP or through the shop's outbox. */
 @Component
-class OrderRequests {
+public class OrderRequests {
 
   private final OrderPayments payments;
   private final OrderFollowUps followUps;
@@ -44,7 +44,7 @@ class OrderRequests {
    *
    * @param repeatable whether an existing order is accepted even without payLater
    */
-  Recorded<Order> place(PlaceOrder request, boolean repeatable) {
+  public Recorded<Order> place(PlaceOrder request, boolean repeatable) {
     request.requireNoPayment();
     caller.requireOwn(request.customerEmail());
     if (request.orderNumber() != null && caller.customer() != null) {
@@ -62,7 +62,7 @@ class OrderRequests {
         : new Recorded<>(payments.place(request.toNewOrder()), true);
   }
 
-  Recorded<Order> pay(PlaceOrder request) {
+  public Recorded<Order> pay(PlaceOrder request) {
     caller.requireWholeShop();
     NewOrder order = request.toNewOrder();
     return duplicates.run(
@@ -70,13 +70,13 @@ class OrderRequests {
         () -> payments.placeAndPay(order, request.payment(), request.attachments()));
   }
 
-  Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
+  public Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
     return followUps.refund(selector, request.toNewRefund(), request.attachments());
   }
 
-  Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
+  public Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
     return followUps.ship(selector, request.parcel(), request.attachments());
@@ -87,7 +87,8 @@ class OrderRequests {
    *
    * @param rowKey null unless the request is a row of the shop's outbox
    */
-  Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, @Nullable String rowKey) {
+  public Recorded<Order> correct(
+      @Nullable UUID id, CorrectAddress request, @Nullable String rowKey) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), null);
     return rowKey == null

@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import static java.util.Objects.requireNonNull;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The body of {@code POST /orders} and {@code POST /payments}. */
-record PlaceOrder(
+public record PlaceOrder(
     @Schema(type = "string", example = "ani@example.com", maxLength = 254) @NotNull
         EmailAddress customerEmail,
     @Schema(

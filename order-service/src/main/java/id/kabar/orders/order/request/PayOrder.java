@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.attachment.NewAttachments;
@@ -8,13 +8,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The optional body of {@code POST /orders/{id}/pay}. */
-record PayOrder(
+public record PayOrder(
     @Schema(description = "When the customer paid; now if omitted") @Nullable Instant paidAt,
     @Schema(description = "False records the payment without a receipt") @JsonProperty("notify")
         @Nullable Boolean notifies,
     @Nullable NewAttachments attachments) {
 
-  Payment toPayment() {
+  public Payment toPayment() {
     return new Payment(paidAt, Boolean.FALSE.equals(notifies));
   }
 }

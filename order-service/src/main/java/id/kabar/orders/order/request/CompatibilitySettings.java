@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

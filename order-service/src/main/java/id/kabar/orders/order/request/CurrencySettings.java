@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import id.kabar.orders.api.FieldDefault;
 import id.kabar.orders.api.InvalidValue;

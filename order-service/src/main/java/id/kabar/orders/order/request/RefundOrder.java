@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
@@ -6,12 +6,14 @@ import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.event.Parcel;
+import id.kabar.orders.order.NewRefund;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
@@ -19,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The body of a shipment request. */
-record ShipOrder(
+/** The body of a refund request. */
+public record RefundOrder(
     @Schema(
             description = "Identifies the order when the path has no id",
             example = "INV/2026/0042",
@@ -29,18 +31,21 @@ record ShipOrder(
         @Nullable String orderNumber,
     @Schema(
             description =
-                "The shop's id for this shipment, unique within the order; shown in the email",
-            example = "PKG-1",
+                "The shop's id for this refund, unique within the order; shown in the email",
+            example = "RF-1",
             maxLength = 100)
         @NotNull
         @PlainText(max = 100)
         String reference,
-    @Schema(example = "JNE") @Cosmetic(max = 100) @Nullable String carrier,
-    @Schema(example = "JP1234567890") @Cosmetic(max = 100) @Nullable String trackingNumber,
-    @Schema(example = "https://tracking.example/JP1234567890")
-        @Cosmetic(max = 2000, form = Cosmetic.Form.URL)
-        @Nullable String trackingUrl,
-    @Schema(description = "When it was shipped; now if omitted") @Nullable Instant shippedAt,
+    @Schema(description = "In the minor unit of the order's currency", example = "7000000")
+        @NotNull
+        @Min(1)
+        @Max(Receipt.MAX_AMOUNT)
+        Long amount,
+    @Schema(description = "Shown to the customer", example = "Damaged in transit")
+        @Cosmetic(max = 500, form = Cosmetic.Form.LINES)
+        @Nullable String reason,
+    @Schema(description = "When it was refunded; now if omitted") @Nullable Instant refundedAt,
     @Schema(type = "string", description = "Must be the order's address, or one that was corrected")
         @Nullable EmailAddress customerEmail,
     @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
@@ -49,14 +54,9 @@ record ShipOrder(
     @Nullable NewAttachments attachments)
     implements CrossChecked {
 
-  Parcel parcel() {
-    return new Parcel(
-        reference,
-        carrier,
-        trackingNumber,
-        trackingUrl,
-        shippedAt,
-        Details.of(items, data, new Fields()));
+  NewRefund toNewRefund() {
+    return new NewRefund(
+        reference, amount, reason, refundedAt, Details.of(items, data, new Fields()));
   }
 
   @Override

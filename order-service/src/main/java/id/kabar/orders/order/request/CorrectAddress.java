@@ -1,4 +1,4 @@
-package id.kabar.orders.order.web;
+package id.kabar.orders.order.request;
 
 import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
@@ -11,7 +11,7 @@ import jakarta.validation.constraints.NotNull;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a request to correct an order's address. */
-record CorrectAddress(
+public record CorrectAddress(
     @Schema(
             description = "Identifies the order when the path has no id",
             example = "INV/2026/0042",
