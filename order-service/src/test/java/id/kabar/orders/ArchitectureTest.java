@@ -71,7 +71,10 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "id.kabar.orders.order.web", "id.kabar.orders.shopoutbox..", "jakarta.servlet..");
+              "id.kabar.orders.order.web",
+              "id.kabar.orders.shopoutbox..",
+              "jakarta.servlet..",
+              "org.springframework.web.bind..");
 
   @ArchTest
   static final ArchRule nothingKnowsKafka =

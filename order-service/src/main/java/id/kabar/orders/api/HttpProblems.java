@@ -2,9 +2,11 @@ package id.kabar.orders.api;
 
 import static org.springframework.core.NestedExceptionUtils.getMostSpecificCause;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ import tools.jackson.core.JacksonException;
 
 /** Turns every failure into a problem that says what to do, and nothing of what is inside. */
 @RestControllerAdvice
-class HttpProblems extends ResponseEntityExceptionHandler {
+public class HttpProblems extends ResponseEntityExceptionHandler {
 
   private static final Logger log = LoggerFactory.getLogger(HttpProblems.class);
   private static final String RETRY_SECONDS = "2";
@@ -35,8 +37,26 @@ class HttpProblems extends ResponseEntityExceptionHandler {
   // Hikari closes a connection that broke, and whoever still holds it learns no more than this.
   private static final String CLOSED_BY_THE_POOL = "Connection is closed";
 
+  private static final String PROBLEM = HttpProblems.class.getName() + ".problem";
+
+  private final ProblemMapper rejections;
+
+  HttpProblems(ProblemMapper rejections) {
+    this.rejections = rejections;
+  }
+
+  /** The problem with which this request was rejected. A replayed response has none. */
+  public static Optional<ProblemDetail> of(HttpServletRequest request) {
+    return Optional.ofNullable((ProblemDetail) request.getAttribute(PROBLEM));
+  }
+
   @ExceptionHandler
-  @Nullable ResponseEntity<Object> failed(Exception failure) {
+  @Nullable ResponseEntity<Object> failed(Exception failure, WebRequest request) {
+    ProblemDetail rejection = rejections.problemOf(failure).orElse(null);
+    if (rejection != null) {
+      return createResponseEntity(
+          rejection, HttpHeaders.EMPTY, HttpStatusCode.valueOf(rejection.getStatus()), request);
+    }
     if (causes(failure).anyMatch(HttpProblems::isReadOnly)) {
       return unavailable(
           failure,
@@ -97,6 +117,9 @@ class HttpProblems extends ResponseEntityExceptionHandler {
             default -> String.valueOf(problem.getDetail());
           };
       body = Problem.of(status.value(), detail);
+    }
+    if (body instanceof ProblemDetail) {
+      request.setAttribute(PROBLEM, body, WebRequest.SCOPE_REQUEST);
     }
     // Named here, because nothing can be negotiated with a client whose Accept cannot be read.
     return ResponseEntity.status(status)

@@ -12,14 +12,23 @@ final class RejectedReportSql {
 
   static final String RECORD =
       """
-      insert into rejected_report as r (kind, order_id, reference, problem, order_number)
-      values (:kind, cast(:order as uuid), cast(:reference as text), cast(:problem as json),
+      with report as (
+        insert into rejected_report as r (kind, order_id, reference, problem, order_number)
+        values (:kind, cast(:order as uuid), cast(:reference as text), cast(:problem as json),
       """
           + NUMBER
           + """
+        )
+        on conflict (coalesce(order_number, order_id::text), kind, reference) do update
+        set attempts = r.attempts + 1, last_at = now(), problem = excluded.problem
+        returning id
+      ), linked as (
+        insert into rejected_row as l (row_key, report_id)
+        select :row, id from report where cast(:row as text) is not null
+        on conflict (row_key, report_id) do update
+        set attempts = l.attempts + 1
       )
-      on conflict (coalesce(order_number, order_id::text), kind, reference) do update
-      set attempts = r.attempts + 1, last_at = now(), problem = excluded.problem
+      select id from report
       """;
 
   /**
@@ -70,19 +79,6 @@ final class RejectedReportSql {
       """
           + NAMES_ANOTHER_CUSTOMER;
 
-  static final String RECORD_ROW =
-      "with report as ("
-          + RECORD
-          + """
-        returning id
-      )
-      insert into rejected_row as l (row_key, report_id)
-      select :row, id from report
-      on conflict (row_key, report_id) do update
-      set attempts = l.attempts + 1
-      returning report_id
-      """;
-
   /** Takes a row's attempts out of its reports, and deletes a report that has no others. */
   static final String RELEASE_ROW =
       """
@@ -96,11 +92,6 @@ final class RejectedReportSql {
       when matched and r.attempts <= released.attempts then delete
       when matched then update set attempts = r.attempts - released.attempts
       """;
-
-  /** Two statements in one round trip, because every accepted row runs them. */
-  static final String RESOLVE_ROW = RELEASE_ROW + ";" + RESOLVE;
-
-  static final String RESOLVE_EMAIL_ROW = RELEASE_ROW + ";" + RESOLVE_EMAIL;
 
   static final String OF_ORDER =
       """

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.http.ProblemDetail;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -40,51 +41,54 @@ public class RejectedReports {
         .register(meters);
   }
 
-  void add(Report report, Rejection rejection) {
-    recording(RejectedReportSql.RECORD, report, rejection).update();
-  }
-
-  /** The row leaves the report of its previous attempt, if that was another one. */
-  void add(Report report, Rejection rejection, String rowKey) {
-    long id =
-        recording(RejectedReportSql.RECORD_ROW, report, rejection)
-            .param("row", rowKey)
-            .query(Long.class)
-            .single();
-    release(rowKey, id);
-  }
-
-  private JdbcClient.StatementSpec recording(String sql, Report report, Rejection rejection) {
+  /**
+   * Records the rejection of a request, or of a row of the shop's outbox. A report is tied to its
+   * row, so it is resolved even if the fix changes the row's type or order number.
+   *
+   * @param rowKey null for a request
+   * @return one line that describes the problem, without personal data
+   */
+  public String add(Report report, ProblemDetail problem, @Nullable String rowKey) {
+    Rejection rejection = Rejection.of(problem);
     log.warn(
         "Rejected the {} with HTTP {}: {}",
         report.describe(),
         rejection.status(),
         rejection.describe());
-    return statement(sql, report)
-        .param("problem", JsonMapper.shared().writeValueAsString(rejection));
+    long id =
+        statement(RejectedReportSql.RECORD, report)
+            .param("problem", JsonMapper.shared().writeValueAsString(rejection))
+            .param("row", rowKey)
+            .query(Long.class)
+            .single();
+    if (rowKey != null) {
+      release(rowKey, id); // its previous attempt may belong to another report
+    }
+    return rejection.describeFully();
   }
 
-  void resolve(Report accepted, boolean created) {
-    statement(
-            accepted.isEmail() ? RejectedReportSql.RESOLVE_EMAIL : RejectedReportSql.RESOLVE,
-            accepted)
-        .param("created", created)
-        .update();
-  }
-
-  void resolve(Report accepted, boolean created, String rowKey) {
-    statement(
-            accepted.isEmail()
-                ? RejectedReportSql.RESOLVE_EMAIL_ROW
-                : RejectedReportSql.RESOLVE_ROW,
-            accepted)
+  /**
+   * Closes the rejections that an accepted report resolves.
+   *
+   * @param created false if it repeated an earlier report
+   * @param rowKey null for a request
+   */
+  public void resolve(Report accepted, boolean created, @Nullable String rowKey) {
+    String sql = accepted.isEmail() ? RejectedReportSql.RESOLVE_EMAIL : RejectedReportSql.RESOLVE;
+    // One round trip, because every accepted row runs both statements.
+    statement(rowKey == null ? sql : RejectedReportSql.RELEASE_ROW + ";" + sql, accepted)
         .param("created", created)
         .param("row", rowKey)
         .param("except", null)
         .update();
   }
 
-  void release(String rowKey, @Nullable Long exceptReport) {
+  /** A report that other rows or requests share stays open for them. */
+  public void dismissRow(String rowKey) {
+    release(rowKey, null);
+  }
+
+  private void release(String rowKey, @Nullable Long exceptReport) {
     jdbc.sql(RejectedReportSql.RELEASE_ROW)
         .param("row", rowKey)
         .param("except", exceptReport)

@@ -1,21 +1,17 @@
 package id.kabar.orders.rejection;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.orders.api.InvalidField;
-import id.kabar.orders.api.Problem;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
+import org.springframework.http.ProblemDetail;
 import org.springframework.util.StringUtils;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** A problem response, reduced to a bounded size and to text that Kabar wrote itself. */
+/** A problem, reduced to a bounded size and to text that Kabar wrote itself. */
 record Rejection(int status, String type, String detail, List<InvalidField> errors) {
 
-  private static final Set<Integer> STATUSES = Set.of(400, 404, 409, 413, 415, 422);
   private static final int MAX_ERRORS = 10;
   private static final int MAX_DETAIL = 500;
 
@@ -23,36 +19,25 @@ record Rejection(int status, String type, String detail, List<InvalidField> erro
   private static final Pattern FIELD_NAME =
       Pattern.compile("[A-Za-z_-]+(\\[\\d+])?(\\.?[A-Za-z_-]+\\d?)?");
 
-  /** Returns nothing unless the response means that the customer gets no email. */
-  static Optional<Rejection> of(int status, byte[] response) {
-    if (!STATUSES.contains(status) || response.length == 0) {
-      return Optional.empty();
-    }
-    JsonNode problem = JsonMapper.shared().readTree(response);
-    if (problem.has("paidAt")
-        || typeOf(problem).equals(Problem.REQUEST_IN_PROGRESS.type().toString())) {
-      return Optional.empty(); // a duplicate of a report that was accepted
-    }
-    return Optional.of(of(status, problem));
-  }
-
-  static Rejection of(int status, JsonNode problem) {
+  static Rejection of(ProblemDetail problem) {
     List<InvalidField> errors =
-        problem.path("errors").valueStream().limit(MAX_ERRORS).map(Rejection::error).toList();
-    String detail =
-        problem.path(status == 415 ? "title" : "detail").asString(""); // 415 quotes a header
-    return new Rejection(status, typeOf(problem), StringUtils.truncate(detail, MAX_DETAIL), errors);
+        problem.getProperties() != null
+                && problem.getProperties().get("errors") instanceof List<?> all
+            ? all.stream().limit(MAX_ERRORS).map(it -> withSafeName((InvalidField) it)).toList()
+            : List.of();
+    // The detail of a 415 quotes a header.
+    String detail = problem.getStatus() == 415 ? problem.getTitle() : problem.getDetail();
+    return new Rejection(
+        problem.getStatus(),
+        String.valueOf(problem.getType()),
+        StringUtils.truncate(requireNonNullElse(detail, ""), MAX_DETAIL),
+        errors);
   }
 
-  private static String typeOf(JsonNode problem) {
-    return problem.path("type").asString("");
-  }
-
-  private static InvalidField error(JsonNode error) {
-    String field = error.path("field").asString("");
-    return new InvalidField(
-        FIELD_NAME.matcher(field).matches() ? field : "(a field)",
-        error.path("message").asString(""));
+  private static InvalidField withSafeName(InvalidField error) {
+    return FIELD_NAME.matcher(error.field()).matches()
+        ? error
+        : new InvalidField("(a field)", error.message());
   }
 
   String describe() {

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a request reports, as far as its path and a possibly malformed body reveal it. */
-record Report(
+public record Report(
     String kind, @Nullable UUID orderId, @Nullable String orderNumber, @Nullable String reference) {
 
   static final String EMAIL = "email";
@@ -62,13 +62,13 @@ record Report(
   }
 
   /** Unlike a request, every row counts, because no caller sees its rejection. */
-  static Report ofRow(String type, byte[] body) {
+  public static Report ofRow(String type, byte[] body) {
     Map<String, String> fields = topLevelFields(body);
     String kind = type.equals("order") && isPaidLater(fields) ? "confirmation" : type;
     return new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields));
   }
 
-  static @Nullable String orderNumberOf(byte[] body) {
+  public static @Nullable String orderNumberOf(byte[] body) {
     return topLevelFields(body).get("orderNumber");
   }
 

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.JsonBodies;
+import id.kabar.orders.api.ProblemMapper;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.rejection.RejectedRows;
+import id.kabar.orders.rejection.RejectedReports;
+import id.kabar.orders.rejection.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,17 +43,17 @@ public class Reports {
   private static final String LIMIT_LOCK_WAIT = "set local lock_timeout = '500ms'";
 
   private final Map<String, ReportType<?>> types = new TreeMap<>();
-  private final List<ProblemMapper> problems;
+  private final ProblemMapper problems;
   private final JsonBodies bodies;
-  private final RejectedRows rejected;
+  private final RejectedReports rejected;
   private final TransactionTemplate transaction;
   private final JdbcClient jdbc;
 
   Reports(
       List<ReportType<?>> types,
-      List<ProblemMapper> problems,
+      ProblemMapper problems,
       JsonBodies bodies,
-      RejectedRows rejected,
+      RejectedReports rejected,
       TransactionTemplate transaction,
       JdbcClient jdbc) {
     types.forEach(type -> this.types.put(type.name(), type));
@@ -75,7 +77,8 @@ public class Reports {
     ReportType<?> known = types.get(name);
     byte[] body = requireNonNullElse(json, EMPTY);
     if (known == null) {
-      return new Outcome.Rejected(rejected.add(rowKey, UNKNOWN_TYPE, body, unknownType()));
+      return new Outcome.Rejected(
+          rejected.add(Report.ofRow(UNKNOWN_TYPE, body), unknownType(), rowKey));
     }
     try {
       return accept(known, body, rowKey);
@@ -83,13 +86,13 @@ public class Reports {
       ProblemDetail problem = problemOf(failure).orElseThrow(() -> failure);
       return mayWait && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
-          : new Outcome.Rejected(rejected.add(rowKey, name, body, problem));
+          : new Outcome.Rejected(rejected.add(Report.ofRow(name, body), problem, rowKey));
     }
   }
 
   /** The order number as the API would read it, even from JSON that is malformed after it. */
   public @Nullable String orderNumberOf(byte @Nullable [] json) {
-    return RejectedRows.orderNumberOf(requireNonNullElse(json, EMPTY));
+    return Report.orderNumberOf(requireNonNullElse(json, EMPTY));
   }
 
   /** A larger payload is rejected, so one more byte of it is enough to read. */
@@ -104,7 +107,7 @@ public class Reports {
 
   /** Closes the rejected report of a row that an operator has dismissed. */
   public void dismiss(String rowKey) {
-    rejected.dismiss(rowKey);
+    rejected.dismissRow(rowKey);
   }
 
   private <T> Outcome accept(ReportType<T> type, byte[] body, String rowKey) {
@@ -115,7 +118,7 @@ public class Reports {
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
           Recorded<?> result = type.useCase().apply(request, rowKey);
-          rejected.resolve(rowKey, type.name(), body, result.created());
+          rejected.resolve(Report.ofRow(type.name(), body), result.created(), rowKey);
           if (result.value() instanceof ReportType.WithWarnings own && own.warnings() != null) {
             warnings.addAll(own.warnings());
           } else if (result.attachmentWarning() != null) {
@@ -128,7 +131,7 @@ public class Reports {
   private Optional<ProblemDetail> problemOf(RuntimeException failure) {
     return failure instanceof ErrorResponse response
         ? Optional.of(response.getBody())
-        : problems.stream().flatMap(mapper -> mapper.problemOf(failure).stream()).findFirst();
+        : problems.problemOf(failure);
   }
 
   private ProblemDetail unknownType() {

@@ -3,6 +3,7 @@ package id.kabar.orders.order.request;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.api.ProblemMapper;
 import id.kabar.orders.order.CustomerErased;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.OrderNotFound;
@@ -12,20 +13,15 @@ import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.RefundTooLarge;
 import id.kabar.orders.order.WrongOrderNumber;
 import id.kabar.orders.outbox.EventTooLarge;
-import id.kabar.orders.report.ProblemMapper;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.Ordered;
-import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.stereotype.Component;
 
-/** Maps the rejections of orders to problem responses, ahead of the general handler. */
-@RestControllerAdvice
-class OrderProblems implements ProblemMapper, Ordered {
+/** Maps the rejections of orders to problems. */
+@Component
+class OrderProblems implements ProblemMapper {
 
   private final CompatibilitySettings compatibility;
 
@@ -33,20 +29,12 @@ class OrderProblems implements ProblemMapper, Ordered {
     this.compatibility = compatibility;
   }
 
-  /** The content type is set, because a client's Accept header may not allow any other. */
-  @ExceptionHandler
-  ResponseEntity<ProblemDetail> rejected(OrderRejection rejection) {
-    ProblemDetail problem = problemOf(rejection, String.valueOf(rejection.getMessage()));
-    return ResponseEntity.status(problem.getStatus())
-        .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-        .body(problem);
-  }
-
   @Override
-  public Optional<ProblemDetail> problemOf(RuntimeException failure) {
+  public Optional<ProblemDetail> problemOf(Exception failure) {
     return switch (failure) {
       case OrderRejection it -> Optional.of(problemOf(it, String.valueOf(it.getMessage())));
-      case EventTooLarge it -> Optional.of(eventTooLarge(it));
+      case EventTooLarge it ->
+          Optional.of(Problem.EVENT_TOO_LARGE.detail(String.valueOf(it.getMessage())));
       default -> Optional.empty();
     };
   }
@@ -65,7 +53,11 @@ class OrderProblems implements ProblemMapper, Ordered {
           with(
               typeOf(it.subject).detail(detail),
               "errors",
-              it.differences.isEmpty() ? null : it.differences);
+              it.differences.isEmpty()
+                  ? null
+                  : it.differences.stream()
+                      .map(each -> new InvalidField(each.field(), each.message()))
+                      .toList());
     };
   }
 
@@ -97,15 +89,5 @@ class OrderProblems implements ProblemMapper, Ordered {
       problem.setProperty(name, value);
     }
     return problem;
-  }
-
-  @ExceptionHandler
-  ProblemDetail eventTooLarge(EventTooLarge rejection) {
-    return Problem.EVENT_TOO_LARGE.detail(String.valueOf(rejection.getMessage()));
-  }
-
-  @Override
-  public int getOrder() {
-    return HIGHEST_PRECEDENCE;
   }
 }
