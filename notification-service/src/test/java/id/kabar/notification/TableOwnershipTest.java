@@ -30,11 +30,11 @@ class TableOwnershipTest {
           # Only the functions of the migrations insert into the ledger and the dead letters.
           insert into (processed_event|dead_letter);
           claim_emails;                              inbox
-          insert into inbox;                         deadletter inbox
-          (update|delete from) inbox;                deadletter erasure inbox
+          insert into inbox;                         inbox redelivery
+          (update|delete from) inbox;                erasure inbox redelivery
           (insert into|delete from) attempt;         deadletter inbox
-          update processed_event;                    deadletter erasure inbox ledger maintenance
-          update dead_letter;                        deadletter erasure history inbox maintenance webhooks
+          update processed_event;                    erasure inbox ledger maintenance redelivery
+          update dead_letter;                        deadletter erasure inbox maintenance redelivery support webhooks
           delete from (processed_event|dead_letter); maintenance
           (update|delete from) dead_letter_audit;    erasure
           (insert into|update) incident;             alerts

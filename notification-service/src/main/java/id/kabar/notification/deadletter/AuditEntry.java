@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param job the replay job that it belongs to
  */
-record AuditEntry(
+public record AuditEntry(
     String operator,
     String action,
     @Nullable Long deadLetter,

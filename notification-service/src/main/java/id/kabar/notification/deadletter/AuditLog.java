@@ -17,7 +17,7 @@ public class AuditLog {
     this.jdbc = jdbc;
   }
 
-  void record(AuditEntry entry) {
+  public void record(AuditEntry entry) {
     jdbc.sql(INSERT).paramSource(entry).update();
   }
 

@@ -83,7 +83,7 @@ public record DeadLetter(
   }
 
   /** What a replay with or without force is refused for; null if nothing. */
-  @Nullable Refusal refusal(boolean force) {
+  public @Nullable Refusal refusal(boolean force) {
     return force && refusal != null && refusal.yieldsToForce() ? null : refusal;
   }
 
@@ -96,7 +96,7 @@ public record DeadLetter(
   }
 
   /** A failed attempt at its email. */
-  record Attempt(
+  public record Attempt(
       int number,
       Instant at,
       Cause cause,
@@ -111,6 +111,6 @@ public record DeadLetter(
    * @param job the replay it belongs to
    */
   @Schema(name = "DeadLetterAct")
-  record Action(
+  public record Action(
       Instant at, String operator, String action, @Nullable String reason, @Nullable Long job) {}
 }

@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param headers the original ones, as {@link StoredHeaders}
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes as they came; nobody compares them
-record DeadLetterContent(byte @Nullable [] recordKey, byte @Nullable [] payload, String headers) {
+public record DeadLetterContent(
+    byte @Nullable [] recordKey, byte @Nullable [] payload, String headers) {
 
   private static final String ADDRESS = "customerEmail";
 
@@ -34,7 +35,7 @@ record DeadLetterContent(byte @Nullable [] recordKey, byte @Nullable [] payload,
   }
 
   /** Returns the known fields with the address masked; null if the payload is no JSON object. */
-  @Nullable JsonNode masked() {
+  public @Nullable JsonNode masked() {
     if (!(parsed() instanceof ObjectNode event)) {
       return null;
     }
@@ -47,7 +48,7 @@ record DeadLetterContent(byte @Nullable [] recordKey, byte @Nullable [] payload,
   }
 
   /** Returns everything: JSON, else text, else base64. */
-  @Nullable Object whole() {
+  public @Nullable Object whole() {
     JsonNode parsed = parsed();
     if (parsed != null) {
       return parsed;
@@ -56,7 +57,7 @@ record DeadLetterContent(byte @Nullable [] recordKey, byte @Nullable [] payload,
   }
 
   /** Returns the original headers. */
-  Map<String, String> headersAsText() {
+  public Map<String, String> headersAsText() {
     Map<String, String> texts = new LinkedHashMap<>();
     for (Header header : StoredHeaders.read(headers)) {
       texts.put(header.key(), text(header.value()));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the last failure was then or later
  * @param until the last failure was before then
  */
-record DeadLetterFilter(
+public record DeadLetterFilter(
     @Nullable Cause cause,
     DeadLetter.@Nullable State state,
     @Nullable UUID orderId,
@@ -32,7 +32,7 @@ record DeadLetterFilter(
 
   private static final int MAX_LISTED_IDS = 20;
 
-  DeadLetterFilter {
+  public DeadLetterFilter {
     if (kind != null && (kind.isBlank() || kind.chars().anyMatch(Character::isISOControl))) {
       throw Problems.badRequest("kind: must be the name of a kind of email, such as receipt");
     }
@@ -57,7 +57,7 @@ record DeadLetterFilter(
   }
 
   /** Describes the filter for the audit trail. */
-  String describe() {
+  public String describe() {
     var restrictions = new LinkedHashMap<String, @Nullable Object>();
     restrictions.put("state ", state);
     restrictions.put("cause ", cause);

@@ -67,7 +67,7 @@ public class DeadLetterQueries {
   }
 
   /** Returns the newest first. */
-  List<DeadLetter> list(DeadLetterFilter filter, @Nullable Long before, int limit) {
+  public List<DeadLetter> list(DeadLetterFilter filter, @Nullable Long before, int limit) {
     return jdbc.sql(NEWEST)
         .params(rules)
         .params(filter.parameters(kinds))
@@ -78,7 +78,7 @@ public class DeadLetterQueries {
   }
 
   /** Returns unresolved dead letters, the oldest failure first. */
-  List<DeadLetter> unresolved(DeadLetterFilter filter, int limit) {
+  public List<DeadLetter> unresolved(DeadLetterFilter filter, int limit) {
     return jdbc.sql(OLDEST)
         .params(rules)
         .params(filter.unresolved().parameters(kinds))
@@ -88,16 +88,16 @@ public class DeadLetterQueries {
   }
 
   /** Counts the unresolved dead letters that match. */
-  long countUnresolved(DeadLetterFilter filter) {
+  public long countUnresolved(DeadLetterFilter filter) {
     return jdbc.sql(COUNT).params(filter.unresolved().parameters(kinds)).query(Long.class).single();
   }
 
-  Optional<DeadLetter> find(long id) {
+  public Optional<DeadLetter> find(long id) {
     return jdbc.sql(FIND).params(rules).param("id", id).query(DeadLetter.class).optional();
   }
 
   /** Returns the dead letters of an outage whose automatic retry is due. */
-  List<Long> dueForRedrive(int limit, boolean probe) {
+  public List<Long> dueForRedrive(int limit, boolean probe) {
     return jdbc.sql(DUE_FOR_REDRIVE)
         .params(rules)
         .param("probe", probe)
@@ -107,7 +107,7 @@ public class DeadLetterQueries {
   }
 
   /** Returns the dead letters that wait for the templates of one of these kinds. */
-  List<Long> awaitingTemplates(Set<String> usable, int limit) {
+  public List<Long> awaitingTemplates(Set<String> usable, int limit) {
     return jdbc.sql(AWAITING_TEMPLATES)
         .params(rules)
         .param("types", usable.stream().flatMap(kinds::typesOf).toArray(String[]::new))
@@ -116,12 +116,12 @@ public class DeadLetterQueries {
         .list();
   }
 
-  DeadLetterContent content(long id) {
+  public DeadLetterContent content(long id) {
     return jdbc.sql(CONTENT).param("id", id).query(DeadLetterContent.class).single();
   }
 
   /** Counts dead letters by cause and state. */
-  Map<Cause, Map<DeadLetter.State, Long>> causes() {
+  public Map<Cause, Map<DeadLetter.State, Long>> causes() {
     Map<Cause, Map<DeadLetter.State, Long>> counts = new LinkedHashMap<>();
     jdbc.sql(CAUSES)
         .query(
@@ -135,12 +135,12 @@ public class DeadLetterQueries {
   }
 
   /** Returns the failed attempts a dead letter is about, the oldest first. */
-  List<DeadLetter.Attempt> attempts(long id) {
+  public List<DeadLetter.Attempt> attempts(long id) {
     return jdbc.sql(ATTEMPTS).param("id", id).query(DeadLetter.Attempt.class).list();
   }
 
   /** Returns the latest 200 audit entries, the oldest first. */
-  List<DeadLetter.Action> actions(long id) {
+  public List<DeadLetter.Action> actions(long id) {
     return jdbc.sql(ACTIONS).param("id", id).query(DeadLetter.Action.class).list();
   }
 }

@@ -76,7 +76,7 @@ public class DeadLetters {
    *
    * @param filter describes the selection; null if the operator named one dead letter
    */
-  int discard(List<Long> ids, String operator, String reason, @Nullable String filter) {
+  public int discard(List<Long> ids, String operator, String reason, @Nullable String filter) {
     return jdbc.sql(DISCARD)
         .param("ids", ids.toArray(Long[]::new))
         .param("operator", operator)

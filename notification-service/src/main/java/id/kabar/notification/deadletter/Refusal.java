@@ -3,7 +3,7 @@ package id.kabar.notification.deadletter;
 import java.util.Locale;
 
 /** Why a dead letter is not replayed. */
-enum Refusal {
+public enum Refusal {
   NOT_OPEN("The dead letter is already resolved or discarded."),
   ON_ITS_WAY("The dead letter has been replayed, and its email is waiting in the inbox."),
   BEING_REPLAYED("Another request or replay job is replaying this dead letter."),
@@ -34,17 +34,17 @@ enum Refusal {
     this.explanation = explanation;
   }
 
-  String explanation() {
+  public String explanation() {
     return explanation;
   }
 
   /** Its problem's name. */
-  String problem() {
+  public String problem() {
     return "replay-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Whether an operator may override it. */
-  boolean yieldsToForce() {
+  public boolean yieldsToForce() {
     return this == TOO_MANY_REPLAYS
         || this == OUTCOME_UNKNOWN
         || this == ON_ITS_WAY

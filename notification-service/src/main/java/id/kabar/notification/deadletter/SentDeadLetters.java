@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
  * that a resend has replaced.
  */
 @Component
-class SentDeadLetters {
+public class SentDeadLetters {
 
   private static final Logger log = LoggerFactory.getLogger(SentDeadLetters.class);
 
@@ -25,7 +25,7 @@ class SentDeadLetters {
     this.jdbc = jdbc;
   }
 
-  void resolve() {
+  public void resolve() {
     jdbc.sql(RESOLVE).update();
   }
 

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the record of a dead letter again that was not a valid event when it arrived. */
 @Component
-class UnreadableDeadLetters {
+public class UnreadableDeadLetters {
 
   private static final String IDENTIFY = SqlFile.read(UnreadableDeadLetters.class, "identify.sql");
   private static final String MARK_STILL_UNREADABLE =
@@ -32,7 +32,7 @@ class UnreadableDeadLetters {
    *
    * @return false if the record is still unreadable, or its event already has a dead letter
    */
-  boolean identify(long id) {
+  public boolean identify(long id) {
     DeadLetterContent content = queries.content(id);
     try {
       return assign(id, kinds.read(content.type(), content.payload()));

@@ -1,4 +1,4 @@
-/** Lists, replays and discards dead letters, and copies them to the dead-letter topic. */
+/** Stores, reads and closes dead letters, and copies them to the dead-letter topic. */
 @NullMarked
 package id.kabar.notification.deadletter;
 

@@ -8,16 +8,16 @@ import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.deadletter.GivenReplays;
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.history.GivenResends;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
+import id.kabar.notification.redelivery.GivenReplays;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.notification.store.QueueMetrics;
+import id.kabar.notification.support.GivenResends;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;

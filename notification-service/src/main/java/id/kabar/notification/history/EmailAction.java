@@ -1,8 +1,0 @@
-package id.kabar.notification.history;
-
-/** What support staff can do about an email. */
-enum EmailAction {
-  CORRECT_ADDRESS,
-  SEND_AGAIN,
-  CONFIRM_ARRIVED
-}

@@ -1,0 +1,70 @@
+package id.kabar.notification.redelivery;
+
+import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.sending.state.SendingStatus;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.database.SqlFile;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Returns dead letters to the inbox whose rejection has turned out to concern the account. The
+ * first emails of such a series are dead-lettered before the series can be recognized.
+ */
+@Component
+class AccountRejections {
+
+  private static final Logger log = LoggerFactory.getLogger(AccountRejections.class);
+
+  private static final String RECENT_REJECTIONS =
+      SqlFile.read(AccountRejections.class, "recent-rejections.sql");
+
+  record Rejection(long id, String detail) {}
+
+  private final JdbcClient jdbc;
+  private final ReplayQueue queue;
+  private final ReplayJobs jobs;
+  private final SendingState sending;
+  private final NotificationSettings.Redrive settings;
+
+  AccountRejections(
+      JdbcClient jdbc,
+      ReplayQueue queue,
+      ReplayJobs jobs,
+      SendingState sending,
+      NotificationSettings settings) {
+    this.jdbc = jdbc;
+    this.queue = queue;
+    this.jobs = jobs;
+    this.sending = sending;
+    this.settings = settings.redrive();
+  }
+
+  @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
+  void requeue() {
+    SendingStatus status = sending.status();
+    if (status.rejection() == null || !settings.enabled()) {
+      return;
+    }
+    List<Long> ids =
+        jdbc.sql(RECENT_REJECTIONS).query(Rejection.class).list().reversed().stream()
+            .filter(each -> status.isRefusedWith(each.detail()))
+            .map(Rejection::id)
+            .toList();
+    if (!ids.isEmpty()) {
+      var request =
+          new ReplayRequest(
+              "notification-service",
+              null,
+              "rejected because of the provider account",
+              settings.rate());
+      long job = jobs.create(ReplayKind.REDRIVE, request, ids.size(), 0, List.of());
+      int requeued = queue.replay(ids, request, ReplayKind.REDRIVE, job, false);
+      log.info("Requeued {} dead letters whose rejection concerns the account", requeued);
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package id.kabar.notification.redelivery;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who requested a replay, and at what rate.
+ *
+ * @param filter describes the selection; empty for a single dead letter
+ * @param perSecond the maximum rate across all instances
+ */
+public record ReplayRequest(String by, @Nullable String reason, String filter, int perSecond) {
+
+  Duration interval() {
+    return Duration.ofSeconds(1).dividedBy(perSecond);
+  }
+}

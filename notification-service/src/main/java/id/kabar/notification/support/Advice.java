@@ -1,0 +1,183 @@
+package id.kabar.notification.support;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What support staff are told about an email, and what they can do.
+ *
+ * @param summary one plain sentence
+ * @param actions only those that can work, the most suitable first
+ */
+record Advice(String summary, List<EmailAction> actions) {
+
+  static Advice of(EmailFacts email) {
+    Situation situation = email.situation();
+    String obstacle = obstacle(email);
+    return new Advice(summary(situation, email, obstacle), actions(situation, email, obstacle));
+  }
+
+  private static String summary(Situation situation, EmailFacts email, @Nullable String obstacle) {
+    if (situation.needsAttention() && situation != Situation.OUTCOME_UNKNOWN) {
+      String failure = situation == Situation.FAILED ? failure(email) : rejection(situation, email);
+      if (obstacle != null) {
+        return (situation == Situation.FAILED ? "It was not sent" : failure)
+            + ", and it cannot be sent again because "
+            + obstacle
+            + ".";
+      }
+      return situation.isRejection() && email.wasCorrectedSince()
+          ? "It did not reach the old address, and has not been sent to the corrected one yet."
+          : failure + ".";
+    }
+    return switch (situation) {
+      case WAITING -> waiting(email);
+      case SENT ->
+          email.wasDelayed()
+              ? "It is delayed and the email provider keeps trying, so sending it again may deliver it twice."
+              : "The email provider accepted it, and has not reported a delivery or a problem.";
+      case DELIVERED -> "It was delivered to the recipient's mail server.";
+      case ARRIVED -> email.confirmedBy() + " confirmed that it arrived.";
+      case COMPLAINED -> "It arrived, and the recipient marked it as spam.";
+      case OUTCOME_UNKNOWN ->
+          "It may have arrived; check with the " + recipient(email) + " or the email provider.";
+      case REPLACED -> replaced(email);
+      case DISCARDED ->
+          email.mayHaveArrived()
+              ? "It may have arrived, and an operator decided not to send it again."
+              : "It was not delivered, and an operator decided that it need not be.";
+      case ERASED -> "It was not sent, because the customer's data was erased.";
+      default ->
+          email.mayHaveArrived()
+              ? "It may have arrived, but Kabar no longer records what became of it."
+              : "It is too old: Kabar no longer records what became of it.";
+    };
+  }
+
+  private static String rejection(Situation situation, EmailFacts email) {
+    return switch (situation) {
+      case ADDRESS_UNKNOWN ->
+          email.isCopy()
+              ? "The address for the shop's copies does not exist"
+              : "This address does not exist";
+      case MAILBOX_FULL -> "The " + recipient(email) + "'s mailbox is full";
+      case SUPPRESSED ->
+          "The email provider does not send to this address until an operator takes it off the provider's suppression list";
+      case BLOCKED -> "A spam or security filter blocked it";
+      case BOUNCED -> "It bounced, so the address may be wrong";
+      default -> "The email provider or the " + recipient(email) + "'s mail server rejected it";
+    };
+  }
+
+  private static String failure(EmailFacts email) {
+    DeadLetter open = email.openDeadLetter().orElse(null);
+    return "It was not sent, because "
+        + switch (open == null ? Cause.POISON : open.cause()) {
+          case POISON -> "Kabar could not read its data";
+          case CREDENTIALS_REFUSED -> "the email provider rejected the shop's account";
+          case PROVIDER_UNAVAILABLE -> "the email provider was unavailable for too long";
+          default ->
+              requireNonNull(open).reason() == FailureReason.TEMPLATE_FAILED
+                  ? "its template has an error that the shop must fix first"
+                  : "of an error that an operator should look at first";
+        };
+  }
+
+  private static String waiting(EmailFacts email) {
+    Delay delay = requireNonNullElse(email.progress().delay(), Delay.QUEUE);
+    if (delay != Delay.PROVIDER_RESPONSE && email.mayHaveArrived()) {
+      return "It may have arrived; Kabar will retry automatically, so do not send it again.";
+    }
+    boolean full =
+        email.records().attempts().reversed().stream()
+            .filter(each -> each.eventId().equals(email.id()))
+            .limit(1)
+            .anyMatch(each -> each.situation() == Situation.MAILBOX_FULL);
+    return delay == Delay.NEXT_ATTEMPT && full
+        ? rejection(Situation.MAILBOX_FULL, email) + ", and Kabar will try again automatically."
+        : delay.sentence();
+  }
+
+  private static String replaced(EmailFacts email) {
+    StoredEmail next = email.replacement().orElse(null);
+    StoredEmail own = requireNonNull(email.stored());
+    if (next == null) {
+      return "Sent again.";
+    }
+    boolean redirected = Boolean.TRUE.equals(next.redirected());
+    if (redirected && email.isForCustomer()) {
+      return "Sent again to " + next.recipient() + ", an address for this email only.";
+    }
+    if (email.wasCorrectedBefore(requireNonNull(next.resentAt()))
+        || (own.recipient() == null ? redirected : !own.recipient().equals(next.recipient()))) {
+      return "Sent again to the corrected address.";
+    }
+    // Two addresses can have the same masked form.
+    return email.event() != null
+            && Objects.equals(next.redirected(), false)
+            && !email.isRedirected()
+        ? "Sent again to the same address."
+        : "Sent again to " + next.recipient() + ".";
+  }
+
+  private static String recipient(EmailFacts email) {
+    if (email.isCopy()) {
+      return "shop";
+    }
+    return email.isForCustomer() ? "customer" : "recipient";
+  }
+
+  /** Why neither a replay nor a resend can work. */
+  private static @Nullable String obstacle(EmailFacts email) {
+    if (email.isErased()) {
+      return "the customer's data was erased";
+    }
+    if (email.hasExpiredData() || email.hasExpiredAttachments()) {
+      return "its "
+          + (email.hasExpiredData() ? "data has" : "attachments have")
+          + " expired; the shop must request a new email";
+    }
+    return email.isCopy() && email.replayableDeadLetter().isEmpty()
+        ? "it is only the shop's copy"
+        : null;
+  }
+
+  private static List<EmailAction> actions(
+      Situation situation, EmailFacts email, @Nullable String obstacle) {
+    List<EmailAction> actions = new ArrayList<>(suitable(situation, email));
+    if (obstacle != null || email.id() == null || email.event() == null) {
+      actions.retainAll(List.of(EmailAction.CONFIRM_ARRIVED));
+    } else if (email.isCopy()) {
+      actions.remove(EmailAction.CORRECT_ADDRESS);
+    } else if (!email.canBeResentWithoutAddress()
+        && email.replayableDeadLetter().isEmpty()
+        && actions.remove(EmailAction.SEND_AGAIN)) {
+      return List.of(EmailAction.CORRECT_ADDRESS); // the address must be entered again
+    }
+    return List.copyOf(actions);
+  }
+
+  private static List<EmailAction> suitable(Situation situation, EmailFacts email) {
+    if (situation.isRejection() && email.wasCorrectedSince()) {
+      return List.of(EmailAction.SEND_AGAIN);
+    }
+    return switch (situation) {
+      case ADDRESS_UNKNOWN -> List.of(EmailAction.CORRECT_ADDRESS);
+      case BOUNCED, SUPPRESSED -> List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
+      case BLOCKED, UNDELIVERED -> List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
+      case OUTCOME_UNKNOWN -> List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
+      case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED ->
+          List.of(EmailAction.SEND_AGAIN);
+      case DISCARDED -> email.mayHaveArrived() ? List.of() : List.of(EmailAction.SEND_AGAIN);
+      case WAITING, COMPLAINED, REPLACED, ERASED -> List.of();
+    };
+  }
+}

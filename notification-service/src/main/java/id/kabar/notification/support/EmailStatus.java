@@ -1,0 +1,54 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.orderservice.AttachmentSummary;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One email of a history.
+ *
+ * @param id null for a payment that version 0.1.0 recorded and this service has no record of
+ * @param kind such as {@code receipt}
+ * @param key the shop's key of a requested email
+ * @param otherRecipient the address that it was requested for, if that is not the order's
+ *     customer's
+ * @param attachments the files that came with its request
+ * @param at when it reached this state
+ * @param nextAttemptAt when it is retried automatically, if that is known
+ * @param deadLetter the id of its dead letter, if it has one
+ * @param resendOf the email that it repeats
+ * @param copyOf for the shop's copy: the customer's email
+ * @param redirected whether it is a resend to a one-off address
+ * @param waitsFor null if nothing more is going to happen
+ * @param label the situation in a few plain words
+ * @param mayHaveArrived whether the provider may have accepted it, although none of its attempts is
+ *     recorded as sent
+ * @param summary one plain sentence
+ * @param until when the wait in the summary ends, if that is known
+ * @param actions what support staff can do, the most suitable first
+ * @param replacedBy the resend that has taken its place
+ */
+record EmailStatus(
+    @Nullable UUID id,
+    String kind,
+    @Nullable String key,
+    @Nullable String otherRecipient,
+    List<AttachmentSummary> attachments,
+    EmailState state,
+    Instant at,
+    @Nullable Instant nextAttemptAt,
+    @Nullable Long deadLetter,
+    @Nullable UUID resendOf,
+    @Nullable UUID copyOf,
+    boolean redirected,
+    @Nullable String waitsFor,
+    Situation situation,
+    String label,
+    boolean needsAttention,
+    boolean mayHaveArrived,
+    String summary,
+    @Nullable Instant until,
+    List<EmailAction> actions,
+    @Nullable UUID replacedBy) {}

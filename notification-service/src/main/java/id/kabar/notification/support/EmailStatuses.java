@@ -1,0 +1,254 @@
+package id.kabar.notification.support;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.orderservice.OrderActivity;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.sending.state.SendingStatus;
+import id.kabar.notification.sending.state.SuspensionReason;
+import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.Cause;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Describes each email of an order: the status that the database derives for it, refined by
+ * delivery reports and by what it waits for.
+ */
+@Component
+class EmailStatuses {
+
+  private final SendingState sending;
+  private final LedgerCheckpoints ledger;
+  private final NotificationSettings settings;
+  private final Clock clock;
+
+  EmailStatuses(
+      SendingState sending, LedgerCheckpoints ledger, NotificationSettings settings, Clock clock) {
+
+    this.sending = sending;
+    this.ledger = ledger;
+    this.settings = settings;
+    this.clock = clock;
+  }
+
+  List<EmailStatus> of(OrderActivity activity, OrderRecords records, EmailOrigins origins) {
+    return facts(activity, records, origins.attachments()).stream()
+        .map(email -> status(email, origins))
+        .toList();
+  }
+
+  /**
+   * Returns the stored emails, followed by those whose events have not been received.
+   *
+   * @param attachments the request attachments, by event id
+   */
+  List<EmailFacts> facts(
+      OrderActivity activity,
+      OrderRecords records,
+      Map<UUID, List<AttachmentSummary>> attachments) {
+    SendingStatus status = sending.refresh();
+    List<EmailFacts> facts = new ArrayList<>();
+    for (StoredEmail email : records.emails()) {
+      DeadLetter deadLetter = records.deadLetterOf(email.eventId()).orElse(null);
+      OrderEvent event = records.eventOf(email.eventId(), activity.events()).orElse(null);
+      Progress now = stored(email, deadLetter, records, status);
+      facts.add(new EmailFacts(now, email, event, filesOf(event, attachments), records, activity));
+    }
+    for (OrderEvent event : activity.events()) {
+      if (records.emailsAbout(event).isEmpty()) {
+        Progress now = notReceived(event, records);
+        facts.add(new EmailFacts(now, null, event, filesOf(event, attachments), records, activity));
+      }
+    }
+    return facts;
+  }
+
+  /** Null if order-service failed before it listed them. */
+  private static @Nullable List<AttachmentSummary> filesOf(
+      @Nullable OrderEvent event, Map<UUID, List<AttachmentSummary>> attachments) {
+    return event == null || event.eventId() == null ? null : attachments.get(event.eventId());
+  }
+
+  private static EmailStatus status(EmailFacts email, EmailOrigins origins) {
+    StoredEmail stored = email.stored();
+    EmailOrigins.Origin origin =
+        stored == null
+            ? origins.of(requireNonNull(email.event()))
+            : origins.of(stored.eventId(), stored.type());
+    Progress now = email.progress();
+    Situation situation = email.situation();
+    Advice advice = Advice.of(email);
+    return new EmailStatus(
+        email.id(),
+        origin.kind(),
+        origin.key(),
+        origin.otherRecipient(),
+        origin.attachments(),
+        now.state(),
+        now.at(),
+        now.until(),
+        stored == null
+            ? null
+            : email.records().deadLetterOf(stored.eventId()).map(DeadLetter::id).orElse(null),
+        stored == null ? null : stored.originalId(),
+        stored == null ? null : stored.copyOf(),
+        email.isRedirected(),
+        now.waitsFor(),
+        situation,
+        situation.label(),
+        situation.needsAttention(),
+        email.mayHaveArrived(),
+        advice.summary(),
+        now.until(),
+        advice.actions(),
+        email.replacement().map(StoredEmail::eventId).orElse(null));
+  }
+
+  private Progress stored(
+      StoredEmail email,
+      @Nullable DeadLetter deadLetter,
+      OrderRecords records,
+      SendingStatus sendingStatus) {
+    Instant received = email.receivedAt();
+    return switch (email.status()) {
+      case QUEUED -> queued(email, requireNonNullElse(email.dueAt(), received), sendingStatus);
+      case DEAD_LETTER ->
+          deadLetter != null && deadLetter.isUnresolved()
+              ? failed(deadLetter)
+              : Progress.waiting(received, Delay.QUEUE, "its replay", null);
+      case SENT ->
+          deadLetter != null && deadLetter.isUnresolved() && deadLetter.cause().isReported()
+              ? failed(deadLetter)
+              : accepted(email, records).orElse(new Progress(EmailState.PRUNED, received));
+      case DISCARDED ->
+          accepted(email, records).orElse(new Progress(EmailState.DISCARDED, received));
+      case ERASED ->
+          new Progress(EmailState.ERASED, requireNonNullElse(email.erasedAt(), received));
+      case null -> new Progress(EmailState.PRUNED, received);
+    };
+  }
+
+  private Progress notReceived(OrderEvent event, OrderRecords records) {
+    Instant at = event.occurredAt();
+    if (event.state().equals("DISCARDED")) {
+      return new Progress(EmailState.DISCARDED, at);
+    }
+    if (records.isMissing(event)) {
+      return new Progress(
+          EmailState.MISSING, at, Delay.RECOVERY, "reconciliation to recover the lost event", null);
+    }
+    if (event.waitsFor() != null) {
+      return Progress.waiting(at, Delay.PUBLICATION, event.waitsFor(), event.until());
+    }
+    return at.plus(settings.ledger().retention()).isBefore(clock.instant())
+        ? new Progress(EmailState.PRUNED, at)
+        : Progress.waiting(at, Delay.PUBLICATION, unread(), null);
+  }
+
+  private String unread() {
+    return ledger.state() == LedgerState.RECONCILIATION_OFF
+        ? "its event, which is either unread in Kafka or lost; reconciliation is off, so a lost event is not recovered"
+        : "notification-service to read it from Kafka";
+  }
+
+  private Progress queued(StoredEmail email, Instant due, SendingStatus status) {
+    Instant at = email.receivedAt();
+    if (email.sending()) {
+      return new Progress(
+          EmailState.SENDING, at, Delay.PROVIDER_RESPONSE, "the provider's response", null);
+    }
+    if (status.reason() != null) {
+      Instant until =
+          status.reason() == SuspensionReason.THROTTLED
+              ? clock.instant().plus(status.throttled())
+              : null;
+      return Progress.waiting(
+          at, delayOf(status.reason()), suspension(status.reason(), status), until);
+    }
+    if (ledger.state() == LedgerState.UNVERIFIED) {
+      return Progress.waiting(
+          at, Delay.LEDGER_CHECK, "the ledger to be verified, which requires Kafka", null);
+    }
+    if (email.blocked()) {
+      return Progress.waiting(at, Delay.EARLIER_EMAIL, "an earlier email of this order", null);
+    }
+    return due.isAfter(clock.instant())
+        ? Progress.waiting(at, Delay.NEXT_ATTEMPT, "the next attempt", due)
+        : Progress.waiting(at, Delay.QUEUE, "the emails ahead of it in the queue", null);
+  }
+
+  private static Delay delayOf(SuspensionReason reason) {
+    return switch (reason) {
+      case MANUAL -> Delay.PAUSE;
+      case THROTTLED -> Delay.RATE_LIMIT;
+      case REFUSED -> Delay.ACCOUNT;
+      case OUTAGE -> Delay.OUTAGE;
+    };
+  }
+
+  private static String suspension(SuspensionReason reason, SendingStatus status) {
+    return switch (reason) {
+      case MANUAL ->
+          "sending to be resumed; " + status.manualBy() + " paused it: " + status.manualReason();
+      case THROTTLED -> "the provider's rate limit or quota";
+      case REFUSED -> "the provider account or its settings to be fixed: " + status.refusal();
+      case OUTAGE -> "the end of a provider outage";
+    };
+  }
+
+  private static Progress failed(DeadLetter deadLetter) {
+    Delay retry = deadLetter.waitsForTemplates() ? Delay.TEMPLATES : Delay.NEXT_ATTEMPT;
+    return new Progress(
+        deadLetter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER,
+        deadLetter.lastFailedAt(),
+        deadLetter.redrivesAutomatically() ? retry : null,
+        waitOf(deadLetter),
+        deadLetter.nextRetryAt());
+  }
+
+  /** Empty if the provider has not accepted the email, or the ledger has pruned it. */
+  private static Optional<Progress> accepted(StoredEmail email, OrderRecords records) {
+    return Optional.ofNullable(email.sentAt())
+        .map(
+            sentAt ->
+                records
+                    .outcome(email.eventId())
+                    .map(report -> new Progress(stateAfter(report), report.at()))
+                    .orElse(new Progress(EmailState.SENT, sentAt)));
+  }
+
+  /** Without an open dead letter, a failed email was discarded or replaced by an operator. */
+  private static EmailState stateAfter(OrderRecords.Report report) {
+    return switch (report.kind()) {
+      case "DELIVERED" -> EmailState.DELIVERED;
+      case "BOUNCED" -> EmailState.BOUNCED;
+      default -> EmailState.DISCARDED;
+    };
+  }
+
+  static String waitOf(DeadLetter deadLetter) {
+    if (deadLetter.waitsForTemplates()) {
+      return "its templates, and then an automatic retry of dead letter " + deadLetter.id();
+    }
+    return (deadLetter.redrivesAutomatically() ? "an automatic retry of" : "an operator to resolve")
+        + " dead letter "
+        + deadLetter.id()
+        + " ("
+        + deadLetter.cause()
+        + ")";
+  }
+}

@@ -1,0 +1,183 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderActivity;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RequestedEmail;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Combines what this service and order-service know about the emails of an order, or about a
+ * standalone email.
+ */
+@Component
+class Histories {
+
+  private final HistoryQueries queries;
+  private final EmailStatuses statuses;
+  private final OrderService orders;
+  private final EmailKinds kinds;
+
+  Histories(HistoryQueries queries, EmailStatuses statuses, OrderService orders, EmailKinds kinds) {
+    this.queries = queries;
+    this.statuses = statuses;
+    this.orders = orders;
+    this.kinds = kinds;
+  }
+
+  /**
+   * Returns the history; empty if neither service knows the id.
+   *
+   * @param subjectId see {@link HistorySubject#of}
+   * @param full whether to show addresses unmasked, and the names of files
+   */
+  Optional<OrderHistory> find(UUID subjectId, boolean full) {
+    HistorySubject subject = null;
+    OrderActivity activity = OrderActivity.NONE;
+    Map<UUID, List<AttachmentSummary>> attachments = new HashMap<>();
+    String note;
+    boolean unknown = false;
+    try {
+      subject = HistorySubject.of(subjectId, orders);
+      activity = orders.activity(subject.aggregateId());
+      for (OrderEvent event : activity.events()) {
+        if (event.eventId() != null) {
+          attachments.put(event.eventId(), orders.attachments(event));
+        }
+      }
+      note = subject.order() == null ? null : noteOn(subject.order(), activity.events());
+    } catch (OrderLookupFailed e) {
+      unknown = subject == null && e.isPermanent();
+      note =
+          "The history may be incomplete: "
+              + (subject != null && e.isPermanent()
+                  ? "order-service is older than 0.2.0"
+                  : e.getMessage());
+    }
+    UUID id = subject == null ? subjectId : subject.aggregateId();
+    Order order = subject == null ? null : subject.order();
+    List<OrderEvent> events = activity.events();
+    OrderRecords records = queries.of(id, events);
+    if (unknown && records.isEmpty()) {
+      return Optional.empty();
+    }
+    var origins = new EmailOrigins(events, records, attachments, kinds, full);
+    List<EmailStatus> emails = statuses.of(activity, records, origins);
+    List<Step> steps = Timeline.of(order, activity, records, origins);
+    List<Wait> waits = waits(order, emails, records);
+    String verdict =
+        activity.rejectedReports().stream()
+                .findFirst()
+                .map(
+                    report ->
+                        "The shop's "
+                            + report.kind()
+                            + " report was rejected, so it caused no email. ")
+                .orElse("")
+            + verdict(emails, records, waits, note);
+    RequestedEmail standalone = subject == null || order != null ? null : subject.email();
+    String customer =
+        order != null ? order.customerEmail() : standalone == null ? null : standalone.to();
+    return Optional.of(
+        new OrderHistory(
+            id,
+            standalone == null ? null : standalone.kind(),
+            standalone == null ? null : standalone.key(),
+            verdict,
+            order == null ? null : order.status(),
+            order == null ? null : order.orderNumber(),
+            order == null ? null : order.totalAmount(),
+            order == null ? null : order.currency(),
+            customer == null ? null : origins.shown(customer),
+            emails,
+            steps,
+            waits,
+            note));
+  }
+
+  private static @Nullable String noteOn(Order order, List<OrderEvent> events) {
+    if (order.status().equals("CANCELLED") && events.isEmpty()) {
+      return "The order was cancelled; no email is sent.";
+    }
+    return order.status().equals("PAID")
+            && events.stream().noneMatch(event -> event.type().equals(EmailKinds.RECEIPT_TYPE))
+        ? "The shop recorded the payment without a receipt."
+        : null;
+  }
+
+  private static List<Wait> waits(
+      @Nullable Order order, List<EmailStatus> emails, OrderRecords records) {
+    List<Wait> waits = new ArrayList<>();
+    if (order != null && order.status().equals("PENDING") && emails.isEmpty()) {
+      waits.add(new Wait("its payment", null, null));
+    }
+    for (DeadLetter deadLetter : records.deadLetters()) {
+      if (deadLetter.eventId() == null && deadLetter.isUnresolved()) {
+        waits.add(new Wait(EmailStatuses.waitOf(deadLetter), null, null));
+      }
+    }
+    for (EmailStatus email : emails) {
+      if (email.waitsFor() != null) {
+        waits.add(new Wait(email.waitsFor(), email.nextAttemptAt(), email.id()));
+      }
+    }
+    return waits;
+  }
+
+  private static String verdict(
+      List<EmailStatus> emails, OrderRecords records, List<Wait> waits, @Nullable String note) {
+    EmailStatus email =
+        emails.stream()
+            .filter(each -> each.copyOf() == null)
+            .max(
+                Comparator.comparingInt(
+                        (EmailStatus each) -> each.waitsFor() == null ? 0 : each.state().urgency())
+                    .thenComparing(each -> !records.isSuperseded(each.id()))
+                    .thenComparing(EmailStatus::at))
+            .orElse(null);
+    if (email == null) {
+      return waits.isEmpty()
+          ? Objects.requireNonNullElse(note, "No email is recorded for this order.")
+          : "No email was sent: the order is waiting for " + waits.getFirst().why() + ".";
+    }
+    String subject =
+        "The " + email.kind() + " email " + (email.key() == null ? "" : "'" + email.key() + "' ");
+    if (email.situation() == Situation.OUTCOME_UNKNOWN) {
+      return subject + "may have arrived; check with the recipient or the provider.";
+    }
+    if (email.situation() == Situation.ARRIVED) {
+      return subject + "was confirmed as arrived.";
+    }
+    if (email.situation() == Situation.MAILBOX_FULL) {
+      return subject + "was not delivered because the mailbox is full.";
+    }
+    return switch (email.state()) {
+      case WAITING ->
+          subject
+              + (email.needsAttention()
+                  ? "failed: its event is invalid."
+                  : "is waiting for " + email.waitsFor() + ".");
+      case DEAD_LETTER ->
+          subject
+              + (email.needsAttention() ? "failed and " : "")
+              + "is waiting for "
+              + email.waitsFor()
+              + ".";
+      default -> subject + email.state().phrase() + ".";
+    };
+  }
+}

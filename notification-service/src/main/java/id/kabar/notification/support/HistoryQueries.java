@@ -1,0 +1,79 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.support.database.SqlFile;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads the facts that a history is built from. */
+@Component
+class HistoryQueries {
+
+  private static final String EMAILS = SqlFile.read(HistoryQueries.class, "emails-of-order.sql");
+
+  private static final String ATTEMPTS =
+      "select * from attempt where event_id = any(:emails) order by at";
+
+  private static final String REPORTS = SqlFile.read(HistoryQueries.class, "reports-of-emails.sql");
+  private static final String ACTIONS = SqlFile.read(HistoryQueries.class, "actions-of-order.sql");
+
+  private static final String LOSSES =
+      "select * from expected_event where order_id = ? and (recovered_at is not null or status = 'MISSING')";
+
+  private final JdbcClient jdbc;
+  private final DeadLetterQueries deadLetters;
+
+  HistoryQueries(JdbcClient jdbc, DeadLetterQueries deadLetters) {
+    this.jdbc = jdbc;
+    this.deadLetters = deadLetters;
+  }
+
+  OrderRecords of(UUID order, List<OrderEvent> events) {
+    List<OrderEvent> identified = events.stream().filter(each -> each.eventId() != null).toList();
+    List<StoredEmail> emails =
+        emails(
+            order,
+            identified.stream().map(OrderEvent::eventId).toArray(UUID[]::new),
+            identified.stream().map(OrderEvent::type).toArray(String[]::new));
+    UUID[] ids = emails.stream().map(StoredEmail::eventId).toArray(UUID[]::new);
+    return new OrderRecords(
+        emails,
+        deadLetters.ofOrder(order, ids),
+        jdbc.sql(ATTEMPTS).param("emails", ids).query(OrderRecords.Attempt.class).list(),
+        jdbc.sql(ACTIONS).param("order", order).query(OrderRecords.Action.class).list(),
+        reports(ids),
+        jdbc.sql(LOSSES).param(order).query(OrderRecords.Loss.class).list());
+  }
+
+  /** Reads only what decides the states and situations of these emails. */
+  OrderRecords ofEmails(Collection<UUID> emails) {
+    UUID[] ids = emails.toArray(UUID[]::new);
+    return new OrderRecords(
+        emails(null, ids, new String[0]),
+        deadLetters.ofOrder(null, ids),
+        List.of(),
+        List.of(),
+        reports(ids),
+        List.of());
+  }
+
+  private List<StoredEmail> emails(@Nullable UUID order, UUID[] events, String[] types) {
+    return jdbc.sql(EMAILS)
+        .param("order", order)
+        .param("events", events)
+        .param("types", types)
+        .param("receipt", EmailKinds.RECEIPT_TYPE)
+        .query(StoredEmail.class)
+        .list();
+  }
+
+  private List<OrderRecords.Report> reports(UUID[] emails) {
+    return jdbc.sql(REPORTS).param("emails", emails).query(OrderRecords.Report.class).list();
+  }
+}

@@ -1,0 +1,183 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.store.Cause;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/**
+ * Everything that this service has stored about the emails of one order, or about a standalone
+ * email.
+ */
+record OrderRecords(
+    List<StoredEmail> emails,
+    List<DeadLetter> deadLetters,
+    List<Attempt> attempts,
+    List<Action> actions,
+    List<Report> reports,
+    List<Loss> losses) {
+
+  /** A failed attempt. */
+  record Attempt(
+      UUID eventId,
+      int number,
+      Instant at,
+      Cause cause,
+      String detail,
+      @Nullable String provider,
+      boolean outcomeUnknown) {
+
+    Situation situation() {
+      return outcomeUnknown ? Situation.OUTCOME_UNKNOWN : Situation.ofFailure(cause, detail);
+    }
+  }
+
+  /** An entry in the audit trail of a dead letter. */
+  record Action(
+      @Nullable UUID eventId,
+      long deadLetterId,
+      Instant at,
+      String operator,
+      String action,
+      @Nullable String reason) {}
+
+  /**
+   * A provider's delivery report.
+   *
+   * @param evidence whether it marked the email sent
+   * @param standingFailure whether it reports a failure that no delivery has followed
+   */
+  record Report(
+      UUID eventId,
+      Instant at,
+      String kind,
+      @Nullable String detail,
+      Instant receivedAt,
+      boolean evidence,
+      boolean standingFailure) {}
+
+  /**
+   * An event that reconciliation found missing; {@code recoveredAt} is null until it is recovered.
+   */
+  record Loss(UUID eventId, String type, Instant statusAt, @Nullable Instant recoveredAt) {}
+
+  /** A payment of version 0.1.0 has no event id, and is matched by its type. */
+  boolean isMissing(OrderEvent event) {
+    return losses.stream()
+        .filter(each -> each.recoveredAt() == null)
+        .anyMatch(
+            each ->
+                event.eventId() == null
+                    ? each.type().equals(event.type())
+                    : each.eventId().equals(event.eventId()));
+  }
+
+  boolean isEmpty() {
+    return emails.isEmpty() && deadLetters.isEmpty();
+  }
+
+  Optional<StoredEmail> email(UUID id) {
+    return emails.stream().filter(each -> each.eventId().equals(id)).findFirst();
+  }
+
+  /**
+   * Returns the event whose content an email has; for a resend or the shop's copy, the original's.
+   * A requested email is also found by the id that order-service gave it.
+   */
+  Optional<OrderEvent> eventOf(UUID email, List<OrderEvent> events) {
+    UUID id = email(email).map(StoredEmail::copyOf).orElse(email);
+    StoredEmail stored = email(id).orElse(null);
+    return events.stream()
+        .filter(
+            event ->
+                stored == null
+                    ? id.equals(event.eventId()) || id.equals(event.emailId())
+                    : stored.isAbout(event))
+        .findFirst();
+  }
+
+  /** Like {@link #eventOf}, but rejects the request if there is none. */
+  OrderEvent requireEventOf(UUID email, List<OrderEvent> events) {
+    return eventOf(email, events)
+        .orElseThrow(
+            () ->
+                Problems.of(
+                    HttpStatus.NOT_FOUND,
+                    "no-such-email",
+                    "order-service has no event for email " + email + " in this history."));
+  }
+
+  boolean isSuperseded(@Nullable UUID email) {
+    return emails.stream().anyMatch(each -> each.eventId().equals(email) && each.superseded());
+  }
+
+  /** The original email for the event and its resends, the oldest first. */
+  List<StoredEmail> emailsAbout(OrderEvent event) {
+    return emails.stream().filter(each -> each.isAbout(event)).toList();
+  }
+
+  boolean hasResend(OrderEvent event, UUID key) {
+    return emailsAbout(event).stream()
+        .anyMatch(each -> each.eventId().equals(key) && each.resentAt() != null);
+  }
+
+  /**
+   * Whether it is a resend to another address than its event had; that address is stored only
+   * masked. Of an older version's resends, only replays are known not to be redirected.
+   */
+  boolean isRedirected(StoredEmail email) {
+    if (email.redirected() != null) {
+      return email.redirected();
+    }
+    return email.resentAt() != null
+        && emails.stream()
+            .noneMatch(each -> Resends.replayKey(each.eventId()).equals(email.eventId()));
+  }
+
+  Optional<StoredEmail> resendAfter(StoredEmail email) {
+    return emails.stream()
+        .dropWhile(each -> !each.eventId().equals(email.eventId()))
+        .skip(1)
+        .filter(each -> each.resentAt() != null && each.hasSameEventAs(email))
+        .findFirst();
+  }
+
+  /** An unreadable record is attributed to an event by its headers. */
+  Stream<DeadLetter> unreadable(OrderEvent event) {
+    return deadLetters.stream()
+        .filter(deadLetter -> deadLetter.eventId() == null)
+        .filter(
+            deadLetter -> {
+              Headers headers = StoredHeaders.read(deadLetter.headers());
+              return event.type().equals(EmailKinds.RECEIPT_TYPE)
+                  ? StoredHeaders.type(headers).equals(event.type())
+                  : String.valueOf(event.eventId()).equals(StoredHeaders.text(headers, "ce_id"));
+            });
+  }
+
+  Optional<DeadLetter> deadLetterOf(UUID email) {
+    return deadLetters.stream().filter(each -> email.equals(each.eventId())).findFirst();
+  }
+
+  /**
+   * The report that decides what became of a sent email: a bounce, another failure, or a delivery.
+   */
+  Optional<Report> outcome(UUID email) {
+    List<Report> own = reports.stream().filter(each -> each.eventId().equals(email)).toList();
+    return own.stream()
+        .filter(Report::standingFailure)
+        .min(Comparator.comparing(each -> !each.kind().equals("BOUNCED")))
+        .or(() -> own.stream().filter(each -> each.kind().equals("DELIVERED")).findFirst());
+  }
+}

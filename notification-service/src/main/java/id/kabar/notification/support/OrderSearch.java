@@ -1,0 +1,127 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.event.Addresses;
+import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RejectedReport;
+import id.kabar.notification.orderservice.RequestedEmail;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.web.ErrorResponseException;
+
+/** Finds orders and requested emails by what an operator typed. */
+@Component
+class OrderSearch {
+
+  /** An order in a search result; the customer is masked. */
+  record FoundOrder(
+      UUID id,
+      @Nullable String orderNumber,
+      String status,
+      long totalAmount,
+      String currency,
+      Instant createdAt,
+      @Nullable Instant paidAt,
+      String customer) {
+
+    static FoundOrder of(Order order) {
+      return new FoundOrder(
+          order.id(),
+          order.orderNumber(),
+          order.status(),
+          order.totalAmount(),
+          order.currency(),
+          order.createdAt(),
+          order.paidAt(),
+          MaskedAddress.of(order.customerEmail()));
+    }
+  }
+
+  /**
+   * A requested email in a search result. Its id leads to its history.
+   *
+   * @param to masked
+   * @param orderId null for a standalone email
+   */
+  record FoundEmail(
+      UUID id,
+      String kind,
+      String key,
+      String to,
+      @Nullable UUID orderId,
+      @Nullable String orderNumber,
+      Instant createdAt) {
+
+    static FoundEmail of(RequestedEmail email) {
+      return new FoundEmail(
+          email.id(),
+          email.kind(),
+          email.key(),
+          MaskedAddress.of(email.to()),
+          email.orderId(),
+          email.orderNumber(),
+          email.createdAt());
+    }
+  }
+
+  /**
+   * The newest first.
+   *
+   * @param rejectedReports of an order number that has no order, because its payment was rejected
+   */
+  record FoundOrders(
+      List<FoundOrder> orders, List<FoundEmail> emails, List<RejectedReport> rejectedReports) {}
+
+  private final OrderService orders;
+
+  OrderSearch(OrderService orders) {
+    this.orders = orders;
+  }
+
+  /** An empty argument is not searched for. A key can look like an address or an order number. */
+  FoundOrders find(String address, String orderNumber, String key) {
+    if (address.isEmpty() ? orderNumber.isEmpty() && key.isEmpty() : !orderNumber.isEmpty()) {
+      throw Problems.badRequest(
+          "Specify one of the parameters customer, orderNumber and key; key may accompany either of the others.");
+    }
+    List<RequestedEmail> emails =
+        new ArrayList<>(key.isEmpty() ? List.of() : orders.emailsByKey(key));
+    List<Order> found = List.of();
+    List<RejectedReport> rejected = List.of();
+    try {
+      if (!address.isEmpty()) {
+        found = ordersOf(address);
+        emails.addAll(orders.emailsTo(address));
+      } else if (!orderNumber.isEmpty()) {
+        found = orders.ordersByNumber(orderNumber);
+        rejected = found.isEmpty() ? orders.rejectedReports(orderNumber).reports() : List.of();
+      }
+    } catch (ErrorResponseException invalid) {
+      if (emails.isEmpty()) { // otherwise the text was a key
+        throw invalid;
+      }
+    }
+    return new FoundOrders(
+        found.stream().map(FoundOrder::of).toList(),
+        emails.stream()
+            .distinct()
+            .sorted(Comparator.comparing(RequestedEmail::createdAt).reversed())
+            .map(FoundEmail::of)
+            .toList(),
+        rejected);
+  }
+
+  private List<Order> ordersOf(String address) {
+    if (!Addresses.isValid(address)) {
+      throw Problems.badRequest("customer: must be an email address, such as ani@example.com");
+    }
+    return orders.ordersOf(address);
+  }
+}

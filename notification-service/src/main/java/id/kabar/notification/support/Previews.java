@@ -1,0 +1,72 @@
+package id.kabar.notification.support;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.Email;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Renders a recorded email with the current templates; sent emails are not stored. */
+@Component
+class Previews {
+
+  private final OrderService orders;
+  private final HistoryQueries queries;
+  private final EmailComposer composer;
+
+  Previews(OrderService orders, HistoryQueries queries, EmailComposer composer) {
+    this.orders = orders;
+    this.queries = queries;
+    this.composer = composer;
+  }
+
+  EmailPreview of(UUID aggregate, UUID emailId) {
+    List<OrderEvent> events = orders.events(aggregate);
+    OrderEvent event = queries.of(aggregate, events).requireEventOf(emailId, events);
+    if (!event.recipient().equals(OrderService.ERASED)) {
+      ExpiredContent.requireData(event);
+    }
+    byte[] data = JsonMapper.shared().writeValueAsBytes(event.data());
+    UUID eventId = requireNonNullElse(event.eventId(), emailId);
+    Email email = render(new Envelope(eventId, aggregate, event.type(), data));
+    Stream<AttachmentSummary> fixed =
+        email.attachments().stream()
+            .map(
+                file ->
+                    new AttachmentSummary(
+                        file.name(), file.contentType(), file.content().length, true));
+    return new EmailPreview(
+        email.subject(),
+        email.text(),
+        email.html(),
+        Stream.concat(fixed, orders.attachments(event).stream()).toList());
+  }
+
+  private Email render(Envelope event) {
+    try {
+      return composer
+          .compose(event)
+          .orElseThrow(
+              () ->
+                  Problems.of(
+                      HttpStatus.CONFLICT,
+                      "customer-erased",
+                      "The customer was erased, so the email cannot be shown."));
+    } catch (RenderFailed | UnreadableRecord e) {
+      throw Problems.of(
+          HttpStatus.CONFLICT, "render-failed", "Cannot render the email: " + e.getMessage());
+    }
+  }
+}

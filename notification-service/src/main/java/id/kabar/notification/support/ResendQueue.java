@@ -1,0 +1,48 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.support.database.SqlFile;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Enqueues the resends of operators. Both methods run in the caller's transaction. */
+@Component
+class ResendQueue {
+
+  private static final String RECORD = SqlFile.read(ResendQueue.class, "record-resend.sql");
+
+  private final JdbcClient jdbc;
+  private final Inbox inbox;
+
+  ResendQueue(JdbcClient jdbc, Inbox inbox) {
+    this.jdbc = jdbc;
+    this.inbox = inbox;
+  }
+
+  /** Serializes all resends, so that their limits hold, and blocks replays for the order. */
+  void lock(UUID order) {
+    jdbc.sql("select pg_advisory_xact_lock(hashtext('resend'))").query().singleRow();
+    jdbc.sql("select id from dead_letter where order_id = ? order by id for update")
+        .param(order)
+        .query()
+        .listOfRows();
+  }
+
+  void resend(Resend resend) {
+    Envelope event = resend.email().envelope();
+    jdbc.sql(RECORD)
+        .param("event", event.eventId())
+        .param("order", event.orderId())
+        .param("operator", resend.operator())
+        .param("reason", resend.reason())
+        .param("recipient", resend.recipient())
+        .param("redirected", resend.redirected())
+        .param("original", resend.original())
+        .param("supersedes", resend.supersedes().toArray(Long[]::new))
+        .update();
+    inbox.enqueue(List.of(resend.email()));
+  }
+}

@@ -1,0 +1,36 @@
+package id.kabar.notification.support;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.notification.orderservice.OrderActivity;
+import java.util.Collection;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/** Describes emails of any orders as their histories do, without a request to order-service. */
+@Component
+public class Situations {
+
+  /** The fields of the same name in an email's history. */
+  public record Current(EmailState state, Situation situation) {}
+
+  private final HistoryQueries queries;
+  private final EmailStatuses statuses;
+
+  Situations(HistoryQueries queries, EmailStatuses statuses) {
+    this.queries = queries;
+    this.statuses = statuses;
+  }
+
+  /** For one page of emails, by event id. An email that is not stored has no entry. */
+  public Map<UUID, Current> of(Collection<UUID> emails) {
+    return statuses.facts(OrderActivity.NONE, queries.ofEmails(emails), Map.of()).stream()
+        .collect(
+            toMap(
+                each -> requireNonNull(each.id()),
+                each -> new Current(each.progress().state(), each.situation()),
+                (first, _) -> first));
+  }
+}

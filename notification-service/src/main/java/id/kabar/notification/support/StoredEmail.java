@@ -1,0 +1,77 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.orderservice.OrderEvent;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the inbox, the ledger and the resend log hold about one email.
+ *
+ * @param status null if only the resend log has it
+ * @param dueAt null unless it is in the inbox
+ * @param blocked whether it waits for an earlier email of its order
+ * @param originalId for a resend: the email that it repeats; null if that is the receipt
+ * @param redirected for a resend: whether its recipient is not its event's; null if not recorded
+ * @param superseded whether a later resend has taken its place
+ * @param outcomeUnknown whether the provider may have accepted an attempt
+ * @param confirmedBy who confirmed that it arrived
+ */
+record StoredEmail(
+    UUID eventId,
+    String type,
+    @Nullable UUID copyOf,
+    @Nullable Instant occurredAt,
+    @Nullable Instant publishedAt,
+    @Nullable Integer originPartition,
+    @Nullable Long originOffset,
+    Instant receivedAt,
+    @Nullable Status status,
+    @Nullable Instant dueAt,
+    boolean sending,
+    boolean blocked,
+    @Nullable Instant sentAt,
+    @Nullable String provider,
+    @Nullable String messageId,
+    @Nullable Instant erasedAt,
+    @Nullable Instant resentAt,
+    @Nullable UUID originalId,
+    @Nullable String operator,
+    @Nullable String reason,
+    @Nullable String recipient,
+    @Nullable Boolean redirected,
+    boolean superseded,
+    boolean outcomeUnknown,
+    @Nullable String confirmedBy) {
+
+  /** The results of the SQL function {@code email_status}. */
+  enum Status {
+    QUEUED,
+    SENT,
+    DEAD_LETTER,
+    DISCARDED,
+    ERASED
+  }
+
+  /** For two emails of one order: whether both are for the same event, or resends of it. */
+  boolean hasSameEventAs(StoredEmail other) {
+    return copyOf == null
+        && other.copyOf == null
+        && type.equals(other.type)
+        && (type.equals(EmailKinds.RECEIPT_TYPE)
+            || Objects.requireNonNullElse(originalId, eventId)
+                .equals(Objects.requireNonNullElse(other.originalId, other.eventId)));
+  }
+
+  /** Whether this is the email for the event, or a resend of it. */
+  boolean isAbout(OrderEvent event) {
+    if (copyOf != null || !EmailKinds.plainType(type).equals(event.type())) {
+      return false;
+    }
+    // An order has one payment, whose event id order-service may not know.
+    return type.equals(EmailKinds.RECEIPT_TYPE)
+        || Objects.requireNonNullElse(originalId, eventId).equals(event.eventId());
+  }
+}

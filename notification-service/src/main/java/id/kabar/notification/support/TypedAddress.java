@@ -1,0 +1,24 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.event.Addresses;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.settings.Mailbox;
+
+/** The field {@code to} of an operator's request. */
+final class TypedAddress {
+
+  private TypedAddress() {}
+
+  /** Returns the address as it is written in an SMTP envelope. */
+  static String read(String typed) {
+    String text = typed.strip();
+    if (!Addresses.isValid(text)) {
+      throw Problems.badRequest("to: must be one address, such as ani@example.com");
+    }
+    try {
+      return Mailbox.ofAddress(text).address();
+    } catch (IllegalArgumentException e) {
+      throw Problems.badRequest("to: has an invalid domain or an invalid character before the @");
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package id.kabar.notification.support.deadletters;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.RequestedEmail;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Adds kind, key, order number and customer to dead letters. A bounce has no payload, and an event
+ * may carry no address; order-service is queried for those.
+ */
+@Component
+class DeadLetterSummaries {
+
+  private static final Logger log = LoggerFactory.getLogger(DeadLetterSummaries.class);
+
+  /** Requests to order-service per page. */
+  private static final int MAX_LOOKUPS = 50;
+
+  private final DeadLetterQueries queries;
+  private final EmailKinds kinds;
+  private final OrderService orders;
+
+  DeadLetterSummaries(DeadLetterQueries queries, EmailKinds kinds, OrderService orders) {
+    this.queries = queries;
+    this.kinds = kinds;
+    this.orders = orders;
+  }
+
+  DeadLetterSummary of(DeadLetter deadLetter) {
+    return of(List.of(deadLetter)).getFirst();
+  }
+
+  List<DeadLetterSummary> of(List<DeadLetter> page) {
+    List<DeadLetterSummary> summaries = new ArrayList<>();
+    int lookups = 0;
+    for (DeadLetter deadLetter : page) {
+      DeadLetterSummary summary = fromPayload(deadLetter);
+      if (summary.customer() == null
+          && deadLetter.eventId() != null
+          && deadLetter.orderId() != null
+          && lookups++ < MAX_LOOKUPS) {
+        try {
+          summary = lookUp(summary, deadLetter.eventId(), deadLetter.orderId());
+        } catch (OrderLookupFailed e) {
+          log.debug("Listing dead letter {} without its customer", deadLetter.id(), e);
+          lookups = e.isPermanent() ? lookups : MAX_LOOKUPS;
+        }
+      }
+      summaries.add(summary);
+    }
+    return summaries;
+  }
+
+  private DeadLetterSummary lookUp(DeadLetterSummary known, UUID event, UUID aggregate) {
+    String type = known.letter().type(); // null once the ledger has pruned the email
+    boolean requested = EmailKinds.isRequested(type);
+    // order-service does not know the id of a resend, which is stored under its aggregate's id.
+    RequestedEmail email =
+        requested || type == null
+            ? orders.email(event).or(() -> orders.email(aggregate)).orElse(null)
+            : null;
+    if (email != null) {
+      return new DeadLetterSummary(
+          known.letter(),
+          email.kind(),
+          email.key(),
+          email.orderId() == null,
+          email.orderNumber(),
+          MaskedAddress.of(email.to()));
+    }
+    Order order = orders.order(aggregate);
+    return new DeadLetterSummary(
+        known.letter(),
+        known.kind(),
+        known.key(),
+        false,
+        order.orderNumber(),
+        requested ? null : MaskedAddress.of(order.customerEmail()));
+  }
+
+  private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
+    StoredEvent event = StoredEvent.of(queries.content(deadLetter.id()).payload());
+    String address = event.text("customerEmail");
+    boolean requested = event.uuid("emailId") != null;
+    String type =
+        requested
+            ? EmailKinds.qualifiedType(EmailKinds.REQUESTED_TYPE, event.text("kind"))
+            : Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE);
+    return new DeadLetterSummary(
+        deadLetter,
+        deadLetter.eventId() == null ? null : kinds.nameOf(type),
+        requested ? event.text("key") : null,
+        event.isStandalone(),
+        event.text("orderNumber"),
+        address == null || address.equals(OrderService.WITHHELD)
+            ? null
+            : MaskedAddress.of(address));
+  }
+}

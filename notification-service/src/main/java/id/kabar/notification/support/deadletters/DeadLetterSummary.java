@@ -1,0 +1,21 @@
+package id.kabar.notification.support.deadletters;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.notification.deadletter.DeadLetter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dead letter with what support staff need to recognize it.
+ *
+ * @param kind such as {@code receipt}; null if the record has no known type
+ * @param key the shop's key of a requested email
+ * @param standalone whether the email is known to have no order; {@code orderId} is then its own id
+ * @param customer the recipient, masked
+ */
+record DeadLetterSummary(
+    @JsonUnwrapped DeadLetter letter,
+    @Nullable String kind,
+    @Nullable String key,
+    boolean standalone,
+    @Nullable String orderNumber,
+    @Nullable String customer) {}

@@ -1,0 +1,48 @@
+package id.kabar.notification.support.list;
+
+import id.kabar.notification.support.EmailState;
+import id.kabar.notification.support.Situation;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One page of emails, the newest first.
+ *
+ * @param next the parameter {@code after} of the next page; even a short page can have one
+ * @param note what this page lacks, and why
+ * @param rejectedReports on the first page of what needs attention
+ * @param kinds the names by which the list can be filtered
+ */
+record EmailPage(
+    List<ListedEmail> emails,
+    @Nullable String next,
+    @Nullable String note,
+    @Nullable List<OpenReport> rejectedReports,
+    List<String> kinds) {
+
+  /**
+   * One row of the list.
+   *
+   * @param orderId the id of its history: that of its order, or of a standalone email
+   * @param at when this service received it; it stays the same when the state changes
+   * @param key the shop's key of a requested email
+   * @param recipient masked; null if it was erased or is not known
+   * @param copy whether it is the shop's copy
+   */
+  record ListedEmail(
+      UUID id,
+      UUID orderId,
+      Instant at,
+      String kind,
+      @Nullable String orderNumber,
+      @Nullable String key,
+      @Nullable String recipient,
+      EmailState state,
+      Situation situation,
+      String label,
+      boolean needsAttention,
+      boolean copy,
+      boolean resend) {}
+}

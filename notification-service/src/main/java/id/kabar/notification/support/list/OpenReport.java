@@ -1,0 +1,58 @@
+package id.kabar.notification.support.list;
+
+import id.kabar.notification.orderservice.RejectedReport;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rejected report, as support staff see it.
+ *
+ * @param at when it was last rejected
+ * @param summary what it means for the customer, and who can fix it
+ * @param detail order-service's reason, for the shop's developers
+ */
+record OpenReport(
+    long id,
+    String kind,
+    @Nullable UUID orderId,
+    @Nullable String orderNumber,
+    @Nullable String reference,
+    Instant at,
+    String summary,
+    String detail) {
+
+  static OpenReport of(RejectedReport report) {
+    return new OpenReport(
+        report.id(),
+        report.kind(),
+        report.orderId(),
+        report.orderNumber(),
+        report.reference(),
+        report.lastAt(),
+        summary(report),
+        report.detail());
+  }
+
+  private static String summary(RejectedReport report) {
+    String subject =
+        switch (report.kind()) {
+          case "payment", "refund", "shipment" -> "The shop reported a " + report.kind();
+          case "order", "confirmation" -> "The shop reported an order";
+          case "correction" -> "The shop reported a new address";
+          case "email" -> "The shop requested an email";
+          default -> "The shop sent a report";
+        };
+    String fault =
+        switch (report.status()) {
+          case 404 -> " for an order that Kabar does not know";
+          case 409 -> " that conflicts with what Kabar has recorded";
+          default -> " with missing or invalid details";
+        };
+    String effect =
+        report.kind().equals("correction")
+            ? ", so the address was not changed."
+            : ", so no email was sent for it.";
+    return subject + fault + effect + " Ask the shop's developers to correct it.";
+  }
+}

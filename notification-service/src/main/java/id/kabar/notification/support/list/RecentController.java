@@ -1,0 +1,47 @@
+package id.kabar.notification.support.list;
+
+import id.kabar.notification.operator.Problems;
+import io.swagger.v3.oas.annotations.Operation;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The two ways to a history: the list of recent emails, and search. */
+@RestController
+class RecentController {
+
+  private static final int MAX_LIMIT = 100;
+
+  private final RecentEmails emails;
+  private final TextSearch search;
+
+  RecentController(RecentEmails emails, TextSearch search) {
+    this.emails = emails;
+    this.search = search;
+  }
+
+  @Operation(operationId = "listEmails", summary = "List emails, the newest first")
+  @GetMapping("/emails")
+  EmailPage list(
+      @RequestParam(defaultValue = "") String state,
+      @RequestParam(defaultValue = "") String kind,
+      @RequestParam(defaultValue = "") String since,
+      @RequestParam(defaultValue = "") String until,
+      @RequestParam(defaultValue = "false") boolean attention,
+      @RequestParam(defaultValue = "") String after,
+      @RequestParam(defaultValue = "50") int limit) {
+    Problems.within("limit", limit, MAX_LIMIT);
+    return emails.page(
+        EmailFilter.read(state, kind, since, until, attention),
+        after.isEmpty() ? null : Position.parse(after),
+        limit);
+  }
+
+  @Operation(
+      operationId = "search",
+      summary = "Find orders and requested emails by number, address, tracking number, key or id")
+  @GetMapping("/search")
+  TextSearch.SearchResult search(@RequestParam(defaultValue = "") String q) {
+    return search.find(q);
+  }
+}

@@ -1,0 +1,119 @@
+package id.kabar.notification.support.list;
+
+import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderDirectory;
+import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.support.database.SqlFile;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.web.ErrorResponseException;
+
+/** Finds orders, requested emails and rejected reports by one text. order-service interprets it. */
+@Component
+class TextSearch {
+
+  private static final String ORDER_OF_EMAIL = SqlFile.read(TextSearch.class, "order-of-email.sql");
+
+  private static final int MAX_LENGTH = 300;
+
+  private static final Pattern ID =
+      Pattern.compile("\\W*(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\W*");
+
+  /**
+   * The exact matches come first.
+   *
+   * @param more whether a longer text would find further matches
+   */
+  record SearchResult(List<SearchMatch> matches, List<OpenReport> rejectedReports, boolean more) {}
+
+  /**
+   * An order, or a requested email if it has a kind and a key. Its id leads to its history.
+   *
+   * @param recipient masked; null if it was erased
+   * @param matchedBy ID, ORDER_NUMBER, ADDRESS, KEY or TRACKING_NUMBER
+   * @param exact false if only the beginning matches
+   */
+  record SearchMatch(
+      UUID id,
+      @Nullable String orderNumber,
+      @Nullable String kind,
+      @Nullable String key,
+      @Nullable String recipient,
+      Instant at,
+      String matchedBy,
+      boolean exact) {
+
+    static SearchMatch of(OrderDirectory.Match match) {
+      return new SearchMatch(
+          match.id(),
+          match.orderNumber(),
+          match.kind(),
+          match.key(),
+          match.recipient() == null ? null : MaskedAddress.of(match.recipient()),
+          match.createdAt(),
+          match.matchedBy(),
+          match.exact());
+    }
+  }
+
+  private final OrderDirectory orders;
+  private final JdbcClient jdbc;
+
+  TextSearch(OrderDirectory orders, JdbcClient jdbc) {
+    this.orders = orders;
+    this.jdbc = jdbc;
+  }
+
+  SearchResult find(String text) {
+    if (text.isBlank() || text.length() > MAX_LENGTH) { // a longer one may not fit into a URL
+      throw invalid();
+    }
+    OrderDirectory.Matches found = search(text);
+    if (found.matches().isEmpty()) { // order-service does not know the ids of resends and copies
+      found = orderOfEmail(text).map(order -> search(order.toString())).orElse(found);
+    }
+    return new SearchResult(
+        found.matches().stream().map(SearchMatch::of).toList(),
+        found.rejectedReports().stream().map(OpenReport::of).toList(),
+        found.more());
+  }
+
+  private OrderDirectory.Matches search(String text) {
+    try {
+      return orders.search(text);
+    } catch (OrderServiceException e) {
+      throw e.status() == 400
+          ? invalid()
+          : Problems.of(
+              HttpStatus.SERVICE_UNAVAILABLE,
+              "order-service-unavailable",
+              "Search is unavailable: " + e.getMessage());
+    }
+  }
+
+  private Optional<UUID> orderOfEmail(String text) {
+    Matcher id = ID.matcher(text);
+    return id.matches()
+        ? jdbc.sql(ORDER_OF_EMAIL)
+            .param("email", UUID.fromString(id.group(1)))
+            .query(UUID.class)
+            .optional()
+        : Optional.empty();
+  }
+
+  private static ErrorResponseException invalid() {
+    return Problems.badRequest(
+        "q: must be an order number, an address, a tracking number, a key or an id, on one line of at most "
+            + MAX_LENGTH
+            + " characters");
+  }
+}
