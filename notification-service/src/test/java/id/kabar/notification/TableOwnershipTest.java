@@ -29,12 +29,14 @@ class TableOwnershipTest {
           """
           # Only the functions of the migrations insert into the ledger and the dead letters.
           insert into (processed_event|dead_letter);
+          # They are also the only writers of a dead letter's state.
+          update dead_letter( \\w+)? set((?!where)[^\"])*\\bstate\\b;
           claim_emails;                              inbox
           insert into inbox;                         inbox redelivery
           (update|delete from) inbox;                erasure inbox redelivery
           (insert into|delete from) attempt;         deadletter inbox
           update processed_event;                    erasure inbox ledger maintenance redelivery
-          update dead_letter;                        deadletter erasure inbox maintenance redelivery support webhooks
+          update dead_letter;                        deadletter erasure inbox maintenance
           delete from (processed_event|dead_letter); maintenance
           (update|delete from) dead_letter_audit;    erasure
           (insert into|update) incident;             alerts

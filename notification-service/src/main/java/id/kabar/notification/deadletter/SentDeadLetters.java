@@ -26,7 +26,7 @@ public class SentDeadLetters {
   }
 
   public void resolve() {
-    jdbc.sql(RESOLVE).update();
+    jdbc.sql(RESOLVE).query().singleRow();
   }
 
   /** As often as the metrics are sampled, so that they count such a dead letter at most once. */

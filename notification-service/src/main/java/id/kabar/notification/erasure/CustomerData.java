@@ -35,7 +35,7 @@ class CustomerData {
 
   /** Closes the open dead letter of an erased customer, so that its email is never sent. */
   void closeDeadLetter(long id) {
-    jdbc.sql(CLOSE_DEAD_LETTER).param("id", id).update();
+    jdbc.sql(CLOSE_DEAD_LETTER).param("id", id).query().singleRow();
   }
 
   /** Removes the address from the reasons that operators have typed. */

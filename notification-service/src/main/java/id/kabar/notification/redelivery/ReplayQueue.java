@@ -57,7 +57,7 @@ class ReplayQueue {
     parameters.put("kind", kind.name());
     parameters.put("job", job);
     parameters.put("force", force);
-    int replayed = statements.update(REPLAY, parameters);
+    int replayed = statements.query(REPLAY, parameters, (row, _) -> row.getInt(1)).getFirst();
     count(kind, replayed);
     return replayed;
   }

@@ -53,7 +53,7 @@ public class QueueStatements {
         });
   }
 
-  /** Returns the number of affected rows. */
+  /** Returns the number of affected rows, or -1 for a query that only calls functions. */
   public int update(String sql, Map<String, ?> parameters) {
     return jdbc.execute(
         SETTINGS + sql,

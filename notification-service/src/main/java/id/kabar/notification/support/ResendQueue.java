@@ -42,7 +42,8 @@ class ResendQueue {
         .param("redirected", resend.redirected())
         .param("original", resend.original())
         .param("supersedes", resend.supersedes().toArray(Long[]::new))
-        .update();
+        .query()
+        .singleRow();
     inbox.enqueue(List.of(resend.email()));
   }
 }

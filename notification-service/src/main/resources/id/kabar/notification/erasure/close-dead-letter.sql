@@ -5,8 +5,8 @@ with erased as (
     set state = 'ERASED', unknown_since = null, unknown_provider = null, closed_at = now()
     where event_id = (select event_id from dead_letter where id = :id and state = 'OPEN')
       and state in ('UNSENT', 'ERASED')
-    returning true
+    returning event_id
 )
-update dead_letter
-set state = case when exists (select from erased) then 'RESOLVED' else 'DISCARDED' end, settled_at = now()
-where id = :id and state = 'OPEN'
+select case when exists (select from erased) then resolve_dead_letters(array(select event_id from erased))
+            else discard_dead_letters(array[cast(:id as bigint)], null, null)
+       end

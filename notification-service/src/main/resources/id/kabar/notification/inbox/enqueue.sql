@@ -26,12 +26,12 @@ with arrived as materialized (
           end
 ), replayed as ( -- the dead letter of an event or request that order-service had lost
     update dead_letter d
-    set state = 'REPLAYED', replayed_at = now(), settled_at = null,
-        (order_id, payload, headers) = (
+    set (order_id, payload, headers) = (
             select order_id, decode(payload, 'base64'), cast(headers as json)
             from fresh where event_id = d.event_id limit 1)
     where event_id = any(array(select event_id from fresh where state = 'UNSENT'))
       and (payload = '' or event_id = any(array(select event_id from fresh where request_was_lost)))
+    returning id
 ), added as (
     insert into inbox
         (event_id, order_id, since, due_at, type, occurred_at, sequence, follows, copy_of,
@@ -57,4 +57,5 @@ with arrived as materialized (
     where earliest.at <= (select lost_until from ledger_checkpoint)
       and not exists (select from processed_event where event_id = a.event_id offset 0)
 )
-select (select count(*) from added) as added, (select count(*) from in_doubt) as in_doubt
+select (select count(*) from added) as added, (select count(*) from in_doubt) as in_doubt,
+       replay_dead_letters(array(select id from replayed))

@@ -9,7 +9,4 @@ with erased as (
     delete from inbox
     where event_id = any(array(select event_id from erased))
 )
-update dead_letter
-set state = 'RESOLVED', settled_at = now()
-where event_id = any(array(select event_id from erased))
-  and state in ('OPEN', 'REPLAYED')
+select resolve_dead_letters(array(select event_id from erased))

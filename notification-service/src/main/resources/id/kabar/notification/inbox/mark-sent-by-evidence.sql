@@ -15,10 +15,6 @@ with waiting as materialized (
 ), removed as (
     delete from inbox
     where event_id = (select event_id from sent)
-), resolved as (
-    update dead_letter
-    set state = 'RESOLVED', settled_at = now()
-    where event_id = (select event_id from sent)
-      and state in ('OPEN', 'REPLAYED')
 )
-select event_id from sent
+select event_id, resolve_dead_letters(array[event_id])
+from sent

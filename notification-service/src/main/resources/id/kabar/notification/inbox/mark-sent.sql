@@ -15,7 +15,4 @@ with result as materialized (
     delete from inbox
     where event_id = any(array(select event_id from sent))
 )
-update dead_letter
-set state = 'RESOLVED', settled_at = now()
-where event_id = any(array(select event_id from sent))
-  and state in ('OPEN', 'REPLAYED')
+select resolve_dead_letters(array(select event_id from sent))

@@ -34,10 +34,4 @@ with paced as materialized (
     from paced
     where cast(:job as bigint) is null
 )
-update dead_letter
-set state = 'REPLAYED',
-    replays = replays + (:kind = 'REPLAY')::integer,
-    redrives = redrives + (:kind = 'REDRIVE')::integer,
-    replayed_at = cast((select jsonb_object_agg(id, due) from paced) ->> id::text as timestamptz),
-    settled_at = null
-where id = any(array(select id from paced))
+select replay_dead_letters(array(select id from paced), :kind, (select jsonb_object_agg(id, due) from paced))

@@ -1,4 +1,2 @@
-update dead_letter
-set state = 'RESOLVED', settled_at = now()
-where reference = 'event:' || cast(:event as text) and state = 'OPEN'
-  and not exists (select from standing_failure where event_id = :event offset 0)
+select resolve_dead_letters(array[cast(:event as uuid)])
+where not exists (select from standing_failure where event_id = :event offset 0)
