@@ -49,10 +49,16 @@ export function openRecent(wanted) {
   byId('tab-attention').ariaCurrent = filter.attention ? 'page' : null;
 }
 
+/** A failed email that Kabar will retry is shown as "Waiting", and is selected as such. */
+function stateParameters() {
+  if (filter.attention || filter.state === 'DEAD_LETTER') return { state: filter.state, nextActor: 'PERSON' };
+  return filter.state === 'WAITING' ? { state: '', nextActor: 'KABAR' } : { state: filter.state, nextActor: '' };
+}
+
 function query() {
   const hours = PERIOD_HOURS[filter.period];
   const parameters = {
-    state: filter.state, kind: filter.kind, after: filter.after, attention: filter.attention && 'true', limit: String(PAGE_SIZE),
+    ...stateParameters(), kind: filter.kind, after: filter.after, limit: String(PAGE_SIZE),
     since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : '',
   };
   return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
@@ -107,9 +113,11 @@ function offerPage({ emails, rejectedReports = [] }) {
 export async function loadRecent(get, background) {
   const request = ++latestRequest;
   try {
-    /** @type {EmailPage} */
-    const page = await get('/emails?' + query());
+    /** @type {[EmailPage, { emails: number, rejectedReports: number | null }]} */
+    const [page, attention] = await Promise.all([get('/emails?' + query()), get('/emails/attention')]);
     if (request !== latestRequest) return;
+    const count = attention.emails + (attention.rejectedReports ?? 0);
+    byId('attention-count').textContent = count > 0 ? ` (${count.toLocaleString()})` : '';
     offerKinds(page.kinds);
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
     if (background && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);

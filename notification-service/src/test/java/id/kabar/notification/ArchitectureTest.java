@@ -20,6 +20,19 @@ class ArchitectureTest {
   static final ArchRule packagesHaveNoCycles =
       slices().matching("id.kabar.notification.(*)..").should().beFreeOfCycles();
 
+  /** Without cycles, this also fixes the order of deadletter, status, redelivery and support. */
+  @ArchTest
+  static final ArchRule rulesKnowNeitherHttpNorWording =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..notification.status", "..notification.redelivery")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "..notification.support..",
+              "org.springframework.web..",
+              "org.springframework.http..");
+
   @ArchTest
   static final ArchRule othersAreCalledFromTwoPackages =
       noClasses()

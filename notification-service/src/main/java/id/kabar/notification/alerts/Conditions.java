@@ -1,6 +1,6 @@
 package id.kabar.notification.alerts;
 
-import id.kabar.notification.deadletter.DeadLetterMetrics;
+import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerState;
@@ -28,7 +28,7 @@ class Conditions {
   /** As in the Prometheus rule OutboxNotPublishing. */
   static final Duration OUTBOX_LATE_AFTER = Duration.ofSeconds(60);
 
-  private final DeadLetterMetrics deadLetters;
+  private final DeadLetterQueries deadLetters;
   private final SendingState sending;
   private final Routes routes;
   private final Inbox inbox;
@@ -38,7 +38,7 @@ class Conditions {
   private final OrderService orders;
 
   Conditions(
-      DeadLetterMetrics deadLetters,
+      DeadLetterQueries deadLetters,
       SendingState sending,
       Routes routes,
       Inbox inbox,
@@ -66,9 +66,11 @@ class Conditions {
         new Observation(
             Alert.LEDGER_NOT_VERIFIED, ledger.state() == LedgerState.UNVERIFIED, waiting));
     found.add(counted(Alert.EVENTS_MISSING, "Missing events", events.missing()));
-    deadLetters
-        .open()
-        .ifPresent(open -> found.add(counted(Alert.DEAD_LETTERS_OPEN, "Open dead letters", open)));
+    found.add(
+        counted(
+            Alert.DEAD_LETTERS_OPEN,
+            "Emails that need attention",
+            deadLetters.countNeedingPerson()));
     return found;
   }
 

@@ -43,7 +43,8 @@ public record DeadLetter(
     @JsonIgnore int originPartition,
     @JsonIgnore long originOffset,
     @JsonIgnore @Nullable Instant originAt,
-    @JsonIgnore @Nullable FailureReason reason) {
+    @JsonIgnore @Nullable FailureReason reason,
+    NextActor nextActor) {
 
   /** The life cycle. */
   public enum State {
@@ -65,26 +66,6 @@ public record DeadLetter(
   /** Whether its kind has no usable templates yet. */
   public boolean waitsForTemplates() {
     return redrivesAutomatically && reason == FailureReason.TEMPLATES_MISSING;
-  }
-
-  /**
-   * Whether a replay is more promising than a new email. It is not if one has failed before, if the
-   * stored record is invalid, or if the provider would take it for a duplicate.
-   */
-  public boolean favorsReplay() {
-    return replays == 0
-        && cause != Cause.POISON
-        && (cause != Cause.OUTCOME_UNKNOWN || refusal == Refusal.OUTCOME_UNKNOWN);
-  }
-
-  /** Whether a later email has taken the place of this one. */
-  public boolean wasResent() {
-    return refusal == Refusal.ALREADY_RESENT;
-  }
-
-  /** What a replay with or without force is refused for; null if nothing. */
-  public @Nullable Refusal refusal(boolean force) {
-    return force && refusal != null && refusal.yieldsToForce() ? null : refusal;
   }
 
   /** The record that failed. */

@@ -3,7 +3,6 @@ package id.kabar.notification.deadletter;
 import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -13,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Samples the unresolved dead letters periodically, so that a scrape runs no query. */
 @Component
-public class DeadLetterMetrics {
+class DeadLetterMetrics {
 
   private static final Logger log = LoggerFactory.getLogger(DeadLetterMetrics.class);
 
@@ -36,12 +35,6 @@ public class DeadLetterMetrics {
         .description("Time since the last failure of the oldest dead letter in the state OPEN")
         .baseUnit("seconds")
         .register(meters);
-  }
-
-  /** The latest sample of the open dead letters; empty if it failed. */
-  public OptionalLong open() {
-    double count = latest.count();
-    return Double.isNaN(count) ? OptionalLong.empty() : OptionalLong.of((long) count);
   }
 
   @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")

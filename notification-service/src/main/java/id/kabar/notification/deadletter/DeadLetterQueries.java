@@ -1,9 +1,6 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.ledger.KeyWindows;
-import id.kabar.notification.provider.EmailProviders;
-import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.support.database.SqlFile;
 import java.util.LinkedHashMap;
@@ -23,6 +20,8 @@ public class DeadLetterQueries {
   private static final String NEWEST = SqlFile.read(DeadLetterQueries.class, "newest-matching.sql");
   private static final String OLDEST = SqlFile.read(DeadLetterQueries.class, "oldest-matching.sql");
   private static final String COUNT = SqlFile.read(DeadLetterQueries.class, "count-matching.sql");
+  private static final String NEEDING_PERSON =
+      SqlFile.read(DeadLetterQueries.class, "count-needing-person.sql");
   private static final String FIND = SqlFile.read(DeadLetterQueries.class, "find.sql");
   private static final String OF_ORDER = SqlFile.read(DeadLetterQueries.class, "of-order.sql");
   private static final String DUE_FOR_REDRIVE =
@@ -42,18 +41,10 @@ public class DeadLetterQueries {
   private final EmailKinds kinds;
   private final Map<String, Object> rules;
 
-  DeadLetterQueries(
-      JdbcClient jdbc, NotificationSettings settings, EmailProviders providers, EmailKinds kinds) {
-    NotificationSettings.Redrive redrive = settings.redrive();
+  DeadLetterQueries(JdbcClient jdbc, DeadLetterRules rules, EmailKinds kinds) {
     this.jdbc = jdbc;
     this.kinds = kinds;
-    this.rules =
-        Map.of(
-            "maxReplays", settings.deadLetters().maxReplays(),
-            "maxRedrives", redrive.allowedAttempts(),
-            "backoff", redrive.backoff().toString(),
-            "maxBackoff", redrive.maxBackoff().toString(),
-            "keyWindows", KeyWindows.of(providers));
+    this.rules = rules.parameters();
   }
 
   /** Returns the dead letters of an order and of the given events, the oldest first. */
@@ -90,6 +81,11 @@ public class DeadLetterQueries {
   /** Counts the unresolved dead letters that match. */
   public long countUnresolved(DeadLetterFilter filter) {
     return jdbc.sql(COUNT).params(filter.unresolved().parameters(kinds)).query(Long.class).single();
+  }
+
+  /** Counts the emails and unreadable records on which a person must act. */
+  public long countNeedingPerson() {
+    return jdbc.sql(NEEDING_PERSON).params(rules).query(Long.class).single();
   }
 
   public Optional<DeadLetter> find(long id) {

@@ -12,10 +12,10 @@ public enum Refusal {
           + " support page. If the address is right, remove it from the provider's suppression list,"
           + " then force the replay with a reason."),
 
-  ALREADY_RESENT("The email has been sent again since; the dead letter is now resolved."),
+  ALREADY_RESENT("The email has been sent again since; the dead letter is now closed."),
 
   RECIPIENT_UNKNOWN(
-      "The recipient is no longer known: the customer was erased, or this was the shop's copy or went"
+      "The recipient or the content is no longer known: the customer was erased, the data has expired, or this was the shop's copy or went"
           + " to a one-off address. Use \"Send again\" on the support page, or discard the dead letter."),
   ALREADY_SENT("The email has been sent in the meantime; the dead letter is now resolved."),
   TOO_MANY_REPLAYS(

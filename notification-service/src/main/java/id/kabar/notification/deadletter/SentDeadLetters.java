@@ -20,13 +20,15 @@ public class SentDeadLetters {
   private static final String RESOLVE = SqlFile.read(SentDeadLetters.class, "resolve-sent.sql");
 
   private final JdbcClient jdbc;
+  private final DeadLetterRules rules;
 
-  SentDeadLetters(JdbcClient jdbc) {
+  SentDeadLetters(JdbcClient jdbc, DeadLetterRules rules) {
     this.jdbc = jdbc;
+    this.rules = rules;
   }
 
   public void resolve() {
-    jdbc.sql(RESOLVE).query().singleRow();
+    jdbc.sql(RESOLVE).params(rules.parameters()).query().singleRow();
   }
 
   /** As often as the metrics are sampled, so that they count such a dead letter at most once. */

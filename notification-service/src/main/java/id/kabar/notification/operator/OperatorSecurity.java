@@ -57,6 +57,7 @@ class OperatorSecurity {
           get("/email/preview"),
           get("/me"),
           get("/emails"),
+          get("/emails/attention"),
           get("/search"),
           get("/orders"),
           get("/orders/*"),

@@ -5,7 +5,7 @@ public final class OrderLookupFailed extends RuntimeException {
 
   private final boolean permanent;
 
-  OrderLookupFailed(String message, boolean permanent) {
+  public OrderLookupFailed(String message, boolean permanent) {
     super(message);
     this.permanent = permanent;
   }

@@ -1,5 +1,6 @@
 package id.kabar.notification.redelivery;
 
+import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
@@ -26,6 +27,7 @@ class AccountRejections {
   record Rejection(long id, String detail) {}
 
   private final JdbcClient jdbc;
+  private final DeadLetterRules rules;
   private final ReplayQueue queue;
   private final ReplayJobs jobs;
   private final SendingState sending;
@@ -33,11 +35,13 @@ class AccountRejections {
 
   AccountRejections(
       JdbcClient jdbc,
+      DeadLetterRules rules,
       ReplayQueue queue,
       ReplayJobs jobs,
       SendingState sending,
       NotificationSettings settings) {
     this.jdbc = jdbc;
+    this.rules = rules;
     this.queue = queue;
     this.jobs = jobs;
     this.sending = sending;
@@ -51,7 +55,13 @@ class AccountRejections {
       return;
     }
     List<Long> ids =
-        jdbc.sql(RECENT_REJECTIONS).query(Rejection.class).list().reversed().stream()
+        jdbc
+            .sql(RECENT_REJECTIONS)
+            .params(rules.parameters())
+            .query(Rejection.class)
+            .list()
+            .reversed()
+            .stream()
             .filter(each -> status.isRefusedWith(each.detail()))
             .map(Rejection::id)
             .toList();

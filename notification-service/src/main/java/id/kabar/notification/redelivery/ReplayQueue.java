@@ -1,5 +1,7 @@
 package id.kabar.notification.redelivery;
 
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.Refusal;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,6 +13,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Returns dead letters to the inbox. Due times set the pace, so a replay needs no worker. */
 @Component
@@ -60,6 +63,26 @@ class ReplayQueue {
     int replayed = statements.query(REPLAY, parameters, (row, _) -> row.getInt(1)).getFirst();
     count(kind, replayed);
     return replayed;
+  }
+
+  /**
+   * Replays one dead letter for a person; with a reason, by force. Returns false if it has changed.
+   */
+  @Transactional
+  boolean replayOne(DeadLetter deadLetter, String operator, @Nullable String forceReason) {
+    clearUnknownOutcomes(List.of(deadLetter));
+    var request = new ReplayRequest(operator, forceReason, "", 1);
+    return replay(List.of(deadLetter.id()), request, ReplayKind.REPLAY, null, forceReason != null)
+        == 1;
+  }
+
+  /** A replay that was forced for another reason leaves its outcome unknown. */
+  void clearUnknownOutcomes(List<DeadLetter> replayed) {
+    clearUnknownOutcome(
+        replayed.stream()
+            .filter(deadLetter -> deadLetter.refusal() == Refusal.OUTCOME_UNKNOWN)
+            .map(DeadLetter::eventId)
+            .toArray(UUID[]::new));
   }
 
   private void count(ReplayKind kind, int replayed) {

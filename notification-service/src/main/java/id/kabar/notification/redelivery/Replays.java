@@ -1,5 +1,7 @@
 package id.kabar.notification.redelivery;
 
+import static id.kabar.notification.redelivery.RedeliveryPolicy.needsNewEmail;
+import static id.kabar.notification.redelivery.RedeliveryPolicy.refusalOfReplay;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.deadletter.AuditEntry;
@@ -11,7 +13,6 @@ import id.kabar.notification.deadletter.UnreadableDeadLetters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,7 @@ public class Replays {
 
   private final ReplayQueue queue;
   private final ReplayJobs jobs;
-  private final Resender resender;
+  private final Replacements replacements;
   private final UnreadableDeadLetters unreadable;
   private final SentDeadLetters sent;
   private final AuditLog audit;
@@ -37,13 +38,13 @@ public class Replays {
   Replays(
       ReplayQueue queue,
       ReplayJobs jobs,
-      Resender resender,
+      Replacements replacements,
       UnreadableDeadLetters unreadable,
       SentDeadLetters sent,
       AuditLog audit) {
     this.queue = queue;
     this.jobs = jobs;
-    this.resender = resender;
+    this.replacements = replacements;
     this.unreadable = unreadable;
     this.sent = sent;
     this.audit = audit;
@@ -55,27 +56,22 @@ public class Replays {
    * @param forceReason why to override a refusal that yields to force; null not to
    * @return the reason if it was not replayed
    */
-  @Transactional
   public Optional<Refusal> replay(
       DeadLetter deadLetter, String operator, @Nullable String forceReason) {
     boolean force = forceReason != null;
-    Refusal refusal = deadLetter.refusal(force);
+    Refusal refusal = refusalOfReplay(deadLetter, force);
     if (refusal != null) {
       sent.resolve();
       return Optional.of(refusal);
     }
-    if (deadLetter.cause().isReported()) {
-      return resender.replay(deadLetter, operator, forceReason)
-          ? Optional.empty()
-          : Optional.of(Refusal.RECIPIENT_UNKNOWN);
+    if (needsNewEmail(deadLetter)) {
+      return replacements.replay(deadLetter, operator, forceReason);
     }
-    clearUnknownOutcomes(List.of(deadLetter));
     if (!isReadable(deadLetter)) {
       audit.record(new AuditEntry(operator, "REPLAY", deadLetter.id(), null, 1, forceReason, null));
       return Optional.empty();
     }
-    var request = new ReplayRequest(operator, forceReason, "", 1);
-    return queue.replay(List.of(deadLetter.id()), request, ReplayKind.REPLAY, null, force) == 1
+    return queue.replayOne(deadLetter, operator, forceReason)
         ? Optional.empty()
         : Optional.of(Refusal.BEING_REPLAYED);
   }
@@ -85,10 +81,10 @@ public class Replays {
       List<DeadLetter> found, ReplayRequest request, boolean force) {
     List<ReplayJob.Refused> refused = new ArrayList<>();
     for (DeadLetter deadLetter : found) {
-      if (deadLetter.cause().isReported()
-          && deadLetter.refusal(force) == null
-          && !resender.replay(deadLetter, request.by(), request.reason())) {
-        refused.add(new ReplayJob.Refused(deadLetter.id(), Refusal.RECIPIENT_UNKNOWN));
+      if (needsNewEmail(deadLetter) && refusalOfReplay(deadLetter, force) == null) {
+        replacements
+            .replay(deadLetter, request.by(), request.reason())
+            .ifPresent(why -> refused.add(new ReplayJob.Refused(deadLetter.id(), why)));
       }
     }
     return refused;
@@ -109,10 +105,11 @@ public class Replays {
     long job = jobs.create(ReplayKind.REPLAY, request, found.size(), refused.size(), examples);
     List<DeadLetter> replayed =
         found.stream()
-            .filter(deadLetter -> !deadLetter.cause().isReported())
-            .filter(deadLetter -> deadLetter.refusal(force) == null && isReadable(deadLetter))
+            .filter(deadLetter -> !needsNewEmail(deadLetter))
+            .filter(
+                deadLetter -> refusalOfReplay(deadLetter, force) == null && isReadable(deadLetter))
             .toList();
-    clearUnknownOutcomes(replayed);
+    queue.clearUnknownOutcomes(replayed);
     List<Long> ids = replayed.stream().map(DeadLetter::id).toList();
     queue.replay(ids, request, ReplayKind.REPLAY, job, false);
     audit.record(
@@ -129,22 +126,13 @@ public class Replays {
     return job;
   }
 
-  /** A replay that was forced for another reason leaves its outcome unknown. */
-  private void clearUnknownOutcomes(List<DeadLetter> replayed) {
-    queue.clearUnknownOutcome(
-        replayed.stream()
-            .filter(deadLetter -> deadLetter.refusal() == Refusal.OUTCOME_UNKNOWN)
-            .map(DeadLetter::eventId)
-            .toArray(UUID[]::new));
-  }
-
   private boolean isReadable(DeadLetter deadLetter) {
     return deadLetter.eventId() != null || unreadable.identify(deadLetter.id());
   }
 
   public static List<ReplayJob.Refused> refused(List<DeadLetter> found, boolean force) {
     return found.stream()
-        .filter(deadLetter -> deadLetter.refusal(force) != null)
+        .filter(deadLetter -> refusalOfReplay(deadLetter, force) != null)
         .map(
             deadLetter ->
                 new ReplayJob.Refused(deadLetter.id(), requireNonNull(deadLetter.refusal())))

@@ -7,6 +7,10 @@ import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.redelivery.RedeliveryRejected;
+import id.kabar.notification.redelivery.RedeliveryRequest;
+import id.kabar.notification.redelivery.Replacements;
+import id.kabar.notification.status.HistoryQueries;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +26,8 @@ class AddressCorrections {
 
   private static final Logger log = LoggerFactory.getLogger(AddressCorrections.class);
 
-  static final String NOTHING_RESENT = "The address was corrected, but nothing was sent again. ";
+  private static final String NOTHING_RESENT =
+      "The address was corrected, but nothing was sent again. ";
 
   /**
    * An operator's request.
@@ -36,17 +41,17 @@ class AddressCorrections {
   private final OrderService orders;
   private final CorrectedOrders corrected;
   private final HistoryQueries queries;
-  private final RejectedEmails rejected;
+  private final Replacements replacements;
 
   AddressCorrections(
       OrderService orders,
       CorrectedOrders corrected,
       HistoryQueries queries,
-      RejectedEmails rejected) {
+      Replacements replacements) {
     this.orders = orders;
     this.corrected = corrected;
     this.queries = queries;
-    this.rejected = rejected;
+    this.replacements = replacements;
   }
 
   /**
@@ -60,23 +65,28 @@ class AddressCorrections {
     boolean sendFailed = Boolean.TRUE.equals(request.sendFailed());
     String reason =
         sendFailed
-            ? requireNonNullElse(Problems.optionalReason(request.reason()), Resends.NO_REASON)
+            ? requireNonNullElse(
+                Problems.optionalReason(request.reason()), RedeliveryRequest.NO_REASON)
             : Problems.reason(request.reason());
     String address = TypedAddress.read(requireNonNullElse(request.to(), ""));
     orders.correctAddress(order, address, operator, reason);
     corrected.add(List.of(order));
     log.info("Operator {} corrected the address of order {}", operator, order);
     if (sendFailed) {
-      resendRejected(order, operator, reason);
+      thenSend(() -> replacements.afterCorrection(order, operator, reason));
     }
   }
 
-  private void resendRejected(UUID order, String operator, String reason) {
+  /**
+   * Runs what follows a correction. If that fails, the problem states that the correction stands.
+   */
+  static void thenSend(Runnable send) {
     try {
-      rejected.resend(order, operator, reason);
-    } catch (ErrorResponseException e) {
-      e.setDetail(NOTHING_RESENT + e.getBody().getDetail());
-      throw e;
+      send.run();
+    } catch (RedeliveryRejected e) {
+      ErrorResponseException problem = SupportProblems.of(e);
+      problem.setDetail(NOTHING_RESENT + problem.getBody().getDetail());
+      throw problem;
     } catch (OrderLookupFailed e) {
       throw Problems.of(
           HttpStatus.SERVICE_UNAVAILABLE,

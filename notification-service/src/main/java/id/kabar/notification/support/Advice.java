@@ -4,6 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.redelivery.Obstacle;
+import id.kabar.notification.redelivery.RedeliveryPolicy;
+import id.kabar.notification.status.Delay;
+import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.StoredEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import java.util.ArrayList;
@@ -21,12 +27,12 @@ record Advice(String summary, List<EmailAction> actions) {
 
   static Advice of(EmailFacts email) {
     Situation situation = email.situation();
-    String obstacle = obstacle(email);
-    return new Advice(summary(situation, email, obstacle), actions(situation, email, obstacle));
+    return new Advice(summary(situation, email), actions(situation, email));
   }
 
-  private static String summary(Situation situation, EmailFacts email, @Nullable String obstacle) {
-    if (situation.needsAttention() && situation != Situation.OUTCOME_UNKNOWN) {
+  private static String summary(Situation situation, EmailFacts email) {
+    if (situation.isRejection() || situation == Situation.FAILED) {
+      String obstacle = obstacle(email);
       String failure = situation == Situation.FAILED ? failure(email) : rejection(situation, email);
       if (obstacle != null) {
         return (situation == Situation.FAILED ? "It was not sent" : failure)
@@ -40,6 +46,8 @@ record Advice(String summary, List<EmailAction> actions) {
     }
     return switch (situation) {
       case WAITING -> waiting(email);
+      case TEMPLATES_MISSING ->
+          "Its kind is misspelt or has no working templates; it is sent as soon as the shop adds them.";
       case SENT ->
           email.wasDelayed()
               ? "It is delayed and the email provider keeps trying, so sending it again may deliver it twice."
@@ -103,7 +111,7 @@ record Advice(String summary, List<EmailAction> actions) {
             .anyMatch(each -> each.situation() == Situation.MAILBOX_FULL);
     return delay == Delay.NEXT_ATTEMPT && full
         ? rejection(Situation.MAILBOX_FULL, email) + ", and Kabar will try again automatically."
-        : delay.sentence();
+        : Waits.sentence(delay);
   }
 
   private static String replaced(EmailFacts email) {
@@ -137,30 +145,25 @@ record Advice(String summary, List<EmailAction> actions) {
 
   /** Why neither a replay nor a resend can work. */
   private static @Nullable String obstacle(EmailFacts email) {
-    if (email.isErased()) {
-      return "the customer's data was erased";
-    }
-    if (email.hasExpiredData() || email.hasExpiredAttachments()) {
-      return "its "
-          + (email.hasExpiredData() ? "data has" : "attachments have")
-          + " expired; the shop must request a new email";
-    }
-    return email.isCopy() && email.replayableDeadLetter().isEmpty()
-        ? "it is only the shop's copy"
-        : null;
+    return switch (RedeliveryPolicy.obstacleToSendingAgain(email)) {
+      case ERASED -> "the customer's data was erased";
+      case DATA_EXPIRED -> "its data has expired; the shop must request a new email";
+      case ATTACHMENTS_EXPIRED -> "its attachments have expired; the shop must request a new email";
+      case COPY_NOT_STORED -> "it is only the shop's copy";
+      case null, default -> null;
+    };
   }
 
-  private static List<EmailAction> actions(
-      Situation situation, EmailFacts email, @Nullable String obstacle) {
+  private static List<EmailAction> actions(Situation situation, EmailFacts email) {
     List<EmailAction> actions = new ArrayList<>(suitable(situation, email));
-    if (obstacle != null || email.id() == null || email.event() == null) {
+    Obstacle obstacle = RedeliveryPolicy.obstacleToSendingAgain(email);
+    if (obstacle == Obstacle.RECIPIENT_UNKNOWN) {
+      return List.of(EmailAction.CORRECT_ADDRESS); // the address must be entered again
+    }
+    if (obstacle != null || email.id() == null) {
       actions.retainAll(List.of(EmailAction.CONFIRM_ARRIVED));
     } else if (email.isCopy()) {
       actions.remove(EmailAction.CORRECT_ADDRESS);
-    } else if (!email.canBeResentWithoutAddress()
-        && email.replayableDeadLetter().isEmpty()
-        && actions.remove(EmailAction.SEND_AGAIN)) {
-      return List.of(EmailAction.CORRECT_ADDRESS); // the address must be entered again
     }
     return List.copyOf(actions);
   }
@@ -174,10 +177,9 @@ record Advice(String summary, List<EmailAction> actions) {
       case BOUNCED, SUPPRESSED -> List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
       case BLOCKED, UNDELIVERED -> List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
       case OUTCOME_UNKNOWN -> List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
-      case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED ->
+      case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED, DISCARDED ->
           List.of(EmailAction.SEND_AGAIN);
-      case DISCARDED -> email.mayHaveArrived() ? List.of() : List.of(EmailAction.SEND_AGAIN);
-      case WAITING, COMPLAINED, REPLACED, ERASED -> List.of();
+      case WAITING, TEMPLATES_MISSING, COMPLAINED, REPLACED, ERASED -> List.of();
     };
   }
 }

@@ -4,6 +4,8 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.status.OrderRecords;
+import id.kabar.notification.status.StoredEmail;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -1,6 +1,15 @@
 package id.kabar.notification.support;
 
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.EmailState;
+import id.kabar.notification.status.Progress;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.StoredEmail;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -46,9 +55,47 @@ record EmailStatus(
     @Nullable String waitsFor,
     Situation situation,
     String label,
+    NextActor nextActor,
     boolean needsAttention,
     boolean mayHaveArrived,
     String summary,
     @Nullable Instant until,
     List<EmailAction> actions,
-    @Nullable UUID replacedBy) {}
+    @Nullable UUID replacedBy) {
+
+  static EmailStatus of(EmailFacts email, EmailOrigins origins) {
+    StoredEmail stored = email.stored();
+    EmailOrigins.Origin origin =
+        stored == null
+            ? origins.of(requireNonNull(email.event()))
+            : origins.of(stored.eventId(), stored.type());
+    Progress now = email.progress();
+    Situation situation = email.situation();
+    Advice advice = Advice.of(email);
+    return new EmailStatus(
+        email.id(),
+        origin.kind(),
+        origin.key(),
+        origin.otherRecipient(),
+        origin.attachments(),
+        now.state(),
+        now.at(),
+        now.until(),
+        stored == null
+            ? null
+            : email.records().deadLetterOf(stored.eventId()).map(DeadLetter::id).orElse(null),
+        stored == null ? null : stored.originalId(),
+        stored == null ? null : stored.copyOf(),
+        email.isRedirected(),
+        Waits.of(email),
+        situation,
+        Labels.of(situation),
+        email.nextActor(),
+        email.nextActor() == NextActor.PERSON,
+        email.mayHaveArrived(),
+        advice.summary(),
+        now.until(),
+        advice.actions(),
+        email.replacement().map(StoredEmail::eventId).orElse(null));
+  }
+}

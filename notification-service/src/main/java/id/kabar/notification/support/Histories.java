@@ -2,6 +2,7 @@ package id.kabar.notification.support;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
@@ -9,6 +10,10 @@ import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RequestedEmail;
+import id.kabar.notification.status.EmailStatuses;
+import id.kabar.notification.status.HistoryQueries;
+import id.kabar.notification.status.OrderRecords;
+import id.kabar.notification.status.Situation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -76,7 +81,10 @@ class Histories {
       return Optional.empty();
     }
     var origins = new EmailOrigins(events, records, attachments, kinds, full);
-    List<EmailStatus> emails = statuses.of(activity, records, origins);
+    List<EmailStatus> emails =
+        statuses.facts(activity, records, attachments).stream()
+            .map(email -> EmailStatus.of(email, origins))
+            .toList();
     List<Step> steps = Timeline.of(order, activity, records, origins);
     List<Wait> waits = waits(order, emails, records);
     String verdict =
@@ -127,7 +135,7 @@ class Histories {
     }
     for (DeadLetter deadLetter : records.deadLetters()) {
       if (deadLetter.eventId() == null && deadLetter.isUnresolved()) {
-        waits.add(new Wait(EmailStatuses.waitOf(deadLetter), null, null));
+        waits.add(new Wait(Waits.of(deadLetter), null, null));
       }
     }
     for (EmailStatus email : emails) {
@@ -144,8 +152,8 @@ class Histories {
         emails.stream()
             .filter(each -> each.copyOf() == null)
             .max(
-                Comparator.comparingInt(
-                        (EmailStatus each) -> each.waitsFor() == null ? 0 : each.state().urgency())
+                Comparator.comparing(EmailStatus::needsAttention)
+                    .thenComparing(each -> each.nextActor() == NextActor.KABAR)
                     .thenComparing(each -> !records.isSuperseded(each.id()))
                     .thenComparing(EmailStatus::at))
             .orElse(null);
@@ -173,11 +181,13 @@ class Histories {
                   : "is waiting for " + email.waitsFor() + ".");
       case DEAD_LETTER ->
           subject
-              + (email.needsAttention() ? "failed and " : "")
+              + (email.needsAttention() && email.situation() != Situation.TEMPLATES_MISSING
+                  ? "failed and "
+                  : "")
               + "is waiting for "
               + email.waitsFor()
               + ".";
-      default -> subject + email.state().phrase() + ".";
+      default -> subject + Labels.phrase(email.state()) + ".";
     };
   }
 }

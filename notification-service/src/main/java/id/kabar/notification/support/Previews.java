@@ -11,6 +11,8 @@ import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.redelivery.Obstacle;
+import id.kabar.notification.status.HistoryQueries;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -34,9 +36,13 @@ class Previews {
 
   EmailPreview of(UUID aggregate, UUID emailId) {
     List<OrderEvent> events = orders.events(aggregate);
-    OrderEvent event = queries.of(aggregate, events).requireEventOf(emailId, events);
-    if (!event.recipient().equals(OrderService.ERASED)) {
-      ExpiredContent.requireData(event);
+    OrderEvent event =
+        queries
+            .of(aggregate, events)
+            .eventOf(emailId, events)
+            .orElseThrow(() -> SupportProblems.of(Obstacle.NO_SUCH_EMAIL));
+    if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
+      throw SupportProblems.of(Obstacle.DATA_EXPIRED);
     }
     byte[] data = JsonMapper.shared().writeValueAsBytes(event.data());
     UUID eventId = requireNonNullElse(event.eventId(), emailId);

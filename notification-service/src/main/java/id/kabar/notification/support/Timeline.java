@@ -8,6 +8,9 @@ import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.RejectedReport;
+import id.kabar.notification.status.OrderRecords;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.StoredEmail;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -208,7 +211,7 @@ final class Timeline {
       case BLOCKED -> "Not delivered: a filter blocked it";
       case OUTCOME_UNKNOWN -> "The email provider did not confirm it; it may have arrived";
       case FAILED -> "An attempt to send it failed";
-      default -> failure.label();
+      default -> Labels.of(failure);
     };
   }
 

@@ -3,11 +3,16 @@ package id.kabar.notification.support;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.Mailbox;
+import org.jspecify.annotations.Nullable;
 
 /** The field {@code to} of an operator's request. */
 final class TypedAddress {
 
   private TypedAddress() {}
+
+  static @Nullable String optional(@Nullable String typed) {
+    return typed == null || typed.isBlank() ? null : read(typed);
+  }
 
   /** Returns the address as it is written in an SMTP envelope. */
   static String read(String typed) {

@@ -1,10 +1,9 @@
--- A reported failure stays open, because its email counts as sent but has not arrived, unless a resend has replaced it.
--- A resend closes it too, but not one by an older version or one that overlaps with the report.
-select resolve_dead_letters(array(
-    select event_id
-    from dead_letter d
-    where (state = 'OPEN' or state = 'REPLAYED')
-      and case when is_reported_failure(cause)
-               then exists (select from resend where order_id = d.order_id offset 0) and is_resent(event_id)
-               else (select state from processed_event where event_id = d.event_id) in ('SENT', 'ERASED')
-          end))
+-- Closes the dead letters on which nobody has to act. An unsent email that a resend has replaced is discarded.
+with finished as materialized (
+    select id, event_id, refusal = 'ALREADY_RESENT' and not is_reported_failure(cause) as unsent
+    from dead_letter_status(
+        :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
+    where (state = 'OPEN' or state = 'REPLAYED') and next_actor = 'NOBODY'
+)
+select resolve_dead_letters(array(select event_id from finished where unsent is not true)),
+       discard_dead_letters(array(select id from finished where unsent), null, null)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.deadletter.DeadLetterMetrics;
+import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.inbox.Backlog;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.ledger.LedgerCheckpoints;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class ConditionsTest {
 
-  private final DeadLetterMetrics deadLetters = mock();
+  private final DeadLetterQueries deadLetters = mock();
   private final SendingState sending = mock();
   private final Inbox inbox = mock();
   private final LedgerCheckpoints ledger = mock();
@@ -67,14 +67,14 @@ class ConditionsTest {
     when(inbox.backlog()).thenReturn(new Backlog(7, Duration.ZERO, Duration.ZERO));
     when(ledger.state()).thenReturn(LedgerState.UNVERIFIED);
     when(events.missing()).thenReturn(2L);
-    when(deadLetters.open()).thenReturn(OptionalLong.of(3));
+    when(deadLetters.countNeedingPerson()).thenReturn(3L);
 
     assertThat(conditions.ofEmails())
         .containsExactlyInAnyOrder(
             holds(Alert.SENDING_SUSPENDED, "The provider rejects the account. Waiting emails: 7."),
             holds(Alert.LEDGER_NOT_VERIFIED, "Waiting emails: 7."),
             holds(Alert.EVENTS_MISSING, "Missing events: 2."),
-            holds(Alert.DEAD_LETTERS_OPEN, "Open dead letters: 3."));
+            holds(Alert.DEAD_LETTERS_OPEN, "Emails that need attention: 3."));
   }
 
   @Test

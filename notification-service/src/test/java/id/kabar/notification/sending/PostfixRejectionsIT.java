@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
-import id.kabar.notification.support.Situation;
+import id.kabar.notification.status.Situation;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Postfix;
 import id.kabar.testservers.TestKafka;

@@ -6,6 +6,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
@@ -87,6 +88,7 @@ public final class GivenStore implements AutoCloseable {
         .forEach(bean -> beans.registerSingleton(bean.getClass().getName(), bean));
     statements = create(QueueStatements.class);
     create(QueueMetrics.class);
+    create(DeadLetterRules.class);
     possiblySent = create(PossiblySentEmails.class);
     checkpoints = create(LedgerCheckpoints.class);
     inbox = create(Inbox.class);

@@ -4,9 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.status.Delay;
+import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.EmailState;
+import id.kabar.notification.status.OrderRecords;
+import id.kabar.notification.status.Progress;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.StoredEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import java.time.Instant;
@@ -80,7 +88,7 @@ class AdviceTest {
   @ParameterizedTest
   @EnumSource
   void everyDelayIsOnePlainSentence(Delay delay) {
-    assertThat(delay.sentence()).matches(ONE_PLAIN_SENTENCE);
+    assertThat(Waits.sentence(delay)).matches(ONE_PLAIN_SENTENCE);
   }
 
   private static EmailFacts email(
@@ -139,7 +147,8 @@ class AdviceTest {
                     0,
                     0,
                     null,
-                    circumstance.equals("template") ? FailureReason.TEMPLATE_FAILED : null));
+                    circumstance.equals("template") ? FailureReason.TEMPLATE_FAILED : null,
+                    retried ? NextActor.KABAR : NextActor.PERSON));
     List<OrderRecords.Report> reports =
         Stream.ofNullable(Map.of("complaint", "COMPLAINED", "delay", "DELAYED").get(circumstance))
             .map(kind -> new OrderRecords.Report(ID, AT, kind, null, AT, false, false))
@@ -152,13 +161,19 @@ class AdviceTest {
                 circumstance.equals("erased") ? OrderService.ERASED : "ani@example.com")
             .put("dataExpired", circumstance.equals("expired"));
     return new EmailFacts(
-        new Progress(state, AT, retried ? Delay.NEXT_ATTEMPT : null, null, null),
+        new Progress(
+            state,
+            AT,
+            retried || state == EmailState.WAITING ? Delay.NEXT_ATTEMPT : null,
+            null,
+            null),
         stored,
         circumstance.equals("unavailable")
             ? null
             : new OrderEvent(ID, EmailKinds.RECEIPT_TYPE, AT, "PUBLISHED", null, null, data),
         List.of(),
         new OrderRecords(List.of(stored), deadLetters, List.of(), List.of(), reports, List.of()),
-        OrderActivity.NONE);
+        OrderActivity.NONE,
+        AT);
   }
 }

@@ -188,6 +188,24 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void bounceWhoseDataHasExpiredIsNotReplayed() {
+    GivenRequestedEmail stock = sent(standalone(key));
+    report("r" + stock.eventId, "bounced", messageOf(stock.eventId));
+    awaitDeadLetter(stock.eventId, "OPEN BOUNCED");
+    stock.event.put("dataExpired", true);
+    ORDERS.requested(stock);
+
+    assertThat(
+            post(
+                    "/dead-letters/" + idOf(stock.eventId) + "/replay",
+                    "{\"force\":true,\"reason\":\"mailbox created\"}")
+                .expect(409)
+                .text())
+        .contains("the data has expired");
+    assertThat(deadLetterOf(stock.eventId)).isEqualTo("OPEN BOUNCED");
+  }
+
+  @Test
   void filterByKindMatchesOrderEventsAndRequestedEmails() {
     PROVIDER.answers(422);
     UUID payment = UUID.randomUUID();

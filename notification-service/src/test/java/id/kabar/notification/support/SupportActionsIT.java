@@ -7,6 +7,9 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.notification.maintenance.Pruning;
+import id.kabar.notification.status.Delay;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.Situations;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
 import java.io.IOException;
@@ -348,7 +351,10 @@ class SupportActionsIT extends ServiceWithWebhooks {
     GivenRequestedEmail email = GivenRequestedEmail.ofOrder(order, "no-templates", "k", ADDRESS);
     awaitDeadLetter(publish(email), "OPEN UNEXPECTED");
 
-    assertAdvice(email.eventId, "WAITING", Delay.TEMPLATES.sentence());
+    assertAdvice(
+        email.eventId,
+        "TEMPLATES_MISSING",
+        "Its kind is misspelt or has no working templates; it is sent as soon as the shop adds them.");
     assertThat(get("/orders/" + order).path("verdict").asString())
         .contains("waiting for its templates")
         .doesNotContain("failed");
@@ -359,7 +365,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
     operator().post("/provider/pause", Map.of("reason", "maintenance"));
     UUID paused = publish(request(ADDRESS));
     eventually()
-        .until(() -> advice(paused).path("summary").asString(), Delay.PAUSE.sentence()::equals);
+        .until(
+            () -> advice(paused).path("summary").asString(), Waits.sentence(Delay.PAUSE)::equals);
     operator().post("/provider/resume", Map.of("reason", "done"));
     awaitSent(paused);
   }

@@ -6,6 +6,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.deadletter.Refusal;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.redelivery.RedeliveryPolicy;
 import id.kabar.notification.redelivery.ReplayJob;
 import id.kabar.notification.redelivery.ReplayJob.Refused;
 import id.kabar.notification.redelivery.ReplayJobs;
@@ -161,7 +162,7 @@ class ReplayController {
             count(refused.stream().map(Refused::reason)),
             count(
                 found.stream()
-                    .filter(each -> each.refusal(force) == null)
+                    .filter(each -> RedeliveryPolicy.refusalOfReplay(each, force) == null)
                     .flatMap(each -> Stream.ofNullable(each.refusal()))),
             Math.max(0, matched - found.size()),
             job);

@@ -1,8 +1,10 @@
 package id.kabar.notification.support.list;
 
+import id.kabar.notification.deadletter.DeadLetterRules;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.status.EmailState;
 import id.kabar.notification.store.QueueStatements;
-import id.kabar.notification.support.EmailState;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -40,7 +42,8 @@ class Candidates {
       UUID orderId,
       @Nullable String type,
       Instant at,
-      @Nullable EmailState expectedState) {
+      @Nullable EmailState expectedState,
+      boolean orderHasUnreadable) {
 
     Position position() {
       return new Position(at, eventId);
@@ -49,10 +52,12 @@ class Candidates {
 
   private final QueueStatements statements;
   private final NotificationSettings settings;
+  private final DeadLetterRules rules;
 
-  Candidates(QueueStatements statements, NotificationSettings settings) {
+  Candidates(QueueStatements statements, NotificationSettings settings, DeadLetterRules rules) {
     this.statements = statements;
     this.settings = settings;
+    this.rules = rules;
   }
 
   List<String> storedTypes() {
@@ -69,7 +74,7 @@ class Candidates {
    * has a delivery report, because that would rewrite its ledger row for every delivery.
    */
   Optional<Instant> horizon(EmailFilter filter, List<String> types, Position after) {
-    if (filter.attention()
+    if ((filter.nextActor() != null && filter.nextActor() != NextActor.NOBODY)
         || (filter.state() != EmailState.SENT && filter.state() != EmailState.DELIVERED)) {
       return Optional.empty();
     }
@@ -85,6 +90,7 @@ class Candidates {
       EmailFilter filter, List<String> types, Position after, Instant since, int limit) {
     Map<String, Object> parameters = parameters(filter, types, after, since);
     parameters.put("limit", limit);
+    parameters.putAll(rules.parameters());
     return statements.query(CANDIDATES, parameters, new DataClassRowMapper<>(Candidate.class));
   }
 
@@ -93,13 +99,12 @@ class Candidates {
     return new HashMap<>(
         Map.of(
             "state", filter.state() == null ? "ANY" : filter.state().name(),
-            "attention", filter.attention(),
+            "actor", filter.nextActor() == null ? "ANY" : filter.nextActor().name(),
             "anyKind", filter.kind() == null,
             "types", types.toArray(String[]::new),
             "since", since.atOffset(ZoneOffset.UTC),
             "before", after.at().atOffset(ZoneOffset.UTC),
             "beforeId", after.id(),
-            "maxRedrives", settings.redrive().allowedAttempts(),
             "retention", settings.ledger().retention().toString()));
   }
 }

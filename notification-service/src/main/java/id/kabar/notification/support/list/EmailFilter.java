@@ -1,7 +1,8 @@
 package id.kabar.notification.support.list;
 
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.support.EmailState;
+import id.kabar.notification.status.EmailState;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
@@ -13,38 +14,45 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the email was received then or later
  * @param until the email was received before then
- * @param attention whether to select only what a person must act on
  */
 record EmailFilter(
     @Nullable EmailState state,
     @Nullable String kind,
     Instant since,
     Instant until,
-    boolean attention) {
+    @Nullable NextActor nextActor) {
 
   private static final Instant END = Instant.parse("3000-01-01T00:00:00Z");
 
   /** Reads the parameters of a request, of which an empty one selects everything. */
   static EmailFilter read(
-      String state, String kind, String since, String until, boolean attention) {
+      String state, String kind, String since, String until, String nextActor, boolean attention) {
+    NextActor actor = constant("nextActor", NextActor.class, nextActor);
+    if (attention && actor != null && actor != NextActor.PERSON) {
+      throw Problems.badRequest("attention: means nextActor=PERSON; omit one of the two");
+    }
     var filter =
         new EmailFilter(
-            state.isEmpty() ? null : state(state),
+            constant("state", EmailState.class, state),
             kind.isEmpty() ? null : kind,
             since.isEmpty() ? Instant.EPOCH : time("since", since),
             until.isEmpty() ? END : time("until", until),
-            attention);
+            attention ? NextActor.PERSON : actor);
     if (filter.since().isAfter(filter.until())) {
       throw Problems.badRequest("since: must not be later than until; swap the two");
     }
     return filter;
   }
 
-  private static EmailState state(String name) {
+  private static <E extends Enum<E>> @Nullable E constant(
+      String parameter, Class<E> type, String name) {
     try {
-      return EmailState.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+      return name.isEmpty()
+          ? null
+          : Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
     } catch (IllegalArgumentException unknown) {
-      throw Problems.badRequest("state: must be one of " + Arrays.toString(EmailState.values()));
+      throw Problems.badRequest(
+          parameter + ": must be one of " + Arrays.toString(type.getEnumConstants()));
     }
   }
 

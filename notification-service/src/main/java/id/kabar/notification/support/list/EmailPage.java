@@ -1,7 +1,8 @@
 package id.kabar.notification.support.list;
 
-import id.kabar.notification.support.EmailState;
-import id.kabar.notification.support.Situation;
+import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.status.EmailState;
+import id.kabar.notification.status.Situation;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -42,6 +43,7 @@ record EmailPage(
       EmailState state,
       Situation situation,
       String label,
+      NextActor nextActor,
       boolean needsAttention,
       boolean copy,
       boolean resend) {}

@@ -5,6 +5,7 @@ import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
@@ -12,6 +13,7 @@ import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.notification.support.Labels;
 import id.kabar.notification.support.list.Candidates.Candidate;
 import id.kabar.notification.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.support.list.EmailSelection.Selected;
@@ -98,8 +100,9 @@ class EmailRows {
             : dispatch.recipient(order, request),
         selected.state(),
         selected.situation(),
-        selected.situation().label(),
-        selected.situation().needsAttention(),
+        Labels.of(selected.situation()),
+        selected.nextActor(),
+        selected.nextActor() == NextActor.PERSON,
         copy,
         dispatch.resend());
   }

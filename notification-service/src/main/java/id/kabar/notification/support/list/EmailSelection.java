@@ -1,8 +1,11 @@
 package id.kabar.notification.support.list;
 
-import id.kabar.notification.support.EmailState;
-import id.kabar.notification.support.Situation;
-import id.kabar.notification.support.Situations;
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.status.EmailState;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.Situations;
 import id.kabar.notification.support.list.Candidates.Candidate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +28,7 @@ class EmailSelection {
   /** Bounds the work of a request whose candidates turn out not to match. */
   private static final int MAX_BATCHES = 5;
 
-  record Selected(Candidate email, EmailState state, Situation situation) {}
+  record Selected(Candidate email, EmailState state, Situation situation, NextActor nextActor) {}
 
   /**
    * The emails of a page.
@@ -77,16 +80,24 @@ class EmailSelection {
     for (Candidate email : batch) {
       Situations.Current current = stored.get(email.eventId());
       if (current != null) {
-        emails.add(new Selected(email, current.state(), current.situation()));
+        emails.add(new Selected(email, current.state(), current.situation(), current.nextActor()));
       } else if (email.expectedState() != null) { // otherwise it has just been pruned
-        emails.add(new Selected(email, email.expectedState(), Situation.WAITING));
+        emails.add(notReceived(email, email.expectedState()));
       }
     }
     return emails;
   }
 
+  private Selected notReceived(Candidate email, EmailState state) {
+    return email.orderHasUnreadable()
+            && situations.isUnreadable(
+                email.orderId(), email.eventId(), requireNonNull(email.type()))
+        ? new Selected(email, state, Situation.FAILED, NextActor.PERSON)
+        : new Selected(email, state, Situation.WAITING, NextActor.KABAR);
+  }
+
   private static boolean matches(Selected email, EmailFilter filter) {
     return (filter.state() == null || filter.state() == email.state())
-        && (!filter.attention() || email.situation().needsAttention());
+        && (filter.nextActor() == null || filter.nextActor() == email.nextActor());
   }
 }

@@ -14,10 +14,12 @@ class RecentController {
 
   private final RecentEmails emails;
   private final TextSearch search;
+  private final Attention attention;
 
-  RecentController(RecentEmails emails, TextSearch search) {
+  RecentController(RecentEmails emails, TextSearch search, Attention attention) {
     this.emails = emails;
     this.search = search;
+    this.attention = attention;
   }
 
   @Operation(operationId = "listEmails", summary = "List emails, the newest first")
@@ -27,14 +29,21 @@ class RecentController {
       @RequestParam(defaultValue = "") String kind,
       @RequestParam(defaultValue = "") String since,
       @RequestParam(defaultValue = "") String until,
+      @RequestParam(defaultValue = "") String nextActor,
       @RequestParam(defaultValue = "false") boolean attention,
       @RequestParam(defaultValue = "") String after,
       @RequestParam(defaultValue = "50") int limit) {
     Problems.within("limit", limit, MAX_LIMIT);
     return emails.page(
-        EmailFilter.read(state, kind, since, until, attention),
+        EmailFilter.read(state, kind, since, until, nextActor, attention),
         after.isEmpty() ? null : Position.parse(after),
         limit);
+  }
+
+  @Operation(operationId = "countAttention", summary = "Count what a person must act on")
+  @GetMapping("/emails/attention")
+  Attention.Count attention() {
+    return attention.count();
   }
 
   @Operation(

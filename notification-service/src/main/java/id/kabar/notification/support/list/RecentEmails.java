@@ -1,6 +1,7 @@
 package id.kabar.notification.support.list;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderServiceException;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -56,11 +58,11 @@ class RecentEmails {
       notes.add("Order numbers and recipients cannot be shown: " + found.failure() + ".");
     }
     List<OpenReport> reports = null;
-    if (filter.attention() && after == null) {
+    if (filter.nextActor() == NextActor.PERSON && after == null) {
       reports = rejectedReports(notes);
       if (candidates.hasUnreadableRecords()) {
         notes.add(
-            "Some events could not be read, so their emails are not listed. An operator must resolve their dead letters.");
+            "Some events could not be read, so their emails may not be listed. An operator must resolve their dead letters.");
       }
     }
     return new EmailPage(
@@ -77,7 +79,7 @@ class RecentEmails {
       throw Problems.badRequest(
           "kind: no stored email has this kind; use one of " + String.join(", ", names));
     }
-    return List.of(EmailKinds.requestedType(kind), kinds.typeOf(kind).orElse(kind));
+    return Stream.concat(kinds.typesOf(kind), Stream.of(kind)).toList();
   }
 
   private List<OpenReport> rejectedReports(List<String> notes) {

@@ -1,4 +1,5 @@
--- The next emails that can be in the given state, newest first; the caller determines their states. ANY matches all.
+-- The next emails that can be in the given state and have the given next actor, newest first; the caller determines
+-- both. ANY matches all.
 -- Each table is read in the order of an index by time. "With ties" completes a batch that arrived at one time.
 with in_ledger as (
     select newest.*
@@ -20,7 +21,7 @@ with in_ledger as (
               end
         order by at desc
         fetch first (:limit) rows with ties) newest
-    where not :attention
+    where :actor in ('ANY', 'NOBODY')
       and (:state in ('ANY', 'SENT')
            or (:state = 'DELIVERED' and exists (select from delivery_report where event_id is not null)))
 ), in_inbox as (
@@ -45,7 +46,7 @@ with in_ledger as (
               end
         order by at desc
         fetch first (:limit) rows with ties) newest
-    where not :attention and :state in ('ANY', 'WAITING', 'SENDING')
+    where :actor in ('ANY', 'KABAR') and :state in ('ANY', 'WAITING', 'SENDING')
 ), dead_lettered as (
     select event_id, coalesce(order_id, event_id) as order_id, email_type as type, email_received_at as at
     from dead_letter d
@@ -53,11 +54,12 @@ with in_ledger as (
       and email_received_at between :since and :before
       and (email_received_at < :before or event_id < :beforeId)
       and (:anyKind or email_type = any(cast(:types as text[])))
-      and case when not :attention then true
-               when state <> 'OPEN' then false
-               when awaits_redrive(state, cause, redrives, :maxRedrives) or reason = 'TEMPLATES_MISSING' then exists (
-                   select from processed_event where event_id = d.event_id and unknown_since is not null offset 0)
-               else true
+      and case when :actor in ('ANY', 'NOBODY') then true
+               when state in ('OPEN', 'REPLAYED') then :actor = (
+                   select next_actor
+                   from dead_letter_status(
+                       :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
+                   where id = d.id)
           end
       and case when :state in ('WAITING', 'SENDING') then
                    state = 'REPLAYED' or (state = 'OPEN' and exists (select from inbox where event_id = d.event_id offset 0))
@@ -90,9 +92,11 @@ with in_ledger as (
         from processed_event
         where event_id = few.event_id
         offset 0) p
-    where not :attention
+    where :actor in ('ANY', 'NOBODY')
       and type = any(cast(:types as text[]))
       and at >= :since and (at, p.event_id) < (:before, :beforeId)
+), unreadable as materialized (
+    select order_id from dead_letter where email_received_at is null and state = 'OPEN'
 ), not_received as ( -- known only from order-service's event feed
     select newest.*
     from (values ('UNPUBLISHED', 'WAITING'), ('UNREAD', 'WAITING'), ('MISSING', 'MISSING')) as wanted (status, state)
@@ -103,12 +107,15 @@ with in_ledger as (
           and occurred_at between :since and :before
           and (occurred_at < :before or event_id < :beforeId)
           and (:anyKind or type = any(cast(:types as text[])))
+          and (:actor <> 'PERSON' or order_id = any(array(select order_id from unreadable)))
           and (select status from expected_event_status(x.event_id)) is null
         order by at desc
         fetch first (:limit) rows with ties) newest
-    where not :attention and :state in ('ANY', wanted.state)
+    where (:actor in ('ANY', 'KABAR') or (:actor = 'PERSON' and exists (select from unreadable)))
+      and :state in ('ANY', wanted.state)
 )
-select distinct on (at, event_id) *
+select distinct on (at, event_id) *,
+       (expected_state is not null and order_id = any(array(select order_id from unreadable))) is true as order_has_unreadable
 from (select *, null as expected_state from in_ledger
       union all select *, null from in_inbox
       union all select *, null from dead_lettered

@@ -93,6 +93,8 @@ class EmailListPageIT extends ServiceWithWebhooks {
 
     browser.click("#tab-attention");
     browser.shows("#report-list", "<b>INV/404");
+    browser.shows(
+        "#tab-attention", "(" + (get("/emails/attention").get("emails").asInt() + 1) + ")");
     assertThat(browser.isVisible("#row-" + fine)).isFalse();
     browser.assertAccessible("attention");
     browser.click("#filter-kind [value=receipt]");

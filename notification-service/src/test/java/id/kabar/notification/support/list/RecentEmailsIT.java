@@ -6,7 +6,8 @@ import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.support.EmailState;
+import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.status.EmailState;
 import id.kabar.serviceclient.ServiceClient.Response;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -91,6 +92,17 @@ class RecentEmailsIT extends RunningService {
           .as("%s", state)
           .isEqualTo(newestFirst.stream().filter(id -> emails.get(id) == state).toList());
     }
+    JsonNode rows = page("").get("emails");
+    for (NextActor actor : NextActor.values()) {
+      assertThat(all("nextActor=" + actor))
+          .as("%s", actor)
+          .isNotEmpty()
+          .isEqualTo(
+              rows.valueStream()
+                  .filter(row -> row.get("nextActor").asString().equals(actor.name()))
+                  .map(RecentEmailsIT::id)
+                  .toList());
+    }
   }
 
   @Test
@@ -148,24 +160,50 @@ class RecentEmailsIT extends RunningService {
 
   @Test
   void attentionOmitsWhatIsSettledReplacedOrRetriedAutomatically() {
+    long before = get("/emails/attention").get("emails").asLong();
     UUID bounced = email("SENT", "OPEN BOUNCED", "BOUNCED");
     UUID unknown = email("UNSENT", "OPEN OUTCOME_UNKNOWN", null);
     email("SENT", null, null);
     email("SENT", "DISCARDED BOUNCED", "BOUNCED");
-    waiting(email("UNSENT", "REPLAYED REJECTED", null), true);
+    UUID retried = waiting(email("UNSENT", "REPLAYED REJECTED", null), true);
     resend(email("SENT", "OPEN BOUNCED", "BOUNCED"), email("SENT", null, null));
-    UUID retried = email("UNSENT", "OPEN UNEXPECTED", null);
+    UUID misspelt = email("UNSENT", "OPEN UNEXPECTED", null);
     jdbc.sql("update dead_letter set reason = 'TEMPLATES_MISSING' where event_id = ?")
-        .param(retried)
+        .param(misspelt)
         .update();
     ORDERS.rejected("INV/rejected");
 
-    assertThat(all("attention=true")).containsExactly(unknown, bounced);
+    assertThat(all("attention=true")).containsExactly(misspelt, unknown, bounced);
+    assertThat(all("nextActor=kabar")).contains(retried).doesNotContain(misspelt);
+    assertThat(anonymous().as("agent", "secret").get("/emails/attention"))
+        .hasToString("{\"emails\":" + (before + 3) + ",\"rejectedReports\":1}");
     assertThat(all("attention=true&state=BOUNCED")).containsExactly(bounced);
     assertThat(page("attention=true").get("rejectedReports"))
         .singleElement()
         .asString()
         .contains("INV/rejected", "reported a payment with missing or invalid details");
+  }
+
+  @Test
+  void eventThatArrivedUnreadableNeedsAttention() {
+    UUID event = expected("UNREAD");
+    one(
+        Long.class,
+        "select open_dead_letter(null, ?, 'POISON', '', 1, now(), now(), false, reference => gen_random_uuid()::text, headers => json_build_array(array['ce_type', encode('id.kabar.OrderPaid.v1', 'base64')]))",
+        order);
+
+    assertThat(all("attention=true")).containsExactly(event);
+    assertThat(all("nextActor=KABAR")).isEmpty();
+  }
+
+  @Test
+  void unsentEmailThatWasResentIsDiscardedInsteadOfReplayed() {
+    UUID failed = email("UNSENT", "OPEN REJECTED", null);
+    resend(failed, email("SENT", null, null));
+
+    assertThat(all("attention=true")).isEmpty();
+    post("/dead-letters/" + idOf(failed) + "/replay", "{}").expect(409);
+    assertThat(deadLetterOf(failed)).isEqualTo("DISCARDED REJECTED");
   }
 
   @Test

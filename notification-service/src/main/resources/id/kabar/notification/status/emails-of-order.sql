@@ -14,10 +14,7 @@ select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.
            or (i.follows is not null and p.state is null and i.due_at > i.since)) as blocked,
        p.sent_at, p.provider, p.provider_message_id as message_id, p.closed_at as erased_at,
        r.at as resent_at, r.original_id, r.operator, r.reason, r.recipient, r.redirected,
-       is_resent(event_id) or exists ( -- the function needs the ledger row
-           select from resend later
-           where later.original_id = coalesce(r.original_id, known.event_id)
-             and later.at > coalesce(r.at, '-infinity')) as superseded,
+       is_resent(event_id) as superseded,
        p.unknown_since is not null as outcome_unknown, p.confirmed_by
 from (select event_id from processed_event where order_id = :order or event_id = any(:events)
       union select event_id from inbox where order_id = :order or event_id = any(:events)

@@ -1,9 +1,9 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.orderservice.AttachmentSummary;
@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
  * delivery reports and by what it waits for.
  */
 @Component
-class EmailStatuses {
+public class EmailStatuses {
 
   private final SendingState sending;
   private final LedgerCheckpoints ledger;
@@ -45,18 +45,12 @@ class EmailStatuses {
     this.clock = clock;
   }
 
-  List<EmailStatus> of(OrderActivity activity, OrderRecords records, EmailOrigins origins) {
-    return facts(activity, records, origins.attachments()).stream()
-        .map(email -> status(email, origins))
-        .toList();
-  }
-
   /**
    * Returns the stored emails, followed by those whose events have not been received.
    *
    * @param attachments the request attachments, by event id
    */
-  List<EmailFacts> facts(
+  public List<EmailFacts> facts(
       OrderActivity activity,
       OrderRecords records,
       Map<UUID, List<AttachmentSummary>> attachments) {
@@ -66,12 +60,16 @@ class EmailStatuses {
       DeadLetter deadLetter = records.deadLetterOf(email.eventId()).orElse(null);
       OrderEvent event = records.eventOf(email.eventId(), activity.events()).orElse(null);
       Progress now = stored(email, deadLetter, records, status);
-      facts.add(new EmailFacts(now, email, event, filesOf(event, attachments), records, activity));
+      facts.add(
+          new EmailFacts(
+              now, email, event, filesOf(event, attachments), records, activity, clock.instant()));
     }
     for (OrderEvent event : activity.events()) {
       if (records.emailsAbout(event).isEmpty()) {
         Progress now = notReceived(event, records);
-        facts.add(new EmailFacts(now, null, event, filesOf(event, attachments), records, activity));
+        facts.add(
+            new EmailFacts(
+                now, null, event, filesOf(event, attachments), records, activity, clock.instant()));
       }
     }
     return facts;
@@ -81,41 +79,6 @@ class EmailStatuses {
   private static @Nullable List<AttachmentSummary> filesOf(
       @Nullable OrderEvent event, Map<UUID, List<AttachmentSummary>> attachments) {
     return event == null || event.eventId() == null ? null : attachments.get(event.eventId());
-  }
-
-  private static EmailStatus status(EmailFacts email, EmailOrigins origins) {
-    StoredEmail stored = email.stored();
-    EmailOrigins.Origin origin =
-        stored == null
-            ? origins.of(requireNonNull(email.event()))
-            : origins.of(stored.eventId(), stored.type());
-    Progress now = email.progress();
-    Situation situation = email.situation();
-    Advice advice = Advice.of(email);
-    return new EmailStatus(
-        email.id(),
-        origin.kind(),
-        origin.key(),
-        origin.otherRecipient(),
-        origin.attachments(),
-        now.state(),
-        now.at(),
-        now.until(),
-        stored == null
-            ? null
-            : email.records().deadLetterOf(stored.eventId()).map(DeadLetter::id).orElse(null),
-        stored == null ? null : stored.originalId(),
-        stored == null ? null : stored.copyOf(),
-        email.isRedirected(),
-        now.waitsFor(),
-        situation,
-        situation.label(),
-        situation.needsAttention(),
-        email.mayHaveArrived(),
-        advice.summary(),
-        now.until(),
-        advice.actions(),
-        email.replacement().map(StoredEmail::eventId).orElse(null));
   }
 
   private Progress stored(
@@ -129,7 +92,7 @@ class EmailStatuses {
       case DEAD_LETTER ->
           deadLetter != null && deadLetter.isUnresolved()
               ? failed(deadLetter)
-              : Progress.waiting(received, Delay.QUEUE, "its replay", null);
+              : Progress.waiting(received, Delay.REPLAY);
       case SENT ->
           deadLetter != null && deadLetter.isUnresolved() && deadLetter.cause().isReported()
               ? failed(deadLetter)
@@ -148,28 +111,22 @@ class EmailStatuses {
       return new Progress(EmailState.DISCARDED, at);
     }
     if (records.isMissing(event)) {
-      return new Progress(
-          EmailState.MISSING, at, Delay.RECOVERY, "reconciliation to recover the lost event", null);
+      return new Progress(EmailState.MISSING, at, Delay.RECOVERY, null, null);
     }
     if (event.waitsFor() != null) {
       return Progress.waiting(at, Delay.PUBLICATION, event.waitsFor(), event.until());
     }
     return at.plus(settings.ledger().retention()).isBefore(clock.instant())
         ? new Progress(EmailState.PRUNED, at)
-        : Progress.waiting(at, Delay.PUBLICATION, unread(), null);
-  }
-
-  private String unread() {
-    return ledger.state() == LedgerState.RECONCILIATION_OFF
-        ? "its event, which is either unread in Kafka or lost; reconciliation is off, so a lost event is not recovered"
-        : "notification-service to read it from Kafka";
+        : Progress.waiting(
+            at,
+            ledger.state() == LedgerState.RECONCILIATION_OFF ? Delay.UNREAD_OR_LOST : Delay.UNREAD);
   }
 
   private Progress queued(StoredEmail email, Instant due, SendingStatus status) {
     Instant at = email.receivedAt();
     if (email.sending()) {
-      return new Progress(
-          EmailState.SENDING, at, Delay.PROVIDER_RESPONSE, "the provider's response", null);
+      return new Progress(EmailState.SENDING, at, Delay.PROVIDER_RESPONSE, null, null);
     }
     if (status.reason() != null) {
       Instant until =
@@ -177,18 +134,22 @@ class EmailStatuses {
               ? clock.instant().plus(status.throttled())
               : null;
       return Progress.waiting(
-          at, delayOf(status.reason()), suspension(status.reason(), status), until);
+          at,
+          delayOf(status.reason()),
+          status.reason() == SuspensionReason.MANUAL
+              ? status.manualBy() + " paused it: " + status.manualReason()
+              : status.refusal(),
+          until);
     }
     if (ledger.state() == LedgerState.UNVERIFIED) {
-      return Progress.waiting(
-          at, Delay.LEDGER_CHECK, "the ledger to be verified, which requires Kafka", null);
+      return Progress.waiting(at, Delay.LEDGER_CHECK);
     }
     if (email.blocked()) {
-      return Progress.waiting(at, Delay.EARLIER_EMAIL, "an earlier email of this order", null);
+      return Progress.waiting(at, Delay.EARLIER_EMAIL);
     }
     return due.isAfter(clock.instant())
-        ? Progress.waiting(at, Delay.NEXT_ATTEMPT, "the next attempt", due)
-        : Progress.waiting(at, Delay.QUEUE, "the emails ahead of it in the queue", null);
+        ? Progress.waiting(at, Delay.NEXT_ATTEMPT, null, due)
+        : Progress.waiting(at, Delay.QUEUE);
   }
 
   private static Delay delayOf(SuspensionReason reason) {
@@ -200,23 +161,12 @@ class EmailStatuses {
     };
   }
 
-  private static String suspension(SuspensionReason reason, SendingStatus status) {
-    return switch (reason) {
-      case MANUAL ->
-          "sending to be resumed; " + status.manualBy() + " paused it: " + status.manualReason();
-      case THROTTLED -> "the provider's rate limit or quota";
-      case REFUSED -> "the provider account or its settings to be fixed: " + status.refusal();
-      case OUTAGE -> "the end of a provider outage";
-    };
-  }
-
   private static Progress failed(DeadLetter deadLetter) {
-    Delay retry = deadLetter.waitsForTemplates() ? Delay.TEMPLATES : Delay.NEXT_ATTEMPT;
     return new Progress(
         deadLetter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER,
         deadLetter.lastFailedAt(),
-        deadLetter.redrivesAutomatically() ? retry : null,
-        waitOf(deadLetter),
+        deadLetter.nextActor() == NextActor.KABAR ? Delay.NEXT_ATTEMPT : null,
+        null,
         deadLetter.nextRetryAt());
   }
 
@@ -238,17 +188,5 @@ class EmailStatuses {
       case "BOUNCED" -> EmailState.BOUNCED;
       default -> EmailState.DISCARDED;
     };
-  }
-
-  static String waitOf(DeadLetter deadLetter) {
-    if (deadLetter.waitsForTemplates()) {
-      return "its templates, and then an automatic retry of dead letter " + deadLetter.id();
-    }
-    return (deadLetter.redrivesAutomatically() ? "an automatic retry of" : "an operator to resolve")
-        + " dead letter "
-        + deadLetter.id()
-        + " ("
-        + deadLetter.cause()
-        + ")";
   }
 }

@@ -1,14 +1,13 @@
-package id.kabar.notification.support;
+package id.kabar.notification.redelivery;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.support.database.SqlFile;
 import java.util.List;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Enqueues the resends of operators. Both methods run in the caller's transaction. */
+/** Enqueues the resends of operators, in the caller's transaction. */
 @Component
 class ResendQueue {
 
@@ -20,15 +19,6 @@ class ResendQueue {
   ResendQueue(JdbcClient jdbc, Inbox inbox) {
     this.jdbc = jdbc;
     this.inbox = inbox;
-  }
-
-  /** Serializes all resends, so that their limits hold, and blocks replays for the order. */
-  void lock(UUID order) {
-    jdbc.sql("select pg_advisory_xact_lock(hashtext('resend'))").query().singleRow();
-    jdbc.sql("select id from dead_letter where order_id = ? order by id for update")
-        .param(order)
-        .query()
-        .listOfRows();
   }
 
   void resend(Resend resend) {

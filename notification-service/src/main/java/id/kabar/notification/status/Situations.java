@@ -1,10 +1,13 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -14,7 +17,7 @@ import org.springframework.stereotype.Component;
 public class Situations {
 
   /** The fields of the same name in an email's history. */
-  public record Current(EmailState state, Situation situation) {}
+  public record Current(EmailState state, Situation situation, NextActor nextActor) {}
 
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
@@ -30,7 +33,12 @@ public class Situations {
         .collect(
             toMap(
                 each -> requireNonNull(each.id()),
-                each -> new Current(each.progress().state(), each.situation()),
+                each -> new Current(each.progress().state(), each.situation(), each.nextActor()),
                 (first, _) -> first));
+  }
+
+  /** Whether an event that is not stored has arrived as a record that is invalid. */
+  public boolean isUnreadable(UUID order, UUID event, String type) {
+    return queries.of(order, List.of()).unreadable(event, type).anyMatch(DeadLetter::isUnresolved);
   }
 }

@@ -1,4 +1,4 @@
-package id.kabar.notification.support;
+package id.kabar.notification.redelivery;
 
 import id.kabar.notification.event.NewEmail;
 import java.util.List;

@@ -1,4 +1,6 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcomeUnknown whether the provider may have accepted an attempt
  * @param confirmedBy who confirmed that it arrived
  */
-record StoredEmail(
+public record StoredEmail(
     UUID eventId,
     String type,
     @Nullable UUID copyOf,
@@ -47,7 +49,7 @@ record StoredEmail(
     @Nullable String confirmedBy) {
 
   /** The results of the SQL function {@code email_status}. */
-  enum Status {
+  public enum Status {
     QUEUED,
     SENT,
     DEAD_LETTER,
@@ -66,12 +68,17 @@ record StoredEmail(
   }
 
   /** Whether this is the email for the event, or a resend of it. */
-  boolean isAbout(OrderEvent event) {
+  public boolean isAbout(OrderEvent event) {
     if (copyOf != null || !EmailKinds.plainType(type).equals(event.type())) {
       return false;
     }
     // An order has one payment, whose event id order-service may not know.
     return type.equals(EmailKinds.RECEIPT_TYPE)
         || Objects.requireNonNullElse(originalId, eventId).equals(event.eventId());
+  }
+
+  /** The id of the resend that a replay of this email causes. */
+  public UUID replayId() {
+    return UUID.nameUUIDFromBytes(("replay:" + eventId).getBytes(UTF_8));
   }
 }

@@ -1,4 +1,4 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterQueries;
@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the facts that a history is built from. */
 @Component
-class HistoryQueries {
+public class HistoryQueries {
 
   private static final String EMAILS = SqlFile.read(HistoryQueries.class, "emails-of-order.sql");
 
@@ -34,7 +34,7 @@ class HistoryQueries {
     this.deadLetters = deadLetters;
   }
 
-  OrderRecords of(UUID order, List<OrderEvent> events) {
+  public OrderRecords of(UUID order, List<OrderEvent> events) {
     List<OrderEvent> identified = events.stream().filter(each -> each.eventId() != null).toList();
     List<StoredEmail> emails =
         emails(

@@ -1,4 +1,4 @@
-package id.kabar.notification.support;
+package id.kabar.notification.redelivery;
 
 import static id.kabar.notification.store.GivenStore.id;
 

@@ -1,8 +1,9 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -22,35 +23,47 @@ import org.jspecify.annotations.Nullable;
  * @param event null if order-service does not have it, or is unavailable
  * @param attachments those of the event; null if they are not known
  */
-record EmailFacts(
+public record EmailFacts(
     Progress progress,
     @Nullable StoredEmail stored,
     @Nullable OrderEvent event,
     @Nullable List<AttachmentSummary> attachments,
     OrderRecords records,
-    OrderActivity activity) {
+    OrderActivity activity,
+    Instant readAt) {
 
   /** Null for a payment that version 0.1.0 recorded and this service has no record of. */
-  @Nullable UUID id() {
+  public @Nullable UUID id() {
     return stored != null ? stored.eventId() : event == null ? null : event.eventId();
   }
 
-  Situation situation() {
+  /** The dead letter decides for a failed email. Kabar acts on any other until it is finished. */
+  public NextActor nextActor() {
+    if (isUnreadable()) {
+      return NextActor.PERSON;
+    }
+    if (progress.delay() != null) {
+      return NextActor.KABAR;
+    }
+    return openDeadLetter().map(DeadLetter::nextActor).orElse(NextActor.NOBODY);
+  }
+
+  public Situation situation() {
     return Situation.of(this);
   }
 
-  Optional<DeadLetter> openDeadLetter() {
+  public Optional<DeadLetter> openDeadLetter() {
     return Optional.ofNullable(stored)
         .flatMap(email -> records.deadLetterOf(email.eventId()))
         .filter(DeadLetter::isUnresolved);
   }
 
-  boolean isCopy() {
+  public boolean isCopy() {
     return stored != null && stored.copyOf() != null;
   }
 
   /** Whether it goes to the address of an order's customer, so that a correction applies to it. */
-  boolean isForCustomer() {
+  public boolean isForCustomer() {
     return event != null
         && !isCopy()
         && !event.hasOtherRecipient()
@@ -62,7 +75,7 @@ record EmailFacts(
     return event != null && event.emailId() != null && !event.data().hasNonNull("orderId");
   }
 
-  boolean isUnreadable() {
+  private boolean isUnreadable() {
     return stored == null
         && event != null
         && records.unreadable(event).anyMatch(DeadLetter::isUnresolved);
@@ -73,7 +86,7 @@ record EmailFacts(
   }
 
   /** The resend that has taken its place. */
-  Optional<StoredEmail> replacement() {
+  public Optional<StoredEmail> replacement() {
     return stored == null || !isReplaced() ? Optional.empty() : records.resendAfter(stored);
   }
 
@@ -81,7 +94,7 @@ record EmailFacts(
     return hasReport("COMPLAINED");
   }
 
-  boolean wasDelayed() {
+  public boolean wasDelayed() {
     return hasReport("DELAYED");
   }
 
@@ -91,35 +104,36 @@ record EmailFacts(
   }
 
   /** Who confirmed that it arrived. */
-  @Nullable String confirmedBy() {
+  public @Nullable String confirmedBy() {
     return stored == null ? null : stored.confirmedBy();
   }
 
   /** Whether the provider may have accepted an attempt, although none is recorded as sent. */
-  boolean mayHaveArrived() {
+  public boolean mayHaveArrived() {
     return stored != null
         && stored.sentAt() == null
         && (stored.outcomeUnknown()
             || openDeadLetter().filter(open -> open.cause() == Cause.OUTCOME_UNKNOWN).isPresent());
   }
 
-  boolean isErased() {
+  public boolean isErased() {
     return progress.state() == EmailState.ERASED
         || (event != null && event.recipient().equals(OrderService.ERASED));
   }
 
-  boolean hasExpiredData() {
+  public boolean hasExpiredData() {
     return event != null && event.isDataExpired();
   }
 
-  boolean hasExpiredAttachments() {
+  public boolean hasExpiredAttachments() {
     return event != null
         && attachments != null
-        && ExpiredContent.lacksAttachments(event, attachments);
+        && attachments.stream().filter(AttachmentSummary::available).count()
+            < event.attachmentCount();
   }
 
   /** Whether the order's address was corrected after the last attempt, and before this time. */
-  boolean wasCorrectedBefore(Instant time) {
+  public boolean wasCorrectedBefore(Instant time) {
     if (stored == null || !isForCustomer()) {
       return false;
     }
@@ -135,21 +149,11 @@ record EmailFacts(
         .anyMatch(at -> at.isAfter(attempted) && at.isBefore(time));
   }
 
-  boolean wasCorrectedSince() {
+  public boolean wasCorrectedSince() {
     return wasCorrectedBefore(Instant.MAX);
   }
 
-  boolean isRedirected() {
+  public boolean isRedirected() {
     return stored != null && records.isRedirected(stored);
-  }
-
-  /** A resend needs an address, and that of a redirected email is stored only masked. */
-  boolean canBeResentWithoutAddress() {
-    return event != null && !isCopy() && !isRedirected();
-  }
-
-  /** The dead letter of an email that the provider has not accepted still holds that email. */
-  Optional<DeadLetter> replayableDeadLetter() {
-    return openDeadLetter().filter(open -> !open.cause().isReported());
   }
 }

@@ -1,10 +1,12 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
@@ -28,8 +30,8 @@ class EmailStatusIT {
 
   @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
 
-  private static final HistoryQueries queries =
-      new HistoryQueries(store.jdbc, store.create(DeadLetterQueries.class));
+  private static final DeadLetterQueries deadLetters = store.create(DeadLetterQueries.class);
+  private static final HistoryQueries queries = new HistoryQueries(store.jdbc, deadLetters);
 
   /** Also the id of its order. */
   private final UUID email = UUID.randomUUID();
@@ -39,26 +41,29 @@ class EmailStatusIT {
       useHeadersInDisplayName = true,
       textBlock =
           """
-          ledger,  inbox, dead letter,                    report,    status,      history
-          ,        true,  ,                               ,          QUEUED,      WAITING
-          SENDING, true,  ,                               ,          QUEUED,      SENDING
-          UNSENT,  true,  ,                               ,          QUEUED,      WAITING
-          UNSENT,  true,  REPLAYED REJECTED,              ,          QUEUED,      WAITING
-          UNSENT,  false, REPLAYED REJECTED,              ,          DEAD_LETTER, WAITING
-          UNSENT,  false, OPEN REJECTED,                  ,          DEAD_LETTER, DEAD_LETTER
-          UNSENT,  false, DISCARDED REJECTED,             ,          DISCARDED,   DISCARDED
-          UNSENT,  false, ,                               ,          ,            PRUNED
-          ERASED,  false, RESOLVED REJECTED,              ,          ERASED,      ERASED
-          SENT,    false, ,                               ,          SENT,        SENT
-          SENT,    false, OPEN REJECTED,                  ,          SENT,        SENT
-          SENT,    false, ,                               DELIVERED, SENT,        DELIVERED
-          SENT,    false, OPEN BOUNCED,                   BOUNCED,   SENT,        BOUNCED
-          SENT,    false, DISCARDED BOUNCED,              BOUNCED,   SENT,        BOUNCED
-          SENT,    false, OPEN NOT_SENT_BY_PROVIDER,      FAILED,    DEAD_LETTER, DEAD_LETTER
-          SENT,    false, DISCARDED NOT_SENT_BY_PROVIDER, FAILED,    DISCARDED,   DISCARDED
-          SENT,    false, RESOLVED NOT_SENT_BY_PROVIDER,  FAILED,    SENT,        DISCARDED
-          ,        false, OPEN BOUNCED,                   ,          DEAD_LETTER, BOUNCED
-          ,        false, RESOLVED REJECTED,              ,          SENT,        PRUNED
+          ledger,  inbox, dead letter,                    report,    status,      history,     next actor
+          ,        true,  ,                               ,          QUEUED,      WAITING,     KABAR
+          SENDING, true,  ,                               ,          QUEUED,      SENDING,     KABAR
+          UNSENT,  true,  ,                               ,          QUEUED,      WAITING,     KABAR
+          UNSENT,  true,  REPLAYED REJECTED,              ,          QUEUED,      WAITING,     KABAR
+          UNSENT,  false, REPLAYED REJECTED,              ,          DEAD_LETTER, WAITING,     KABAR
+          UNSENT,  false, OPEN REJECTED,                  ,          DEAD_LETTER, DEAD_LETTER, PERSON
+          UNSENT,  false, OPEN PROVIDER_UNAVAILABLE,      ,          DEAD_LETTER, DEAD_LETTER, KABAR
+          UNSENT,  true,  OPEN REJECTED,                  ,          QUEUED,      WAITING,     KABAR
+          ERASED,  false, OPEN REJECTED,                  ,          ERASED,      ERASED,      NOBODY
+          UNSENT,  false, DISCARDED REJECTED,             ,          DISCARDED,   DISCARDED,   NOBODY
+          UNSENT,  false, ,                               ,          ,            PRUNED,      NOBODY
+          ERASED,  false, RESOLVED REJECTED,              ,          ERASED,      ERASED,      NOBODY
+          SENT,    false, ,                               ,          SENT,        SENT,        NOBODY
+          SENT,    false, OPEN REJECTED,                  ,          SENT,        SENT,        NOBODY
+          SENT,    false, ,                               DELIVERED, SENT,        DELIVERED,   NOBODY
+          SENT,    false, OPEN BOUNCED,                   BOUNCED,   SENT,        BOUNCED,     PERSON
+          SENT,    false, DISCARDED BOUNCED,              BOUNCED,   SENT,        BOUNCED,     NOBODY
+          SENT,    false, OPEN NOT_SENT_BY_PROVIDER,      FAILED,    DEAD_LETTER, DEAD_LETTER, PERSON
+          SENT,    false, DISCARDED NOT_SENT_BY_PROVIDER, FAILED,    DISCARDED,   DISCARDED,   NOBODY
+          SENT,    false, RESOLVED NOT_SENT_BY_PROVIDER,  FAILED,    SENT,        DISCARDED,   NOBODY
+          ,        false, OPEN BOUNCED,                   ,          DEAD_LETTER, BOUNCED,     PERSON
+          ,        false, RESOLVED REJECTED,              ,          SENT,        PRUNED,      NOBODY
           """)
   void reconciliationAndTheHistoryShareOneStatus(
       @Nullable String ledger,
@@ -66,20 +71,19 @@ class EmailStatusIT {
       @Nullable String deadLetter,
       @Nullable String report,
       StoredEmail.@Nullable Status status,
-      EmailState history) {
+      EmailState history,
+      NextActor nextActor) {
+    long needingPerson = deadLetters.countNeedingPerson();
     given(ledger, inbox, deadLetter, report);
 
     OrderRecords records = queries.of(email, List.of());
 
     assertThat(records.emails()).extracting(StoredEmail::status).containsExactly(status);
-    assertThat(
-            statuses()
-                .of(
-                    OrderActivity.NONE,
-                    records,
-                    new EmailOrigins(List.of(), records, Map.of(), mock(), false)))
-        .extracting(EmailStatus::state)
-        .containsExactly(history);
+    assertThat(statuses().facts(OrderActivity.NONE, records, Map.of()))
+        .extracting(each -> each.progress().state(), EmailFacts::nextActor)
+        .containsExactly(tuple(history, nextActor));
+    assertThat(deadLetters.countNeedingPerson() - needingPerson)
+        .isEqualTo(nextActor == NextActor.PERSON ? 1 : 0);
     assertThat(
             store
                 .jdbc

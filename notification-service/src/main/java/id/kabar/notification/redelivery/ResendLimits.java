@@ -1,11 +1,12 @@
-package id.kabar.notification.support;
+package id.kabar.notification.redelivery;
 
-import id.kabar.notification.operator.Problems;
+import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.StoredEmail;
 import id.kabar.support.database.SqlFile;
 import java.util.List;
 import java.util.UUID;
-import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -16,6 +17,10 @@ class ResendLimits {
   private static final String KEY_IS_TAKEN =
       SqlFile.read(ResendLimits.class, "resend-key-is-taken.sql");
   private static final String USAGE = SqlFile.read(ResendLimits.class, "count-resends.sql");
+  private static final String RECORD_REPLAY =
+      "insert into replay_request (key, letter_id) values (?, ?)";
+  private static final String WAS_REPLAYED =
+      "select exists (select from replay_request r join dead_letter d on d.id = r.letter_id where key = ? and event_id = ?)";
 
   private record Usage(int ofOrder, int ofHour, boolean justNow) {}
 
@@ -27,10 +32,19 @@ class ResendLimits {
     this.settings = settings;
   }
 
+  boolean wasCarriedOut(EmailFacts email, UUID key) {
+    return (email.event() != null && email.records().hasResend(email.event(), key))
+        || jdbc.sql(WAS_REPLAYED).param(key).param(email.id()).query(Boolean.class).single();
+  }
+
+  /** A request that became a replay uses its key, and counts toward the limits. */
+  void recordReplay(UUID key, DeadLetter deadLetter) {
+    jdbc.sql(RECORD_REPLAY).params(key, deadLetter.id()).update();
+  }
+
   void requireUnusedKey(UUID key) {
     if (jdbc.sql(KEY_IS_TAKEN).param("key", key).query(Boolean.class).single()) {
-      throw Problems.of(
-          HttpStatus.CONFLICT, "key-taken", "key: already used by another email; use a new UUID.");
+      throw new RedeliveryRejected(Obstacle.KEY_TAKEN);
     }
   }
 
@@ -43,22 +57,13 @@ class ResendLimits {
             .query(Usage.class)
             .single();
     if (usage.justNow()) {
-      throw tooMany("This email was sent again less than a minute ago. Check its history first.");
+      throw new RedeliveryRejected(Obstacle.JUST_SENT_AGAIN);
     }
     if (usage.ofOrder() >= settings.resend().perOrder()) {
-      throw tooMany(
-          "Emails of this order or key were sent again "
-              + usage.ofOrder()
-              + " times, the limit of notification.resend.per-order.");
+      throw new RedeliveryRejected(Obstacle.ORDER_LIMIT);
     }
     if (usage.ofHour() >= settings.resend().perHour()) {
-      throw tooMany(
-          usage.ofHour()
-              + " emails were sent again in the last hour, the limit of notification.resend.per-hour.");
+      throw new RedeliveryRejected(Obstacle.HOURLY_LIMIT);
     }
-  }
-
-  private static RuntimeException tooMany(String detail) {
-    return Problems.of(HttpStatus.TOO_MANY_REQUESTS, "sent-again-too-often", detail);
   }
 }

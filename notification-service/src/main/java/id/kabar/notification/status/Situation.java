@@ -1,4 +1,4 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.provider.BounceReason;
@@ -10,51 +10,37 @@ import id.kabar.notification.store.Cause;
  */
 public enum Situation {
   /** Kabar sends it without anyone's help. */
-  WAITING("Waiting"),
-  SENT("Sent"),
-  DELIVERED("Delivered"),
+  WAITING,
+  SENT,
+  DELIVERED,
   /** Its outcome was unknown until a member of staff confirmed it. */
-  ARRIVED("Arrived"),
-  COMPLAINED("Marked as spam"),
-  ADDRESS_UNKNOWN("Address does not exist"),
-  MAILBOX_FULL("Mailbox full"),
-  SUPPRESSED("Address blocked by the provider"),
-  BLOCKED("Blocked by a filter"),
+  ARRIVED,
+  COMPLAINED,
+  ADDRESS_UNKNOWN,
+  MAILBOX_FULL,
+  SUPPRESSED,
+  BLOCKED,
   /** The provider blames the address, without evidence of why. */
-  BOUNCED("Bounced"),
+  BOUNCED,
   /** Rejected or given up by the provider, without evidence of why. */
-  UNDELIVERED("Not delivered"),
-  OUTCOME_UNKNOWN("May have arrived"),
+  UNDELIVERED,
+  OUTCOME_UNKNOWN,
   /** Not sent, for a cause that has nothing to do with the recipient. */
-  FAILED("Not sent"),
-  REPLACED("Sent again"),
-  DISCARDED("Discarded"),
-  ERASED("Customer erased"),
-  PRUNED("No longer recorded");
-
-  private final String label;
-
-  Situation(String label) {
-    this.label = label;
-  }
-
-  /** A few plain words for a list. */
-  public String label() {
-    return label;
-  }
-
-  /** Whether nothing more happens until a member of staff acts. */
-  public boolean needsAttention() {
-    return isRejection() || this == OUTCOME_UNKNOWN || this == FAILED;
-  }
+  FAILED,
+  /** Its kind is misspelt, or has no usable templates. */
+  TEMPLATES_MISSING,
+  REPLACED,
+  DISCARDED,
+  ERASED,
+  PRUNED;
 
   /** Whether it has arrived, or nothing suggests otherwise. */
-  boolean isSuccess() {
+  public boolean isSuccess() {
     return this == SENT || this == DELIVERED || this == ARRIVED || this == COMPLAINED;
   }
 
   /** Whether it bounced or was rejected, so that it certainly has not arrived. */
-  boolean isRejection() {
+  public boolean isRejection() {
     return switch (this) {
       case ADDRESS_UNKNOWN, MAILBOX_FULL, SUPPRESSED, BLOCKED, BOUNCED, UNDELIVERED -> true;
       default -> false;
@@ -62,24 +48,26 @@ public enum Situation {
   }
 
   static Situation of(EmailFacts email) {
-    if (email.isReplaced()) {
-      return REPLACED;
-    }
+    return switch (email.nextActor()) {
+      case KABAR -> WAITING;
+      case PERSON -> email.openDeadLetter().map(open -> ofFailure(open, email)).orElse(FAILED);
+      case NOBODY -> email.isReplaced() ? REPLACED : ofFinished(email);
+    };
+  }
+
+  private static Situation ofFinished(EmailFacts email) {
     return switch (email.progress().state()) {
-      case WAITING, SENDING, MISSING -> email.isUnreadable() ? FAILED : WAITING;
       case SENT -> email.hasComplaint() ? COMPLAINED : email.confirmedBy() == null ? SENT : ARRIVED;
       case DELIVERED -> email.hasComplaint() ? COMPLAINED : DELIVERED;
-      case BOUNCED, DEAD_LETTER ->
-          email.openDeadLetter().map(open -> ofFailure(open, email)).orElse(DISCARDED);
-      case DISCARDED -> DISCARDED;
       case ERASED -> ERASED;
       case PRUNED -> PRUNED;
+      default -> DISCARDED;
     };
   }
 
   private static Situation ofFailure(DeadLetter deadLetter, EmailFacts email) {
-    if (deadLetter.redrivesAutomatically()) {
-      return WAITING;
+    if (deadLetter.waitsForTemplates()) {
+      return TEMPLATES_MISSING;
     }
     // Also if a later attempt was rejected.
     return email.mayHaveArrived()
@@ -88,7 +76,7 @@ public enum Situation {
   }
 
   /** What one failed attempt or report amounts to. */
-  static Situation ofFailure(Cause cause, String detail) {
+  public static Situation ofFailure(Cause cause, String detail) {
     return switch (cause) {
       case REJECTED, NOT_SENT_BY_PROVIDER ->
           BounceReason.of(detail).map(Situation::of).orElse(UNDELIVERED);

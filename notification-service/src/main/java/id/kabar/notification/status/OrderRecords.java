@@ -1,9 +1,8 @@
-package id.kabar.notification.support;
+package id.kabar.notification.status;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.StoredHeaders;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
@@ -14,13 +13,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 
 /**
  * Everything that this service has stored about the emails of one order, or about a standalone
  * email.
  */
-record OrderRecords(
+public record OrderRecords(
     List<StoredEmail> emails,
     List<DeadLetter> deadLetters,
     List<Attempt> attempts,
@@ -29,7 +27,7 @@ record OrderRecords(
     List<Loss> losses) {
 
   /** A failed attempt. */
-  record Attempt(
+  public record Attempt(
       UUID eventId,
       int number,
       Instant at,
@@ -38,13 +36,13 @@ record OrderRecords(
       @Nullable String provider,
       boolean outcomeUnknown) {
 
-    Situation situation() {
+    public Situation situation() {
       return outcomeUnknown ? Situation.OUTCOME_UNKNOWN : Situation.ofFailure(cause, detail);
     }
   }
 
   /** An entry in the audit trail of a dead letter. */
-  record Action(
+  public record Action(
       @Nullable UUID eventId,
       long deadLetterId,
       Instant at,
@@ -58,7 +56,7 @@ record OrderRecords(
    * @param evidence whether it marked the email sent
    * @param standingFailure whether it reports a failure that no delivery has followed
    */
-  record Report(
+  public record Report(
       UUID eventId,
       Instant at,
       String kind,
@@ -70,10 +68,10 @@ record OrderRecords(
   /**
    * An event that reconciliation found missing; {@code recoveredAt} is null until it is recovered.
    */
-  record Loss(UUID eventId, String type, Instant statusAt, @Nullable Instant recoveredAt) {}
+  public record Loss(UUID eventId, String type, Instant statusAt, @Nullable Instant recoveredAt) {}
 
   /** A payment of version 0.1.0 has no event id, and is matched by its type. */
-  boolean isMissing(OrderEvent event) {
+  public boolean isMissing(OrderEvent event) {
     return losses.stream()
         .filter(each -> each.recoveredAt() == null)
         .anyMatch(
@@ -83,11 +81,11 @@ record OrderRecords(
                     : each.eventId().equals(event.eventId()));
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return emails.isEmpty() && deadLetters.isEmpty();
   }
 
-  Optional<StoredEmail> email(UUID id) {
+  public Optional<StoredEmail> email(UUID id) {
     return emails.stream().filter(each -> each.eventId().equals(id)).findFirst();
   }
 
@@ -95,7 +93,7 @@ record OrderRecords(
    * Returns the event whose content an email has; for a resend or the shop's copy, the original's.
    * A requested email is also found by the id that order-service gave it.
    */
-  Optional<OrderEvent> eventOf(UUID email, List<OrderEvent> events) {
+  public Optional<OrderEvent> eventOf(UUID email, List<OrderEvent> events) {
     UUID id = email(email).map(StoredEmail::copyOf).orElse(email);
     StoredEmail stored = email(id).orElse(null);
     return events.stream()
@@ -107,27 +105,16 @@ record OrderRecords(
         .findFirst();
   }
 
-  /** Like {@link #eventOf}, but rejects the request if there is none. */
-  OrderEvent requireEventOf(UUID email, List<OrderEvent> events) {
-    return eventOf(email, events)
-        .orElseThrow(
-            () ->
-                Problems.of(
-                    HttpStatus.NOT_FOUND,
-                    "no-such-email",
-                    "order-service has no event for email " + email + " in this history."));
-  }
-
-  boolean isSuperseded(@Nullable UUID email) {
+  public boolean isSuperseded(@Nullable UUID email) {
     return emails.stream().anyMatch(each -> each.eventId().equals(email) && each.superseded());
   }
 
   /** The original email for the event and its resends, the oldest first. */
-  List<StoredEmail> emailsAbout(OrderEvent event) {
+  public List<StoredEmail> emailsAbout(OrderEvent event) {
     return emails.stream().filter(each -> each.isAbout(event)).toList();
   }
 
-  boolean hasResend(OrderEvent event, UUID key) {
+  public boolean hasResend(OrderEvent event, UUID key) {
     return emailsAbout(event).stream()
         .anyMatch(each -> each.eventId().equals(key) && each.resentAt() != null);
   }
@@ -141,8 +128,7 @@ record OrderRecords(
       return email.redirected();
     }
     return email.resentAt() != null
-        && emails.stream()
-            .noneMatch(each -> Resends.replayKey(each.eventId()).equals(email.eventId()));
+        && emails.stream().noneMatch(each -> each.replayId().equals(email.eventId()));
   }
 
   Optional<StoredEmail> resendAfter(StoredEmail email) {
@@ -154,19 +140,23 @@ record OrderRecords(
   }
 
   /** An unreadable record is attributed to an event by its headers. */
-  Stream<DeadLetter> unreadable(OrderEvent event) {
+  public Stream<DeadLetter> unreadable(OrderEvent event) {
+    return unreadable(event.eventId(), event.type());
+  }
+
+  public Stream<DeadLetter> unreadable(@Nullable UUID eventId, String type) {
     return deadLetters.stream()
         .filter(deadLetter -> deadLetter.eventId() == null)
         .filter(
             deadLetter -> {
               Headers headers = StoredHeaders.read(deadLetter.headers());
-              return event.type().equals(EmailKinds.RECEIPT_TYPE)
-                  ? StoredHeaders.type(headers).equals(event.type())
-                  : String.valueOf(event.eventId()).equals(StoredHeaders.text(headers, "ce_id"));
+              return type.equals(EmailKinds.RECEIPT_TYPE)
+                  ? StoredHeaders.type(headers).equals(type)
+                  : String.valueOf(eventId).equals(StoredHeaders.text(headers, "ce_id"));
             });
   }
 
-  Optional<DeadLetter> deadLetterOf(UUID email) {
+  public Optional<DeadLetter> deadLetterOf(UUID email) {
     return deadLetters.stream().filter(each -> email.equals(each.eventId())).findFirst();
   }
 

@@ -1,0 +1,95 @@
+package id.kabar.notification.redelivery;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
+import id.kabar.notification.redelivery.RedeliveryPolicy.Intent;
+import id.kabar.notification.status.EmailFacts;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Sends one email again at a person's request: once per key, as {@link RedeliveryPolicy} decides,
+ * and within the limits. Otherwise it throws {@link RedeliveryRejected}.
+ */
+@Component
+public class Redeliveries {
+
+  private final LockedEmails locked;
+  private final ResendLimits limits;
+  private final Resends resends;
+  private final ReplayQueue replays;
+
+  Redeliveries(LockedEmails locked, ResendLimits limits, Resends resends, ReplayQueue replays) {
+    this.locked = locked;
+    this.limits = limits;
+    this.resends = resends;
+    this.replays = replays;
+  }
+
+  /**
+   * Sends one more email of the event that this email belongs to; without an email, the receipt.
+   */
+  public void resend(@Nullable UUID email, RedeliveryRequest request) {
+    locked.withEvents(
+        request.order(),
+        null,
+        emails ->
+            carryOut(
+                email == null ? receipt(emails) : named(emails, email), Intent.RESEND, request));
+  }
+
+  public void sendAgain(UUID email, boolean acceptDuplicate, RedeliveryRequest request) {
+    Intent intent = acceptDuplicate ? Intent.SEND_AGAIN_DESPITE_DOUBT : Intent.SEND_AGAIN;
+    locked.withEvents(
+        request.order(),
+        email,
+        emails -> carryOut(LockedEmails.find(emails, email), intent, request));
+  }
+
+  private void carryOut(EmailFacts email, Intent intent, RedeliveryRequest request) {
+    if (limits.wasCarriedOut(email, request.key())) {
+      return;
+    }
+    limits.requireUnusedKey(request.key());
+    switch (RedeliveryPolicy.decide(email, intent, request.to())) {
+      case Decision.Reject(Obstacle obstacle) -> throw new RedeliveryRejected(obstacle, email);
+      case Decision.Replay(DeadLetter deadLetter) -> {
+        limits.requireCapacity(request.order(), List.of(requireNonNull(email.stored())));
+        if (!replays.replayOne(deadLetter, request.operator(), request.reason())) {
+          throw new RedeliveryRejected(Obstacle.ALREADY_SENT_AGAIN);
+        }
+        limits.recordReplay(request.key(), deadLetter);
+      }
+      case Decision.SendNew decision -> {
+        limits.requireCapacity(request.order(), email.records().emailsAbout(decision.event()));
+        resends.enqueue(decision, request);
+      }
+    }
+  }
+
+  private static EmailFacts receipt(List<EmailFacts> emails) {
+    return firstOf(emails, event -> event.type().equals(EmailKinds.RECEIPT_TYPE))
+        .orElseThrow(() -> new RedeliveryRejected(Obstacle.NO_RECEIPT));
+  }
+
+  /** A requested email is also found by the id that order-service gave it. */
+  private static EmailFacts named(List<EmailFacts> emails, UUID id) {
+    return firstOf(emails, event -> id.equals(event.eventId()) || id.equals(event.emailId()))
+        .orElseGet(() -> LockedEmails.find(emails, id));
+  }
+
+  private static Optional<EmailFacts> firstOf(
+      List<EmailFacts> emails, Predicate<OrderEvent> event) {
+    return emails.stream()
+        .filter(each -> !each.isCopy() && each.event() != null && event.test(each.event()))
+        .findFirst();
+  }
+}

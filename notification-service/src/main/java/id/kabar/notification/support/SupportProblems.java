@@ -1,0 +1,110 @@
+package id.kabar.notification.support;
+
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.redelivery.Obstacle;
+import id.kabar.notification.redelivery.RedeliveryRejected;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Words the obstacles to a request as problems. */
+@RestControllerAdvice
+@Order(0) // before the advice that handles every exception
+class SupportProblems {
+
+  @ExceptionHandler
+  ProblemDetail rejected(RedeliveryRejected e) {
+    return of(e).getBody();
+  }
+
+  @ExceptionHandler
+  ProblemDetail orderServiceFailed(OrderLookupFailed e) {
+    String why = String.valueOf(e.getMessage());
+    return e.isPermanent()
+        ? Problems.detail(HttpStatus.NOT_FOUND, "no-such-order", why)
+        : Problems.detail(HttpStatus.SERVICE_UNAVAILABLE, "order-service-unavailable", why);
+  }
+
+  static ErrorResponseException of(RedeliveryRejected e) {
+    return of(e.obstacle(), e.email().map(email -> " " + Advice.of(email).summary()).orElse(""));
+  }
+
+  static ErrorResponseException of(Obstacle obstacle) {
+    return of(obstacle, "");
+  }
+
+  private static ErrorResponseException of(Obstacle obstacle, String summary) {
+    return switch (obstacle) {
+      case NO_SUCH_EMAIL ->
+          Problems.of(
+              HttpStatus.NOT_FOUND,
+              "no-such-email",
+              "This history has no such email, or order-service has no event for it.");
+      case NO_RECEIPT ->
+          conflict(
+              "not-paid",
+              "The order has no receipt to resend: it is not paid, or was recorded without one. Name another email of it.");
+      case ERASED ->
+          conflict("customer-erased", "The customer was erased, so no email can be sent.");
+      case DATA_EXPIRED ->
+          conflict(
+              "data-expired",
+              "The data of this email has expired (orders.emails.retention), so it cannot be rendered. The shop must request it again with a new key.");
+      case ATTACHMENTS_EXPIRED ->
+          conflict(
+              "attachment-expired",
+              "The attachments of this email have expired (orders.attachments.retention), and it is never sent without them. The shop must request a new email with the files.");
+      case COPY_NOT_RESENDABLE ->
+          Problems.badRequest(
+              "email: the shop's copy cannot be resent or sent to another address; replay its dead letter if it failed");
+      case COPY_NOT_STORED, UNWANTED ->
+          conflict("cannot-send-again", "This email cannot be sent again." + summary);
+      case EVENT_MISSING ->
+          conflict(
+              "event-missing",
+              "This email's event was lost. Reconciliation recovers it automatically, so sending it again would cause a duplicate. If it stays missing, `kabar reconcile` shows why.");
+      case PENDING ->
+          conflict(
+              "email-under-way",
+              "This email is still pending. Its history shows what it is waiting for.");
+      case ALREADY_SENT_AGAIN ->
+          conflict("already-sent-again", "This email has already been sent again.");
+      case RECIPIENT_UNKNOWN ->
+          conflict(
+              "recipient-unknown",
+              "This email went to an address that Kabar has stored only masked. Enter the address again.");
+      case MAY_HAVE_ARRIVED ->
+          conflict(
+              "may-have-arrived",
+              "This email may have arrived, so the recipient could get it twice. To send it anyway, set acceptDuplicate.");
+      case KEY_TAKEN ->
+          conflict("key-taken", "key: already used by another email; use a new UUID.");
+      case JUST_SENT_AGAIN ->
+          tooOften("This email was sent again less than a minute ago. Check its history first.");
+      case ORDER_LIMIT ->
+          tooOften(
+              "Emails of this order or key were sent again as often as notification.resend.per-order allows.");
+      case HOURLY_LIMIT ->
+          tooOften(
+              "As many emails were sent again in the last hour as notification.resend.per-hour allows.");
+      case OUTCOME_KNOWN ->
+          conflict("outcome-not-unknown", "There is no unknown outcome to close." + summary);
+      case NO_ATTEMPT ->
+          conflict(
+              "outcome-not-unknown",
+              "Kabar has no record of an attempt to send this email. An operator can discard it.");
+    };
+  }
+
+  private static ErrorResponseException conflict(String name, String detail) {
+    return Problems.of(HttpStatus.CONFLICT, name, detail);
+  }
+
+  private static ErrorResponseException tooOften(String detail) {
+    return Problems.of(HttpStatus.TOO_MANY_REQUESTS, "sent-again-too-often", detail);
+  }
+}
