@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +36,7 @@ public final class ChaosRun {
   private final Experiment experiment;
   private final FaultInjector injector;
   private final Queue<Disturbance> injected = new ConcurrentLinkedQueue<>();
+  private final ExecutorService recoveries = Executors.newVirtualThreadPerTaskExecutor();
   private volatile long begun;
 
   /**
@@ -62,7 +64,8 @@ public final class ChaosRun {
           experiment.run(
               injector.url(Link.CUSTOMERS_TO_ORDERS),
               () -> {
-                try (ExecutorService writing = Executors.newVirtualThreadPerTaskExecutor()) {
+                try (recoveries;
+                    ExecutorService writing = Executors.newVirtualThreadPerTaskExecutor()) {
                   new Probes(Sources.of(stack), experiment.notes()).write(writing, options.seed());
                   breakBySchedule();
                   live.accept("Reverting all faults ...");
@@ -134,11 +137,41 @@ public final class ChaosRun {
     Polling.pause(injection.lasts());
     boolean ended = attempt(fault, fault.revert()); // storage faults delete their data here
     var disturbance = new Disturbance(fault.toString(), fault.parties(), from, Instant.now());
-    experiment.notes().add(disturbance); // a failed injection may have had a partial effect
+    recordWhenReady(
+        disturbance, starting(fault)); // a failed injection may have had a partial effect
     if (began && ended) {
       injected.add(disturbance);
     }
     log("  reverted: " + fault);
+  }
+
+  /** The processes that reverting the fault has launched, without waiting for them. */
+  private List<ServerProcess> starting(Fault fault) {
+    return switch (fault.kind()) {
+      case KILL, STOP, RESTART, ABSENCE, DISKFULL ->
+          stack.instances().entrySet().stream()
+              .filter(it -> fault.claims().contains(it.getKey().toString()))
+              .map(Map.Entry::getValue)
+              .toList();
+      default -> List.of();
+    };
+  }
+
+  /** A start can take a minute on a busy machine. The schedule continues meanwhile. */
+  private void recordWhenReady(Disturbance fault, List<ServerProcess> starting) {
+    recoveries.execute(
+        () -> {
+          for (ServerProcess server : starting) {
+            while (!recoveries.isShutdown()
+                && stack.instances().containsValue(server)
+                && !server.isReady()) {
+              Polling.pause(Duration.ofMillis(500));
+            }
+          }
+          experiment
+              .notes()
+              .add(new Disturbance(fault.what(), fault.parties(), fault.from(), Instant.now()));
+        });
   }
 
   /** A fault that cannot be injected is reported, but is not a failure of Kabar. */

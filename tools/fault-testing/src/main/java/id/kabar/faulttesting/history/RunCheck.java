@@ -22,26 +22,31 @@ import id.kabar.faulttesting.history.Verdict.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * Checks a chaos run. A confirmed request must have taken effect, a rejected one must not, and one
  * with an unknown outcome may have. The same holds for the shop's committed and rolled-back
  * reports. No record blocks its partition for long, all events are processed after the faults end,
- * and duplicates are published only during faults.
+ * and only faults cause duplicates.
  */
 record RunCheck(History history, HistoryCheck check) {
 
   /** K-4, and what sampling about once a second may add. Emails wait in a table, not in Kafka. */
   private static final Duration MAX_BLOCKED_TIME = Duration.ofSeconds(63);
 
-  /** A cluster whose parts were just killed may take so long to be itself again. */
+  /** For reconnecting and rebalancing, once a fault is reverted and its processes are ready. */
   private static final Duration AFTERMATH = Duration.ofSeconds(45);
+
+  /** The default of relay.timeouts.session, by which a record is marked published. */
+  private static final Duration MAX_BATCH_TIME = Duration.ofSeconds(20);
 
   private static final Duration MAX_DRAIN_TIME = Duration.ofMinutes(5);
   private static final Duration SAMPLING_GAP = Duration.ofSeconds(5);
@@ -256,7 +261,7 @@ record RunCheck(History history, HistoryCheck check) {
 
   /** How long a record held its partition at most while consumers and their servers were well. */
   private Duration maxHold() {
-    Predicate<Instant> excused = disturbed(CONSUMERS);
+    BiPredicate<Instant, Instant> excused = disturbed(CONSUMERS);
     Duration max = Duration.ZERO;
     for (List<Sample> samples :
         history.all(Sample.class).stream().collect(groupingBy(Sample::partition)).values()) {
@@ -267,7 +272,7 @@ record RunCheck(History history, HistoryCheck check) {
             first.next() == sample.next()
                 && before.end() > before.next()
                 && Duration.between(before.at(), sample.at()).compareTo(SAMPLING_GAP) <= 0
-                && !excused.test(sample.at());
+                && !excused.test(sample.at(), sample.at());
         first = sameRecordHeld ? first : sample;
         Duration held = Duration.between(first.at(), sample.at());
         if (sample.end() > sample.next() && held.compareTo(max) > 0) {
@@ -279,30 +284,37 @@ record RunCheck(History history, HistoryCheck check) {
     return max;
   }
 
+  /**
+   * A fault causes a duplicate by interrupting the batch of the previous copy. A record's timestamp
+   * is when a relay sent it, which for the duplicate also depends on the backlog ahead of it.
+   */
   private void noDuplicatesOutsideFaults() {
-    Predicate<Instant> excused = disturbed(PUBLISHERS);
-    Set<String> seen = new HashSet<>();
+    BiPredicate<Instant, Instant> disturbed = disturbed(PUBLISHERS);
+    Map<String, Instant> lastSent = new HashMap<>();
     for (TopicRecord record : history.all(TopicRecord.class)) {
       String id = record.eventId();
-      if (id != null
-          && !record.isDeadLetter()
-          && !record.headers().containsKey(SENT_AGAIN)
-          && !seen.add(record.topic() + id)
-          && !excused.test(record.timestamp())) {
-        check.violated(Kind.REPEATED, id, record.address() + ": a duplicate outside any fault");
+      if (id == null || record.isDeadLetter() || record.headers().containsKey(SENT_AGAIN)) {
+        continue;
+      }
+      Instant sent = record.timestamp();
+      Instant previous = lastSent.put(record.topic() + id, sent);
+      if (previous != null && !disturbed.test(sent, sent)) {
+        Instant batchEnd = Collections.min(List.of(sent, previous.plus(MAX_BATCH_TIME)));
+        if (!disturbed.test(previous, batchEnd)) {
+          check.violated(Kind.REPEATED, id, record.address() + ": a duplicate outside any fault");
+        }
       }
     }
   }
 
-  /** Whether any of these parties could not do its work at a moment, or was just back. */
-  private Predicate<Instant> disturbed(Set<String> parties) {
+  /** Whether any of these parties could not do its work, or was just back, between two moments. */
+  private BiPredicate<Instant, Instant> disturbed(Set<String> parties) {
     List<Disturbance> disturbances =
         history.all(Disturbance.class).stream()
             .filter(it -> !Collections.disjoint(it.parties(), parties))
             .toList();
-    return moment ->
+    return (start, end) ->
         disturbances.stream()
-            .anyMatch(
-                it -> !moment.isBefore(it.from()) && moment.isBefore(it.until().plus(AFTERMATH)));
+            .anyMatch(it -> !end.isBefore(it.from()) && start.isBefore(it.until().plus(AFTERMATH)));
   }
 }

@@ -68,12 +68,18 @@ final class Past {
 
   /** One more record, read by the consumers. */
   TopicRecord publish(String topic, String order, String event, Map<String, String> headers) {
+    return publishAt(0, topic, order, event, headers);
+  }
+
+  TopicRecord publishAt(
+      int second, String topic, String order, String event, Map<String, String> headers) {
     long offset =
         facts.stream().filter(it -> it instanceof TopicRecord r && r.topic().equals(topic)).count();
     Map<String, String> all = new HashMap<>(headers);
     all.put("ce_id", event);
     TopicRecord record =
-        new TopicRecord(topic, 0, offset, NOON.plusMillis(20), order, all, payload(event));
+        new TopicRecord(
+            topic, 0, offset, NOON.plusSeconds(second).plusMillis(20), order, all, payload(event));
     facts.add(record);
     consumersAreAt(topic, offset + 1);
     return record;

@@ -192,6 +192,29 @@ class RunCheckTest {
     assertThat(past.kinds()).isEmpty();
   }
 
+  /** The event is first published at second 0. */
+  @ParameterizedTest
+  @CsvSource({
+    "outbox-relay,   1, 200,",
+    "kafka,        -10, 200,",
+    "outbox-relay,   1, 200 201, REPEATED",
+    "outbox-relay,  60, 200,     REPEATED",
+    "outbox-relay,   5, 2,       REPEATED",
+    "email-stub,     1, 200,     REPEATED",
+  })
+  void faultExplainsOneLateDuplicateOfABatchThatItMayHaveInterrupted(
+      String party, int faultAt, String duplicatesAt, @Nullable Kind violation) {
+    Past past = Past.of("a");
+    past.run(Duration.ofSeconds(3));
+    past.disturbed(party, faultAt, faultAt + 18);
+
+    for (String second : duplicatesAt.split(" ", -1)) {
+      past.publishAt(Integer.parseInt(second), History.TOPIC, "a", "event-a", Map.of());
+    }
+
+    assertThat(past.kinds()).isEqualTo(Stream.ofNullable(violation).toList());
+  }
+
   @Test
   void eventThatNeverArrivedIsAViolation() {
     Past past = Past.of("a");
