@@ -4,8 +4,11 @@ import id.kabar.faulttesting.chaos.Experiment.Options;
 import id.kabar.faulttesting.chaos.FaultInjector.Link;
 import id.kabar.faulttesting.chaos.Schedule.Injection;
 import id.kabar.faulttesting.history.Fact;
+import id.kabar.faulttesting.history.Fact.Action;
 import id.kabar.faulttesting.history.Fact.Disturbance;
 import id.kabar.faulttesting.history.Fact.Operation;
+import id.kabar.faulttesting.history.Fact.Outcome;
+import id.kabar.faulttesting.history.Fact.Report;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.LocalStack;
@@ -15,7 +18,9 @@ import id.kabar.serviceclient.Polling;
 import id.kabar.serviceclient.ServerFailed;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,6 +75,7 @@ public final class ChaosRun {
                   breakBySchedule();
                   live.accept("Reverting all faults ...");
                   heal();
+                  awaitEveryFlow();
                 }
               });
       if (verdict.isCleanAndAtRest()) {
@@ -81,6 +87,29 @@ public final class ChaosRun {
     } finally {
       undo();
     }
+  }
+
+  /** Extends the load if a short schedule has kept the orders API unavailable from the start. */
+  private void awaitEveryFlow() {
+    if (!Polling.until(
+        Duration.ofMinutes(1), Duration.ofMillis(200), () -> hasEveryFlow(experiment.notes()))) {
+      live.accept("The load was too low to include every kind of order.");
+    }
+  }
+
+  /** Whether the shop has committed a report, and an order was confirmed, shipped and then paid. */
+  static boolean hasEveryFlow(Collection<Fact> facts) {
+    Map<String, List<Action>> steps = new HashMap<>();
+    for (Fact fact : facts) {
+      if (fact instanceof Operation call
+          && call.outcome() == Outcome.OK
+          && call.subject() != null) {
+        steps.computeIfAbsent(call.subject(), _ -> new ArrayList<>()).add(call.action());
+      }
+    }
+    return steps.containsValue(List.of(Action.PLACE_TO_PAY_LATER, Action.SHIP, Action.PAY))
+        && facts.stream()
+            .anyMatch(it -> it instanceof Report report && report.outcome() == Outcome.OK);
   }
 
   /** Returns how many of the faults overlap a request; at least one must. */

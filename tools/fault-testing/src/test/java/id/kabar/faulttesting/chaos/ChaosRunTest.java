@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,22 @@ import org.junit.jupiter.api.io.TempDir;
 class ChaosRunTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  @Test
+  void loadIsCompleteWithACommittedReportAndAnOrderThatWasPaidAfterItsShipment() {
+    List<Fact> facts = new ArrayList<>();
+    facts.add(new Fact.Report(Action.PLACE_AND_PAY, "row", 1, Instant.EPOCH, Outcome.OK));
+
+    for (Action step : List.of(Action.PLACE_TO_PAY_LATER, Action.SHIP, Action.PAY)) {
+      assertThat(ChaosRun.hasEveryFlow(facts)).isFalse();
+      facts.add(
+          new Operation(
+              "c", step, "key", "order", 2, Instant.EPOCH, Instant.EPOCH, Outcome.OK, "200"));
+    }
+
+    assertThat(ChaosRun.hasEveryFlow(facts)).isTrue();
+    assertThat(ChaosRun.hasEveryFlow(facts.subList(1, 4))).isFalse();
+  }
 
   @Test
   void folderWithExistingDataIsLeftAlone(@TempDir Path folder) throws IOException {
