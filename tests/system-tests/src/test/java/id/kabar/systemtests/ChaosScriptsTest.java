@@ -98,6 +98,28 @@ class ChaosScriptsTest {
     assertThat(run.output()).containsSubsequence(message, result);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, true, 1, PASS", "3, true, 3, PASS", "6, true, 5, FAIL", "3, false, 1, FAIL"})
+  void notificationServiceIsKilledAgainOnlyIfNoCallWasInFlight(
+      int interruptingKill, boolean guaranteesHold, int kills, String result, @TempDir Path notes)
+      throws Exception {
+    Run run =
+        shell(
+            """
+            . chaos/lib.sh
+            kabar=true notes='%s' kills=0
+            pay_in_background() { progress=$notes/paid; echo paid >"$progress"; }
+            await_progress() { :; }
+            kill_one() { kills=$((kills + 1)); echo Killed; }
+            check_guarantees() { %s && { [ $# = 0 ] || [ $kills -ge %s ]; }; }
+            eval "$(sed /lib.sh/d chaos/kill-notification-service)"
+            """
+                .formatted(notes, guaranteesHold, interruptingKill));
+
+    assertThat(run.output().lines()).filteredOn("Killed"::equals).hasSize(kills);
+    assertThat(run.output()).contains(result);
+  }
+
   private static Run shell(String command) throws Exception {
     return Script.run(Map.of(), List.of("sh", "-c", command, "chaos/experiment"));
   }
