@@ -22,7 +22,7 @@ class CiScriptsTest {
   /** Copies the scripts as a source archive has them, and replaces Maven by one that fails. */
   private static final String IN_AN_ARCHIVE =
       """
-      tar c .ci kabar tools/local-stack/build.sh tests/system-tests/src/test/java | tar x -C "$1"
+      tar c .ci kabar tools/local-stack/build.sh | tar x -C "$1"
       cd "$1"
       printf '#!/bin/sh\\nexit 1\\n' >mvnw
       chmod +x mvnw
@@ -48,6 +48,13 @@ class CiScriptsTest {
     assertThat(run.output())
         .contains("git fetch --unshallow")
         .endsWith("0 passed, 0 failed, 1 skipped\n");
+  }
+
+  @Test
+  void variableThatSelectedAProofNamesItsStage() throws Exception {
+    Run run = shell(IN_AN_ARCHIVE + "KABAR_CI_PROOF=outage .ci/run upgrade");
+
+    assertThat(run.output()).contains("KABAR_CI_PROOF is ignored", ".ci/run prove:outage");
   }
 
   @Test

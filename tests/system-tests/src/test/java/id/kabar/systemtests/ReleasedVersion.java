@@ -15,8 +15,6 @@ import java.util.Map;
  */
 final class ReleasedVersion {
 
-  private static final String COMMIT = "5c86e2f";
-
   /** It takes some three minutes, and longer where Maven has to download. */
   private static final int BUILD_SECONDS = 1_800;
 
@@ -27,19 +25,17 @@ final class ReleasedVersion {
     if (given != null) {
       return Path.of(given);
     }
-    boolean known = run("test -e .git && git cat-file -e " + COMMIT + "^{commit}").code() == 0;
-    String why =
-        "needs the released commit %s: run `git fetch --unshallow` in a shallow clone, or use `git clone` instead of a source archive"
-            .formatted(COMMIT);
-    if (!known) {
-      System.out.println("SKIPPED: " + why); // for the table of ./kabar prove
+    Script.Run found = run(".ci/released-commit");
+    if (found.code() != 0) {
+      System.out.println("SKIPPED: " + found.output()); // for the table of ./kabar prove
     }
-    assumeThat(known).as(why).isTrue();
+    assumeThat(found.code()).as(found.output()).isZero();
+    String commit = found.output().strip();
     return Folders.filled(
-        Script.CHECKOUT.resolve("target/released-" + COMMIT), ReleasedVersion::build);
+        Script.CHECKOUT.resolve("target/released-" + commit), folder -> build(commit, folder));
   }
 
-  private static void build(Path folder) throws IOException {
+  private static void build(String commit, Path folder) throws IOException {
     Script.Run built =
         run(
             """
@@ -48,7 +44,7 @@ final class ReleasedVersion {
             cd '%2$s'
             ./mvnw -B -ntp -pl order-service,outbox-relay,notification-service -am -Dmaven.test.skip=true package
             """
-                .formatted(COMMIT, folder));
+                .formatted(commit, folder));
     assertThat(built.code()).as(built.output()).isZero();
   }
 
