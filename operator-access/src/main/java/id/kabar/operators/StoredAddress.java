@@ -24,14 +24,17 @@ public record StoredAddress(Collection<String> spellings) {
     return "^(?:" + either() + ")$";
   }
 
-  /** Finds the address in text. Use it with PostgreSQL's case-sensitive operator {@code ~}. */
+  /**
+   * Finds the address in text, in Java or with PostgreSQL's case-sensitive operator {@code ~}. An
+   * apostrophe, dot or hyphen before it belongs to another address only if it follows a letter. No
+   * match starts within an escape of JSON.
+   */
   public String pattern() {
-    return "(?<![[:alnum:]._%+'-])(" + either() + ")(?![[:alnum:]-]|\\.[[:alnum:]])";
+    return "(?<![\\w%+\\\\])(?<!\\w[.'-])(" + either() + ")(?![\\w-]|\\.\\w)";
   }
 
   public boolean isIn(String text) {
-    String pattern = "(?<![\\w.%+'-])(?:" + either() + ")(?![\\w-]|\\.\\w)";
-    return Pattern.compile(pattern).matcher(text).find();
+    return Pattern.compile(pattern()).matcher(text).find();
   }
 
   private String either() {

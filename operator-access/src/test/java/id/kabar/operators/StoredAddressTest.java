@@ -11,13 +11,27 @@ class StoredAddressTest {
   private final StoredAddress ani = new StoredAddress(List.of("ani@example.com"));
 
   @ParameterizedTest
-  @ValueSource(strings = {"ani@example.com", "<Ani@Example.com>", "write to ani@example.com."})
+  @ValueSource(
+      strings = {
+        "ani@example.com",
+        "was 'ani@example.com'",
+        "typo...ani@example.com",
+        "<Ani@Example.com>",
+        "write to ani@example.com."
+      })
   void isFoundAsAWord(String text) {
     assertThat(ani.isIn(text)).isTrue();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"rani@example.com", "x.ani@example.com", "ani@example.com.au", "ani"})
+  @ValueSource(
+      strings = {
+        "rani@example.com",
+        "o'ani@example.com",
+        "x.ani@example.com",
+        "ani@example.com.au",
+        "ani"
+      })
   void isNotFoundInAnotherAddress(String text) {
     assertThat(ani.isIn(text)).isFalse();
   }

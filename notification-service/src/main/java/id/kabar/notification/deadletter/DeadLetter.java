@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
+import id.kabar.operators.Reasons;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
@@ -93,5 +94,10 @@ public record DeadLetter(
    */
   @Schema(name = "DeadLetterAct")
   public record Action(
-      Instant at, String operator, String action, @Nullable String reason, @Nullable Long job) {}
+      Instant at, String operator, String action, @Nullable String reason, @Nullable Long job) {
+
+    public Action {
+      reason = Reasons.maskedOrNull(reason);
+    }
+  }
 }

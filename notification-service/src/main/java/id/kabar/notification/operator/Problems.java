@@ -1,5 +1,6 @@
 package id.kabar.notification.operator;
 
+import id.kabar.operators.Reasons;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,6 @@ public final class Problems {
     if (reason == null || reason.isBlank() || reason.length() > LONGEST_REASON) {
       throw badRequest("reason: " + wanted + ", at most " + LONGEST_REASON + " characters");
     }
-    return reason.replaceAll("\\p{Cntrl}", " ").strip();
+    return Reasons.masked(reason.replaceAll("\\p{Cntrl}", " ").strip());
   }
 }

@@ -3,6 +3,7 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import id.kabar.operators.Reasons;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,5 +32,11 @@ public record OrderActivity(
       Instant correctedAt,
       @Nullable String caller,
       @Nullable String requestedBy,
-      @Nullable String reason) {}
+      @Nullable String reason) {
+
+    public Correction {
+      requestedBy = Reasons.maskedOrNull(requestedBy);
+      reason = Reasons.maskedOrNull(reason);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider;
 
+import id.kabar.operators.Reasons;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -29,9 +30,6 @@ public record FailureReport(
   private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Cc}\\p{Cs}]+");
   private static final Pattern ENHANCED_STATUS =
       Pattern.compile("^#?([245]\\.\\d{1,3}\\.\\d{1,3})(?![.\\d])");
-  private static final Pattern ADDRESS =
-      Pattern.compile(
-          "(?:\"[^\"]{1,64}\"|[^\\s<>()\\[\\],;:\"@]{1,256})(?:@|%40)[^\\s<>()\\[\\],;:\"'`]+");
 
   /** Reduces the text to one line of bounded length that PostgreSQL can store. */
   public FailureReport {
@@ -93,7 +91,7 @@ public record FailureReport(
 
   /** As {@link #describe()} with addresses masked: for logs, history and status. */
   public String masked() {
-    return ADDRESS.matcher(describe()).replaceAll("***@***");
+    return Reasons.masked(describe());
   }
 
   @Override

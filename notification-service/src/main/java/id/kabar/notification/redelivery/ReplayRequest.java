@@ -1,5 +1,6 @@
 package id.kabar.notification.redelivery;
 
+import id.kabar.operators.Reasons;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param perSecond the maximum rate across all instances
  */
 public record ReplayRequest(String by, @Nullable String reason, String filter, int perSecond) {
+
+  public ReplayRequest {
+    reason = Reasons.maskedOrNull(reason);
+  }
 
   Duration interval() {
     return Duration.ofSeconds(1).dividedBy(perSecond);

@@ -5,6 +5,7 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.store.Cause;
+import id.kabar.operators.Reasons;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,12 @@ public record OrderRecords(
       Instant at,
       String operator,
       String action,
-      @Nullable String reason) {}
+      @Nullable String reason) {
+
+    public Action {
+      reason = Reasons.maskedOrNull(reason);
+    }
+  }
 
   /**
    * A provider's delivery report.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.operators.Reasons;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
@@ -47,6 +48,10 @@ public record StoredEmail(
     boolean superseded,
     boolean outcomeUnknown,
     @Nullable String confirmedBy) {
+
+  public StoredEmail {
+    reason = Reasons.maskedOrNull(reason);
+  }
 
   /** The results of the SQL function {@code email_status}. */
   public enum Status {

@@ -79,13 +79,22 @@ final class ErasureSql {
         and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = any(:orders)
       """;
 
-  /** Free text that operators entered. */
+  /** Free text of operators and of the shop, also about other customers' orders. */
   static final String REASONS =
       """
       with reasons as (
         update outbox_replay
         set reason = regexp_replace(reason, :pattern, 'erased', 'g')
         where reason ~ :pattern
+      ), corrections as (
+        update address_correction
+        set reason = regexp_replace(reason, :pattern, 'erased', 'g'),
+            requested_by = regexp_replace(requested_by, :pattern, 'erased', 'g')
+        where reason ~ :pattern or requested_by ~ :pattern
+      ), refunds as (
+        update refund
+        set reason = regexp_replace(reason, :pattern, 'erased', 'g')
+        where reason like '%@%' and reason ~ :pattern
       )
       update outbox_audit
       set reason = regexp_replace(reason, :pattern, 'erased', 'g')

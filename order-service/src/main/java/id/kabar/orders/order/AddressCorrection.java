@@ -1,5 +1,6 @@
 package id.kabar.orders.order;
 
+import id.kabar.operators.Reasons;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
@@ -32,7 +33,7 @@ public class AddressCorrection {
     this.correctedAt = now;
     this.caller = correction.caller();
     this.requestedBy = correction.requestedBy();
-    this.reason = correction.reason();
+    this.reason = Reasons.maskedOrNull(correction.reason());
   }
 
   public Instant correctedAt() {

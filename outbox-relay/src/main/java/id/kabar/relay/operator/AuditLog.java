@@ -1,5 +1,6 @@
 package id.kabar.relay.operator;
 
+import id.kabar.operators.Reasons;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -14,7 +15,7 @@ record AuditLog(JdbcClient jdbc) {
         .param(action)
         .param(selected)
         .param(count)
-        .param(reason)
+        .param(Reasons.maskedOrNull(reason))
         .update();
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.relay.operator;
 
+import id.kabar.operators.Reasons;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -32,7 +33,7 @@ class OperatorProblems {
   }
 
   /**
-   * Returns the reason that an operator gave.
+   * Returns the reason that an operator gave, with addresses masked.
    *
    * @param why it is needed
    */
@@ -40,7 +41,7 @@ class OperatorProblems {
     if (reason == null || reason.isBlank()) {
       throw problem(HttpStatus.BAD_REQUEST, "reason-missing", why + ": a reason is required");
     }
-    return reason;
+    return Reasons.masked(reason);
   }
 
   @ExceptionHandler({SQLException.class, DataAccessException.class, TransactionException.class})

@@ -1,5 +1,6 @@
 package id.kabar.relay.operator;
 
+import id.kabar.operators.Reasons;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -18,7 +19,12 @@ class RelayPause {
    *
    * @param operator null, like the reason, if they were paused directly in the database
    */
-  record Pause(Instant since, @Nullable String operator, @Nullable String reason) {}
+  record Pause(Instant since, @Nullable String operator, @Nullable String reason) {
+
+    Pause {
+      reason = Reasons.maskedOrNull(reason);
+    }
+  }
 
   private final JdbcClient jdbc;
   private final AuditLog audit;

@@ -1,5 +1,6 @@
 package id.kabar.relay.operator;
 
+import id.kabar.operators.Reasons;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -33,7 +34,12 @@ class Replays {
       int perSecond,
       Instant startedAt,
       @Nullable Instant finishedAt,
-      boolean cancelled) {}
+      boolean cancelled) {
+
+    Replay {
+      reason = Reasons.masked(reason);
+    }
+  }
 
   private final JdbcClient jdbc;
   private final AuditLog audit;

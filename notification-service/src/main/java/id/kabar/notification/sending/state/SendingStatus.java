@@ -3,6 +3,7 @@ package id.kabar.notification.sending.state;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.sending.failure.FailureDetector;
+import id.kabar.operators.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,10 @@ public record SendingStatus(
     @Nullable String manualBy,
     @Nullable String manualReason,
     @JsonIgnore Duration throttled) {
+
+  public SendingStatus {
+    manualReason = Reasons.maskedOrNull(manualReason);
+  }
 
   static final SendingStatus ACTIVE =
       new SendingStatus(
