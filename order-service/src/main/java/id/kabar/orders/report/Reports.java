@@ -119,11 +119,7 @@ public class Reports {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
           Recorded<?> result = type.useCase().apply(request, rowKey);
           rejected.resolve(Report.ofRow(type.name(), body), result.created(), rowKey);
-          if (result.value() instanceof ReportType.WithWarnings own && own.warnings() != null) {
-            warnings.addAll(own.warnings());
-          } else if (result.attachmentWarning() != null) {
-            warnings.add(new InvalidField("attachments", result.attachmentWarning()));
-          }
+          warnings.addAll(Warnings.of(result));
         });
     return new Outcome.Accepted(warnings.stream().map(InvalidField::sentence).toList());
   }

@@ -10,6 +10,7 @@ import id.kabar.orders.report.Outcome.Early;
 import id.kabar.orders.report.Outcome.Rejected;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,8 +35,8 @@ class ReportsIT {
 
   @Test
   void repeatedRowsChangeNothingAfterACorrectionOrAnErasure() {
-    Runnable rows =
-        () ->
+    Consumer<Outcome> rows =
+        expected ->
             assertThat(
                     List.of(
                         apply(1, "order", ORDER),
@@ -43,15 +44,17 @@ class ReportsIT {
                         apply(3, "correction", correction("second")),
                         apply(4, "SHIPMENT", SHIPMENT),
                         apply(5, "refund", REFUND)))
-                .containsOnly(ACCEPTED);
-    rows.run();
+                .containsOnly(expected);
+    rows.accept(ACCEPTED);
     shop.post("/corrections", json(correction("support")));
-    rows.run();
+    rows.accept(ACCEPTED);
     assertThat(order().get("customerEmail").asString()).startsWith("support");
 
     String erasure = json("{'address': '#@example.com'}");
     assertThat(shop.post("/erasures", erasure, Shop.operator()).status()).isEqualTo(200);
-    rows.run();
+    rows.accept(
+        new Outcome.Accepted(
+            List.of("customerEmail was erased at the customer's request, so no email is sent")));
 
     assertThat(shop.eventsOf(order().get("id").asString())).isEqualTo(3);
     for (String personal : List.of("#@", "Name #", "Reason #", "Tracking #")) {

@@ -2,6 +2,7 @@ package id.kabar.orders.order.web;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.report.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +21,8 @@ public final class RecordedResponse {
   /** All warnings of the response; null if there are none. */
   static @Nullable List<InvalidField> warnings(
       Recorded<?> result, @Nullable List<InvalidField> ofFields) {
-    if (result.attachmentWarning() == null) {
-      return ofFields;
-    }
     List<InvalidField> all = new ArrayList<>(ofFields == null ? List.of() : ofFields);
-    all.add(new InvalidField("attachments", result.attachmentWarning()));
-    return all;
+    all.addAll(Warnings.of(result));
+    return all.isEmpty() ? null : all;
   }
 }
