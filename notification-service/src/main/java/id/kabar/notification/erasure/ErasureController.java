@@ -33,8 +33,10 @@ class ErasureController {
    *
    * @param addresses all spellings of one mailbox
    * @param orders the ids of their orders and of the requested emails to them
+   * @param kept order-service's {@code keptIds}; these emails lose only the address
    */
-  record ErasureRequest(@Nullable List<String> addresses, @Nullable List<UUID> orders) {}
+  record ErasureRequest(
+      @Nullable List<String> addresses, @Nullable List<UUID> orders, @Nullable List<UUID> kept) {}
 
   /**
    * What was erased, and what remains in Kafka.
@@ -64,15 +66,12 @@ class ErasureController {
         || addresses.stream().anyMatch(each -> each == null || !Addresses.isValid(each.strip()))) {
       throw Problems.badRequest("addresses: must be a list of email addresses");
     }
-    List<UUID> orders = Objects.requireNonNullElse(request.orders(), List.of());
-    if (orders.stream().anyMatch(Objects::isNull)) {
-      throw Problems.badRequest("orders: must be a list of order ids");
-    }
     Erasures.Counts erased =
         erasures.erase(
             new ErasedCustomer(
                 new StoredAddress(addresses.stream().map(String::strip).toList()),
-                Set.copyOf(orders)));
+                ids("orders", request.orders()),
+                ids("kept", request.kept())));
     log.info(
         "Operator {} erased a customer from {} waiting emails and {} dead letters",
         operator.getName(),
@@ -89,5 +88,12 @@ class ErasureController {
         erased.deadLetters(),
         erased.waiting() + erased.deadLetters() > 0,
         keptUntil);
+  }
+
+  private static Set<UUID> ids(String field, @Nullable List<UUID> ids) {
+    if (ids != null && ids.stream().anyMatch(Objects::isNull)) {
+      throw Problems.badRequest(field + ": must be a list of order ids");
+    }
+    return ids == null ? Set.of() : Set.copyOf(ids);
   }
 }

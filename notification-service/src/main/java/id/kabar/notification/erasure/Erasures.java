@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +62,13 @@ class Erasures {
     orders.addErased(customer.orders());
     orders.refresh();
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
-    int waiting = scan(WAITING, UUID.class, LOWEST_ID, theirs, this::eraseWaiting);
-    int deadLetters = scan(DEAD_LETTERS, Long.class, 0L, theirs, this::eraseDeadLetter);
+    Consumer<Stored<UUID>> fromWaiting = eraser(customer, data::eraseWaiting, this::eraseWaiting);
+    Consumer<Stored<Long>> fromDeadLetter =
+        eraser(customer, data::eraseDeadLetter, this::eraseDeadLetter);
+    int waiting = scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting);
+    int deadLetters = scan(DEAD_LETTERS, Long.class, 0L, theirs, fromDeadLetter);
     if (deadLetters > 0) { // one of them may have been replayed in between
-      waiting = Math.max(waiting, scan(WAITING, UUID.class, LOWEST_ID, theirs, this::eraseWaiting));
+      waiting = Math.max(waiting, scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting));
     }
     data.eraseFromReasons(customer.address());
     return new Counts(waiting, deadLetters);
@@ -84,6 +88,17 @@ class Erasures {
     } catch (DataAccessException e) {
       log.warn("Failed to apply the erasures; retrying: {}", DatabaseErrors.describe(e));
     }
+  }
+
+  private static <K> Consumer<Stored<K>> eraser(
+      ErasedCustomer customer, BiConsumer<K, byte[]> replacePayload, Consumer<Stored<K>> eraseAll) {
+    return row -> {
+      if (row.payload() != null && customer.isKept(StoredEvent.of(row.payload()), row.order())) {
+        replacePayload.accept(row.id(), customer.removeFrom(row.payload()));
+      } else {
+        eraseAll.accept(row);
+      }
+    };
   }
 
   private void eraseWaiting(Stored<UUID> email) {

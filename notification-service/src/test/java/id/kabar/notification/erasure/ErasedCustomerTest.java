@@ -40,7 +40,7 @@ class ErasedCustomerTest {
          "data":{"street":"S"},"reason":"R","carrier":"C","trackingNumber":"T","trackingUrl":"U","custom":"X"}
         """
             .formatted(stored);
-    var customer = new ErasedCustomer(new StoredAddress(List.of(typed)), Set.of());
+    var customer = new ErasedCustomer(new StoredAddress(List.of(typed)), Set.of(), Set.of());
     byte[] payload = event.getBytes(UTF_8);
     return customer.isIn(payload, UUID.randomUUID()) ? ErasedPayload.of(payload) : null;
   }

@@ -192,6 +192,55 @@ class ErasureIT extends RunningService {
   }
 
   @Test
+  void keptOrdersEmailsLoseTheFormerAddressAndAreStillSent() {
+    PROVIDER.answers(422);
+    pay(event, order);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    suspendSending();
+    UUID waiting = UUID.randomUUID();
+    pay(waiting, order);
+    awaitWaiting(waiting);
+    ORDERS.corrected(order, "right@example.com");
+
+    post("/erasures", "{\"addresses\":[\"%s\"],\"kept\":[\"%s\"]}".formatted(address, order))
+        .expect(200);
+
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+    PROVIDER.reset();
+    activateSending();
+    awaitSent(waiting);
+    post("/dead-letters/" + idOf(event) + "/replay", "{}").orFail();
+    awaitSent(event);
+  }
+
+  @Test
+  void addressIsMaskedInNewReasonsAndInThoseOfOlderVersions() {
+    UUID paid = ORDERS.paid();
+    PROVIDER.answers(422);
+    pay(event, paid);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    String deadLetter = "/dead-letters/" + idOf(event);
+    post(deadLetter + "/discard", "{\"reason\":\"for typed-" + address + "\"}").orFail();
+    assertThat(database.columnsWith("typed-" + address)).isEmpty();
+    database.execute(
+        """
+        update dead_letter_audit set reason = %1$s where letter_id = %2$s;
+        insert into provider_audit (operator, manual, reason) values ('operator', 'PAUSED', %1$s);
+        update provider set manual_reason = %1$s;
+        insert into resend (event_id, order_id, operator, reason, recipient) values (gen_random_uuid(), '%3$s', 'operator', %1$s, '***')
+        """
+            .formatted("$$for '" + address + "'$$", idOf(event), paid));
+
+    ServiceClient reader = anonymous().as("tamu", "look");
+    for (String path : List.of(deadLetter, "/provider", "/orders/" + paid)) {
+      assertThat(reader.get(path).toString()).contains("for ***@***").doesNotContain(address);
+    }
+    erase();
+    assertThat(database.columnsWith(address)).isEmpty();
+  }
+
+  @Test
   void rejectsANullOrder() {
     String request = "{\"addresses\":[\"a@b.example\"],\"orders\":[null]}";
 

@@ -13,5 +13,13 @@ public final class CustomerSql {
         and customer_email ~ :pattern
       """;
 
+  /** The ids of the requested emails that support has sent again, to or from this address. */
+  public static final String REDIRECTED_EMAILS =
+      """
+      select email_id
+      from email_redirect
+      where exists (select from unnest(former_emails || recipient) address where address ~ :pattern)
+      """;
+
   private CustomerSql() {}
 }

@@ -72,6 +72,21 @@ class EmailController {
         .body(email.value());
   }
 
+  @Operation(
+      summary = "Record the address to which an email is sent again",
+      description = "For notification-service. Sends nothing.")
+  @ApiResponse(responseCode = "204", description = "Search and erasure find the email by it")
+  @ApiResponse(responseCode = "404", description = "Email not found")
+  @ApiResponse(responseCode = "409", description = "The email was erased")
+  @PostMapping(path = "/{id}/recipients", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<Void> addEmailRecipient(
+      @PathVariable UUID id, @RequestBody(required = true) @ValidBody AddRecipient request) {
+    if (!requested.addRecipient(id, request.to())) {
+      throw notFound(id);
+    }
+    return ResponseEntity.noContent().build();
+  }
+
   @Operation(summary = "Find emails by key or recipient")
   @ApiResponse(
       responseCode = "200",

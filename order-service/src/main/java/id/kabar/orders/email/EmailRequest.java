@@ -106,11 +106,14 @@ class EmailRequest implements Persistable<UUID> {
   }
 
   /** Rejects a request that has this email's kind and key but another order or recipient. */
-  void requireSameAs(SendEmail request, @Nullable Order order) {
+  void requireSameAs(SendEmail request, @Nullable Order order, UUID namespace) {
     List<Mismatch.Difference> differences = new ArrayList<>();
     if (!Objects.equals(request.orderNumber(), order == null ? null : order.orderNumber())) {
       differences.add(new Mismatch.Difference("orderNumber", "differs from the recorded one"));
-    } else if (!isErased(order) && !goesTo(request.to(), order)) {
+    } else if (!isErased(order)
+        && !goesTo(request.to(), order)
+        // The id still identifies a first address that was erased.
+        && !id.equals(new EmailRequest(request, order, namespace, createdAt).id)) {
       differences.add(new Mismatch.Difference("to", "differs from the recorded recipient"));
     }
     Mismatch.requireNone(
@@ -151,7 +154,13 @@ class EmailRequest implements Persistable<UUID> {
 
   /** Whether the request names an address that a correction has replaced. */
   boolean isRedirected(SendEmail request, @Nullable Order order) {
-    return request.to() != null && !request.to().isSameMailbox(recipient(order));
+    return goesToCustomer()
+        && request.to() != null
+        && !request.to().isSameMailbox(recipient(order));
+  }
+
+  boolean goesToCustomer() {
+    return recipient == null;
   }
 
   boolean isErased(@Nullable Order order) {

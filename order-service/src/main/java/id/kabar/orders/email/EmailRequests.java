@@ -47,6 +47,11 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
   @NativeQuery(EmailSql.EXPIRE_DATA)
   int expireData(Instant before, int limit);
 
+  /** Returns 0 if the email has no recipient of its own, or was erased. */
+  @Modifying
+  @NativeQuery(EmailSql.REDIRECT)
+  int redirect(UUID id, String address);
+
   @Override
   default List<EmailRequested> eventsOf(Order order) {
     return findByOrderId(order.id()).stream().map(email -> email.toEvent(order)).toList();

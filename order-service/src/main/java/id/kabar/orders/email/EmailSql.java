@@ -22,6 +22,8 @@ final class EmailSql {
         where
       """
           + CustomerSql.HAS_ADDRESS
+          + "union "
+          + CustomerSql.REDIRECTED_EMAILS
           + """
       )
       select email_request.*
@@ -29,6 +31,18 @@ final class EmailSql {
       where kind = coalesce(cast(:kind as text), kind) and key = coalesce(cast(:key as text), key)
       order by created_at desc
       limit :limit
+      """;
+
+  /** The lock keeps an erasure from missing the new address. */
+  static final String REDIRECT =
+      """
+      insert into email_redirect as r (email_id, recipient, former_emails)
+      select id, :address, array[recipient]
+      from email_request
+      where id = :id and recipient <> 'erased@kabar.invalid'
+      for no key update
+      on conflict (email_id) do update
+      set recipient = excluded.recipient, former_emails = array_remove(r.former_emails, r.recipient) || r.recipient
       """;
 
   /** Skips rows that an erasure or another instance has locked. */

@@ -1,7 +1,12 @@
 package id.kabar.orders.email;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.Problem;
 import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderEvents;
 import id.kabar.orders.order.OrderRejection;
@@ -67,7 +72,7 @@ class RequestedEmails {
     List<InvalidField> warnings = new ArrayList<>(repairs);
     return emails
         .findByKindAndKey(request.kind().value(), request.key())
-        .map(earlier -> repeat(earlier, request, warnings))
+        .map(earlier -> repeat(earlier, request, namespace, warnings))
         .orElseGet(() -> new Recorded<>(create(request, namespace, warnings), true));
   }
 
@@ -92,9 +97,9 @@ class RequestedEmails {
   }
 
   private Recorded<AcceptedEmail> repeat(
-      EmailRequest email, SendEmail request, List<InvalidField> warnings) {
+      EmailRequest email, SendEmail request, UUID namespace, List<InvalidField> warnings) {
     Order order = email.orderId == null ? null : orders.find(email.orderId);
-    email.requireSameAs(request, order);
+    email.requireSameAs(request, order, namespace);
     if (email.isErased(order)) {
       warnings.add(ERASED);
       return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
@@ -112,5 +117,22 @@ class RequestedEmails {
     }
     return new Recorded<>(
         AcceptedEmail.of(email, order, warnings), false, otherFiles ? UNCHANGED : null);
+  }
+
+  /** Records where support sends an email again. Returns false if there is no such email. */
+  boolean addRecipient(UUID id, EmailAddress to) {
+    EmailRequest email = emails.findByIdOrEventId(id).orElse(null);
+    if (email == null) {
+      return false;
+    }
+    if (email.goesToCustomer() && !orders.find(requireNonNull(email.orderId)).isErased()) {
+      throw new InvalidRequest(
+          "This email goes to its order's customer. Correct the order's address with POST /corrections.");
+    }
+    if (emails.redirect(email.id, to.value()) == 0) {
+      throw Problem.CUSTOMER_ERASED.exception(
+          "Email " + id + " was erased, so it cannot get another recipient.");
+    }
+    return true;
   }
 }

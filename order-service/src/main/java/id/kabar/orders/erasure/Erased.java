@@ -3,6 +3,7 @@ package id.kabar.orders.erasure;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 
 /** What an erasure found. */
 record Erased(
@@ -17,4 +18,6 @@ record Erased(
     List<String> orderIds,
     @Schema(description = "The emails to this address that belong to none of those orders")
         List<String> emailIds,
+    @Schema(description = "The orders and emails that lost only this former address") int kept,
+    @Schema(description = "The `kept` of notification-service's erasure") List<UUID> keptIds,
     String message) {}

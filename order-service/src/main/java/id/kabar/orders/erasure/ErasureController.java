@@ -10,6 +10,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.security.Principal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -24,7 +26,22 @@ class ErasureController {
   private static final Logger log = LoggerFactory.getLogger(ErasureController.class);
 
   @Schema(name = "Forget")
-  record Forget(@Schema(example = "ani@example.com") String address) {}
+  record Forget(
+      @Schema(example = "ani@example.com") String address,
+      @Schema(description = "Keeps the orders and emails that now have another address")
+          @Nullable Boolean formerOnly) {
+
+    EmailAddress validAddress() {
+      Fields fields = new Fields();
+      EmailAddress valid =
+          fields.read("address", requireNonNullElse(address, ""), EmailAddress::readStored);
+      fields.requireValid();
+      return requireNonNull(valid);
+    }
+  }
+
+  @Schema(name = "ErasurePreview")
+  record Preview(List<FormerAddresses.Subject> former) {}
 
   private final Erasures erasures;
 
@@ -38,19 +55,36 @@ class ErasureController {
   @ApiResponse(responseCode = "200", description = "What was erased")
   @PostMapping(path = "/erasures", produces = "application/json")
   Erased forget(@RequestBody Forget request, Principal operator) {
-    Fields fields = new Fields();
-    String typed = requireNonNullElse(request.address(), "");
-    EmailAddress address = fields.read("address", typed, EmailAddress::readStored);
-    fields.requireValid();
-    Erased erased = erasures.erase(requireNonNull(address));
+    Erased erased =
+        erasures.erase(request.validAddress(), Boolean.TRUE.equals(request.formerOnly()));
     log.info(
-        "Operator {} erased a customer: {} orders, {} requested emails, {} attachments, {} events, {} stored responses",
+        "Operator {} erased a customer: {} orders, {} requested emails, {} attachments, {} events, {} stored responses, {} former addresses",
         operator.getName(),
         erased.orders(),
         erased.emails(),
         erased.attachments(),
         erased.events(),
-        erased.answers());
+        erased.answers(),
+        erased.kept());
     return erased;
+  }
+
+  @Operation(
+      summary = "Erase with formerOnly",
+      description =
+          "Requires operator credentials. Version 0.3.0 ignores that field, but rejects this route.")
+  @ApiResponse(responseCode = "200", description = "What was erased")
+  @PostMapping(path = "/erasures/former-only", produces = "application/json")
+  Erased eraseFormerOnly(@RequestBody Forget request, Principal operator) {
+    return forget(new Forget(request.address(), true), operator);
+  }
+
+  @Operation(
+      summary = "List the orders and emails that only formerly had an address",
+      description = "Requires operator credentials. Erases nothing.")
+  @ApiResponse(responseCode = "200", description = "What formerOnly would keep")
+  @PostMapping(path = "/erasures/preview", produces = "application/json")
+  Preview previewErasure(@RequestBody Forget request) {
+    return new Preview(erasures.formerlyAddressedTo(request.validAddress()));
   }
 }

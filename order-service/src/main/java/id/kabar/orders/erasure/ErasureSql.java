@@ -20,13 +20,19 @@ final class ErasureSql {
   /** Standalone emails, and those about other customers' orders. */
   static final String EMAILS_TO =
       """
-      select id::text, event_id::text, created_at, customer_email
-      from (select id, event_id, order_id, created_at, recipient as customer_email from email_request) email
+      select id::text, event_id::text, created_at, recipient as customer_email
+      from email_request
       where (order_id is null or order_id::text <> all(:orders))
-        and customer_email <> 'erased@kabar.invalid'
-        and
+        and recipient <> 'erased@kabar.invalid'
+        and id = any(array(
+          select id
+          from (select id, recipient as customer_email from email_request) email
+          where
       """
-          + CustomerSql.HAS_ADDRESS;
+          + CustomerSql.HAS_ADDRESS
+          + "union "
+          + CustomerSql.REDIRECTED_EMAILS
+          + "))";
 
   static final String LOCK_EMAILS_TO = EMAILS_TO + "order by id for no key update";
 

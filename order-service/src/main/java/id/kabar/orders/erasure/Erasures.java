@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import id.kabar.operators.StoredAddress;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.PersonalFields;
+import id.kabar.orders.erasure.FormerAddresses.Kept;
 import id.kabar.support.database.LongRunningDataSource;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -30,14 +31,16 @@ import org.springframework.transaction.support.TransactionTemplate;
 class Erasures {
 
   /** The clocks of the database and of those who placed the orders may differ. */
-  private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+  static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
   private final JdbcClient jdbc;
+  private final FormerAddresses former;
   private final TransactionTemplate transaction;
 
   Erasures(DataSource connections) {
     DataSource longRunning = new LongRunningDataSource(connections);
     this.jdbc = JdbcClient.create(longRunning);
+    this.former = new FormerAddresses(jdbc);
     this.transaction = new TransactionTemplate(new JdbcTransactionManager(longRunning));
   }
 
@@ -73,7 +76,14 @@ class Erasures {
     }
   }
 
-  Erased erase(EmailAddress customer) {
+  /** The orders and emails that an erasure keeps only with {@code formerOnly}. */
+  List<FormerAddresses.Subject> formerlyAddressedTo(EmailAddress address) {
+    return former.list(address);
+  }
+
+  Erased erase(EmailAddress customer, boolean formerOnly) {
+    // First, so that the address no longer leads to what is kept.
+    Kept kept = formerOnly ? former.erase(customer) : former.keptBefore(customer);
     OffsetDateTime begun = OffsetDateTime.now(ZoneOffset.UTC);
     Matches found = find(ErasureSql.ORDERS_OF, ErasureSql.EMAILS_TO, customer);
     int events =
@@ -81,7 +91,7 @@ class Erasures {
     jdbc.sql(ErasureSql.REASONS)
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
-    return transaction.execute(_ -> eraseOrdersAndEmails(customer, events, found, begun));
+    return transaction.execute(_ -> eraseOrdersAndEmails(customer, events, found, begun, kept));
   }
 
   private Matches find(String ordersOf, String emailsTo, EmailAddress customer) {
@@ -98,7 +108,7 @@ class Erasures {
 
   /** Locks the orders first: until then, a request may still add an event or store a response. */
   private Erased eraseOrdersAndEmails(
-      EmailAddress customer, int events, Matches seenBefore, OffsetDateTime begun) {
+      EmailAddress customer, int events, Matches seenBefore, OffsetDateTime begun, Kept kept) {
     Matches found = find(ErasureSql.LOCK_ORDERS_OF, ErasureSql.LOCK_EMAILS_TO, customer);
     int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
@@ -122,12 +132,14 @@ class Erasures {
         found.orders().size(),
         emails,
         attachments,
-        events + lateEvents,
-        responses,
+        kept.events() + events + lateEvents,
+        kept.responses() + responses,
         spellings,
         found.orders().stream().map(Found::id).toList(),
         found.emails().stream().map(FoundEmail::id).toList(),
-        found.isEmpty()
+        kept.count(),
+        kept.ids(),
+        found.isEmpty() && kept.count() == 0
             ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before."
             : "The customer's personal data was erased.");
   }

@@ -216,14 +216,14 @@ public class Order implements Persistable<UUID> {
     return true;
   }
 
-  /** The mailbox before any correction. */
+  /** The mailbox before any correction, or what has replaced it in an erasure. */
   public String firstMailbox() {
     return recipient.original().mailbox();
   }
 
   /** Whether this is or was the order's mailbox. True for every address once it is erased. */
   public boolean hasHad(EmailAddress address) {
-    return recipient.matches(address);
+    return recipient.matches(address, identity().salt());
   }
 
   /** Rejects a request that has this order's number but another customer or amount. */
@@ -247,7 +247,7 @@ public class Order implements Persistable<UUID> {
   }
 
   private List<Difference> compareCustomer(@Nullable EmailAddress address) {
-    return address == null || recipient.matches(address)
+    return address == null || hasHad(address)
         ? List.of()
         : List.of(new Difference("customerEmail", "differs from the order's"));
   }
@@ -279,15 +279,12 @@ public class Order implements Persistable<UUID> {
     }
   }
 
-  /**
-   * An order that a failover lost is created again with a new id, but with the same number.
-   * Customer and amount are included, so that a lost number that the shop reuses is still mailed.
-   */
   private UUID eventId(UUID namespace, String event) {
-    return orderNumber == null
-        ? EventIds.ofOrder(id, event)
-        : EventIds.named(
-            namespace, event, orderNumber, firstMailbox(), Long.toString(totalAmount), currency);
+    return identity().eventId(namespace, event, recipient.original());
+  }
+
+  private OrderIdentity identity() {
+    return new OrderIdentity(id, orderNumber, totalAmount, currency);
   }
 
   private UUID followUpEventId(String... names) {

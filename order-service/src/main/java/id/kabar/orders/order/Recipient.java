@@ -1,6 +1,7 @@
 package id.kabar.orders.order;
 
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import jakarta.persistence.Embeddable;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,8 +24,8 @@ record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
   }
 
   /** An erased order matches every address, so that a repeated request stays harmless. */
-  boolean matches(EmailAddress address) {
-    return isErased() || all().anyMatch(address::isSameMailbox);
+  boolean matches(EmailAddress address, String salt) {
+    return isErased() || all().anyMatch(each -> ErasedAddress.matches(each.value(), address, salt));
   }
 
   Recipient correctedTo(EmailAddress address) {

@@ -1,5 +1,6 @@
 package id.kabar.orders.search;
 
+import id.kabar.orders.customer.ErasedAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -59,7 +60,8 @@ class Recipients {
         addresses.length == corrections.length ? addresses.length : Math.min(addresses.length, 2);
     List<FormerAddress> former = new ArrayList<>();
     for (int i = 0; addresses.length > 0 && i < corrections.length; i++) {
-      former.add(new FormerAddress(i < known ? addresses[i] : null, corrections[i].toInstant()));
+      boolean shown = i < known && ErasedAddress.parse(addresses[i]).isEmpty();
+      former.add(new FormerAddress(shown ? addresses[i] : null, corrections[i].toInstant()));
     }
     return new OfOrder(
         row.getObject("id", UUID.class),

@@ -39,6 +39,8 @@ final class SearchSql {
         where
       """
           + CustomerSql.HAS_ADDRESS
+          + "union "
+          + CustomerSql.REDIRECTED_EMAILS
           + """
         union
         select id

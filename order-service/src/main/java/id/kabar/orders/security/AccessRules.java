@@ -54,7 +54,6 @@ class AccessRules {
       routes.requestMatchers(read, "/emails/*/*").access(shopOnly(Scope.READ)); // an order's data
       routes.requestMatchers(read, "/emails/**").access(shopOnly(Scope.SEND_EMAILS, Scope.READ));
     }
-    routes.requestMatchers("/emails/**").access(shopOnly(Scope.SEND_EMAILS));
     routes
         .requestMatchers("/orders", "/orders/*/cancel")
         .access(anyCaller(Scope.PLACE, Scope.WRITE));
@@ -66,8 +65,9 @@ class AccessRules {
                 : shopOnly(Scope.PAY, Scope.WRITE));
     routes.requestMatchers("/payments").access(shopOnly(Scope.PAY, Scope.WRITE));
     routes
-        .requestMatchers("/corrections", "/orders/*/corrections")
+        .requestMatchers("/corrections", "/orders/*/corrections", "/emails/*/recipients")
         .access(shopOnly(Scope.CORRECT, Scope.WRITE));
+    routes.requestMatchers("/emails/**").access(shopOnly(Scope.SEND_EMAILS));
     routes.requestMatchers(API).access(shopOnly(Scope.WRITE));
     routes.requestMatchers(PUBLIC).permitAll();
     routes.anyRequest().authenticated();

@@ -73,7 +73,7 @@ class ApiAccess {
   SecurityFilterChain operatorsOnly(HttpSecurity http, OperatorAuthentication authentication) {
     return authentication.protect(
         http.securityMatcher(
-            "/erasures",
+            "/erasures/**",
             "/diagnostics",
             "/rejected-reports/*/dismiss",
             "/shop-outbox/retry",

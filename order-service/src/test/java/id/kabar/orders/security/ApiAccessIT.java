@@ -101,6 +101,18 @@ class ApiAccessIT {
   }
 
   @Test
+  void recordingARecipientRequiresTheScopeOfCorrections() throws Exception {
+    String path = "/emails/" + UUID.randomUUID() + "/recipients";
+    String body = "{\"to\": \"ani@example.com\"}";
+
+    assertThat(shop.post(path, body, token("orders:correct orders:all", Map.of())).status())
+        .isEqualTo(404);
+    assertThat(
+            shop.post(path, body, token("emails:send orders:read orders:all", Map.of())).status())
+        .isEqualTo(403);
+  }
+
+  @Test
   void customerCanNeitherAttachNorReadFiles() {
     String[] ani = of("ani@files.example");
     String pay = "/orders/" + order("ani@files.example", ani).text("id") + "/pay";

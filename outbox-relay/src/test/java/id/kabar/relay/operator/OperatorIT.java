@@ -130,6 +130,14 @@ class OperatorIT {
   }
 
   @Test
+  void addressInAReasonIsMasked() {
+    post("/outbox/pause", "{'reason':'for ani@example.com'}");
+    post("/outbox/resume", "{'reason':'for ani@example.com'}");
+
+    assertThat(audit()).hasSize(2).allMatch(entry -> entry.endsWith("for ***@***"));
+  }
+
+  @Test
   void pauseHoldsForAllRelaysAndOutlivesThem() {
     assertThat(rejection("/outbox/pause", "{}")).isEqualTo("reason-missing");
     assertThat(post("/outbox/pause", "{'reason':'a drill'}").toString())

@@ -21,6 +21,9 @@ import java.util.function.UnaryOperator;
 /** A deployment whose services are one HTTP server in this JVM, which records their requests. */
 public final class FakeDeployment implements AutoCloseable {
 
+  /** The response that is sent with HTTP 404. */
+  public static final String NOT_FOUND = "{\"status\": 404}";
+
   private final HttpServer server;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -57,7 +60,7 @@ public final class FakeDeployment implements AutoCloseable {
     return CommandRun.kabar(Map.of(), oneServer, words);
   }
 
-  private ServiceClient client() {
+  public ServiceClient client() {
     return ServiceClient.of(URI.create("http://localhost:" + server.getAddress().getPort()));
   }
 
@@ -71,8 +74,9 @@ public final class FakeDeployment implements AutoCloseable {
       String request =
           "%s %s %s".formatted(exchange.getRequestMethod(), exchange.getRequestURI(), body).strip();
       requests.add(request);
-      byte[] bytes = responses.apply(request).getBytes(UTF_8);
-      exchange.sendResponseHeaders(200, bytes.length);
+      String response = responses.apply(request);
+      byte[] bytes = response.getBytes(UTF_8);
+      exchange.sendResponseHeaders(response.equals(NOT_FOUND) ? 404 : 200, bytes.length);
       exchange.getResponseBody().write(bytes);
     }
   }

@@ -7,9 +7,13 @@ import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
+import java.io.Console;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
     aliases = "forget",
     description = {
       "Erase a customer's personal data from both databases.",
-      "The orders remain, anonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat."
+      "The orders remain, anonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat.",
+      "On a terminal, it first lists the orders that only formerly had the address, and asks whether to keep them."
     })
 public final class Erase implements Callable<Integer> {
 
@@ -31,10 +36,14 @@ public final class Erase implements Callable<Integer> {
       List.of(
           "/orderService/orders",
           "/orderService/emails",
+          "/orderService/kept",
           "/orderService/events",
           "/orderService/answers",
           "/notificationService/waiting",
           "/notificationService/letters");
+
+  private static final String UNSUPPORTED =
+      "order-service is older than 0.4.0, so it cannot keep the orders that only formerly had an address.";
 
   @Mixin private OperatorCall call = new OperatorCall();
 
@@ -44,35 +53,98 @@ public final class Erase implements Callable<Integer> {
   @Option(names = "--require-match", description = "Exit with 1 if nothing matched the address.")
   private boolean requireMatch;
 
+  @Option(
+      names = "--former-only",
+      description =
+          "Keep the orders and emails that now have another address, and erase only this address from them.")
+  private boolean formerOnly;
+
   @Override
   public Integer call() {
     try (Deployment deployment = call.deployment()) {
-      ObjectNode result =
-          erase(
-              deployment.operator(OperatorApi.ORDER_SERVICE),
-              deployment.operator(OperatorApi.NOTIFICATION_SERVICE));
+      ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE);
+      Console console = System.console();
+      if (!formerOnly && !call.printsJson() && console != null && console.isTerminal()) {
+        formerOnly =
+            asksToKeep(orders, address, text -> String.valueOf(console.readLine("%s", text)));
+      }
+      ObjectNode result = erase(orders, deployment.operator(OperatorApi.NOTIFICATION_SERVICE));
       boolean matched = COUNTS.stream().anyMatch(count -> result.at(count).asLong(0) > 0);
       call.print(result.put("matched", matched), this::print);
       return requireMatch && !matched ? 1 : 0;
     }
   }
 
+  /** Returns whether the operator keeps the orders that only formerly had the address. */
+  static boolean asksToKeep(ServiceClient orders, String address, UnaryOperator<String> prompt) {
+    Response preview = orders.call("POST", "/erasures/preview", Map.of("address", address));
+    StringBuilder question = new StringBuilder();
+    if (isOlderVersion(preview)) {
+      question
+          .append(UNSUPPORTED)
+          .append("\nType erase to erase every order that ever had the address: ");
+    } else {
+      JsonNode former = preview.orFail().json().path("former");
+      if (former.isEmpty()) {
+        return false;
+      }
+      question.append("These now have another address, and may belong to another person:\n");
+      former.forEach(each -> question.append("  ").append(describe(each)).append('\n'));
+      question.append(
+          "Type keep to erase only the address from them, or erase to erase them too and stop their emails: ");
+    }
+    return switch (prompt.apply(question.toString()).strip().toLowerCase(Locale.ROOT)) {
+      case "keep" -> true;
+      case "erase" -> false;
+      default ->
+          throw new IllegalArgumentException(
+              "Nothing was erased. Repeat the command, and type keep or erase.");
+    };
+  }
+
+  private static String describe(JsonNode subject) {
+    return subject.hasNonNull("kind")
+        ? "email " + subject.path("kind").asString() + " " + subject.path("key").asString()
+        : "order "
+            + subject.path(subject.hasNonNull("orderNumber") ? "orderNumber" : "id").asString();
+  }
+
+  /** With API keys, version 0.3.0 requires a token for a route that it does not have. */
+  private static boolean isOlderVersion(Response response) {
+    return response.status() == 404
+        || (response.status() == 401
+            && response.headers().firstValue("WWW-Authenticate").orElse("").startsWith("Bearer"));
+  }
+
   private ObjectNode erase(ServiceClient orders, ServiceClient notifications) {
     // First, because this alone stops the emails, also of a notification-service that starts later.
-    JsonNode erased = orders.post("/erasures", Map.of("address", address));
+    Response response =
+        orders.call(
+            "POST", formerOnly ? "/erasures/former-only" : "/erasures", Map.of("address", address));
+    if (formerOnly && isOlderVersion(response)) {
+      throw new ServerFailed(UNSUPPORTED + " Nothing was erased. Repeat this after its upgrade.");
+    }
+    JsonNode erased = response.orFail().json();
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.set("addresses", erased.required("addresses"));
     ArrayNode ids = request.putArray("orders");
     erased.required("orderIds").forEach(ids::add);
     erased.path("emailIds").forEach(ids::add);
+    if (!erased.path("keptIds").isEmpty()) { // version 0.3.0 rejects the field, and erases nothing
+      request.set("kept", erased.path("keptIds"));
+    }
     ObjectNode result = JsonMapper.shared().createObjectNode();
     result.set("orderService", erased);
     try {
       return result.set("notificationService", notifications.post("/erasures", request));
     } catch (ServerFailed e) {
       throw new ServerFailed(
-          "The orders were erased, but the erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service: %s"
-              .formatted(e.getMessage(), request),
+          "%s, but the erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service%s: %s"
+              .formatted(
+                  formerOnly ? "order-service erased the address" : "The orders were erased",
+                  e.getMessage(),
+                  request.has("kept") ? " 0.4.0 or later" : "",
+                  request),
           e);
     }
   }
@@ -95,6 +167,12 @@ public final class Erase implements Callable<Integer> {
           Table.sentence(
               result,
               "Also erased {orderService/emails} requested emails and {orderService/attachments} attachments."));
+    }
+    if (result.at("/orderService/kept").asLong(0) > 0) {
+      Terminal.good(
+          Table.sentence(
+              result,
+              "Kept {orderService/kept} orders and emails, which lost only this former address."));
     }
     Terminal.info("Copies remain until they expire:");
     for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {

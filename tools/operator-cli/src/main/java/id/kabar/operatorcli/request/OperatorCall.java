@@ -50,6 +50,10 @@ public final class OperatorCall extends DeploymentOption {
     }
   }
 
+  public boolean printsJson() {
+    return json;
+  }
+
   public void print(JsonNode response, Consumer<JsonNode> asText) {
     if (json) {
       Terminal.info(response.toPrettyString());

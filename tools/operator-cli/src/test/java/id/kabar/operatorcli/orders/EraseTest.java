@@ -1,15 +1,20 @@
 package id.kabar.operatorcli.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import id.kabar.operatorcli.FakeDeployment;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
 @ResourceLock(Resources.SYSTEM_OUT)
 class EraseTest {
+
+  private final List<String> questions = new ArrayList<>();
 
   @Test
   void addressWithOnlyStandaloneEmailsMatches() throws IOException {
@@ -25,5 +30,64 @@ class EraseTest {
       assertThat(result.output()).contains("2 requested emails and 3 attachments");
       assertThat(deployment.requests().getLast()).endsWith("\"orders\":[\"a\",\"b\"]}");
     }
+  }
+
+  @Test
+  void formerOnlyPassesTheKeptIdsToNotificationService() throws IOException {
+    String erased =
+        """
+        {"orders": 0, "events": 0, "answers": 0, "waiting": 0, "letters": 0,
+         "addresses": ["a@example.com"], "orderIds": [], "kept": 1, "keptIds": ["k"]}
+        """;
+    try (var deployment = new FakeDeployment(erased)) {
+      var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
+
+      assertThat(result.output()).contains("Kept 1 order");
+      assertThat(deployment.requests().getLast()).endsWith("\"orders\":[],\"kept\":[\"k\"]}");
+    }
+  }
+
+  @Test
+  void olderServiceErasesNothingWithoutConsent() throws IOException {
+    try (var deployment = new FakeDeployment(FakeDeployment.NOT_FOUND)) {
+      var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
+
+      assertThat(result.code()).isNotZero();
+      assertThat(result.errors()).contains("older than 0.4.0", "Nothing was erased");
+      assertThatIllegalArgumentException().isThrownBy(() -> keeps(deployment, ""));
+      assertThat(deployment.requests()).noneMatch(it -> it.startsWith("POST /erasures "));
+    }
+  }
+
+  @Test
+  void listsFormerOrdersAndRequiresAnExplicitChoice() throws IOException {
+    String preview =
+        """
+        {"former": [{"orderNumber": "INV-1"}, {"id": "7", "orderNumber": null}, {"kind": "notice", "key": "K"}]}
+        """;
+    try (var deployment = new FakeDeployment(preview)) {
+      assertThat(keeps(deployment, " Keep")).isTrue();
+      assertThat(keeps(deployment, "erase")).isFalse();
+      assertThatIllegalArgumentException().isThrownBy(() -> keeps(deployment, "y"));
+      assertThat(questions.getFirst()).contains("order INV-1", "order 7", "email notice K");
+    }
+  }
+
+  @Test
+  void asksNothingWithoutFormerOrders() throws IOException {
+    try (var deployment = new FakeDeployment("{\"former\": []}")) {
+      assertThat(keeps(deployment, "keep")).isFalse();
+      assertThat(questions).isEmpty();
+    }
+  }
+
+  private boolean keeps(FakeDeployment deployment, String typed) {
+    return Erase.asksToKeep(
+        deployment.client(),
+        "a@example.com",
+        question -> {
+          questions.add(question);
+          return typed;
+        });
   }
 }

@@ -1,0 +1,46 @@
+package id.kabar.orders.customer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.support.digest.Sha256;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * What replaces a former address that was erased alone: a digest, by which reports still match, and
+ * the ids that the address would have given to future events. It is stored as {@code
+ * DIGEST.ID.ID@kabar.invalid}, because version 0.3.0 expects an address there.
+ */
+public record ErasedAddress(String digest, List<UUID> eventIds) {
+
+  private static final String DOMAIN = "@kabar.invalid";
+
+  /** The salt keeps the digests of one address in two orders from being linked. */
+  public static ErasedAddress of(EmailAddress address, String salt, List<UUID> eventIds) {
+    return new ErasedAddress(
+        Sha256.hex((salt + "\n" + address.mailbox()).getBytes(UTF_8)), eventIds);
+  }
+
+  /** Returns nothing for an ordinary address. */
+  public static Optional<ErasedAddress> parse(String stored) {
+    if (!stored.endsWith(DOMAIN) || !stored.matches("\\p{XDigit}{64}[.@].*")) {
+      return Optional.empty();
+    }
+    List<String> parts = List.of(stored.replace(DOMAIN, "").split("\\."));
+    return Optional.of(
+        new ErasedAddress(parts.getFirst(), parts.stream().skip(1).map(UUID::fromString).toList()));
+  }
+
+  /** Whether the stored value is this mailbox, or has replaced it. */
+  public static boolean matches(String stored, EmailAddress address, String salt) {
+    return parse(stored)
+        .map(erased -> erased.digest.equals(of(address, salt, List.of()).digest))
+        .orElseGet(() -> address.isSameMailbox(new EmailAddress(stored)));
+  }
+
+  public String stored() {
+    return eventIds.stream().map(id -> "." + id).collect(Collectors.joining("", digest, DOMAIN));
+  }
+}

@@ -1,0 +1,83 @@
+package id.kabar.orders.erasure;
+
+/** The statements of {@link FormerAddresses}. {@code :id} is that of an order or of an email. */
+final class FormerAddressSql {
+
+  /** Includes all that have an erased address, because only Java can compare its digest. */
+  static final String CANDIDATES =
+      """
+      select corrected.*, (select id from event_id_namespace) as namespace,
+             array_remove(order_event_ids(id) || event_id, null) as event_ids,
+             exists (select from unnest(former_emails) former where former ~ :pattern) as stored
+      from (select id, order_number, null as kind, null as key, null as event_id, total_amount, currency,
+                   created_at, customer_email, former_emails
+            from orders
+            where former_emails is not null
+            union all
+            select id, null, kind, key, event_id, null, null, created_at, r.recipient, former_emails
+            from email_redirect r join email_request on id = email_id) corrected
+      where customer_email !~ :pattern
+        and exists (select from unnest(former_emails) former where former ~ :pattern or former like '%@kabar.invalid')
+      order by created_at
+      """;
+
+  /** An order's email to another recipient does not follow the order's address. */
+  private static final String READDRESS =
+      """
+      set payload = regexp_replace(
+        case when payload ->> 'customerEmail' ~ :pattern
+             then replace(payload::text, (payload -> 'customerEmail')::text, to_json(:deliverable::text)::text)
+             else payload::text
+        end, :inText, 'erased', 'g')::json
+      where (id = (select event_id from email_request where id = :id)
+          or (aggregate_id = :id::text and (payload ->> 'otherRecipient' is null or payload ->> 'customerEmail' !~ :pattern)))
+      """;
+
+  static final String REPLAYED_EVENTS = "update outbox_replay_event\n" + READDRESS;
+
+  static final String WAITING_EVENTS = "update outbox_event\n" + READDRESS;
+
+  static final String PUBLISHED_EVENTS =
+      "update outbox_archive\n" + READDRESS + "and published_at >= :since";
+
+  static final String RESPONSES =
+      """
+      update idempotent_answer
+      set body = (
+        select convert_to(json_object_agg(f.key,
+          case
+            when f.key = 'customerEmail' and f.value #>> '{}' ~ :pattern then to_json(:current::text)
+            else regexp_replace(f.value::text, :inText, 'erased', 'g')::json
+          end)::text, 'UTF8')
+        from json_each(convert_from(body, 'UTF8')::json) f)
+      where status < 300
+        and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = :id::text
+      """;
+
+  /** The shop may have copied the address into the name or the data. */
+  static final String ORDER_OR_EMAIL =
+      """
+      update orders
+      set former_emails = array(select regexp_replace(former, :pattern, :erased) from unnest(former_emails) former),
+          customer_name = case when customer_name !~ :inText then customer_name end,
+          data = regexp_replace(data::text, :inText, 'erased', 'g')::json,
+          items = regexp_replace(items::text, :inText, 'erased', 'g')::json,
+          version = version + 1
+      where id = :id and former_emails is not null;
+
+      update refund set details = regexp_replace(details::text, :inText, 'erased', 'g')::json where order_id = :id;
+      update shipment set details = regexp_replace(details::text, :inText, 'erased', 'g')::json where order_id = :id;
+      update tracking_update set details = regexp_replace(details::text, :inText, 'erased', 'g')::json where order_id = :id;
+
+      update email_request
+      set recipient = case when id = :id and recipient ~ :pattern then :current else recipient end,
+          data = regexp_replace(data::text, :inText, 'erased', 'g')::json
+      where id = :id or order_id = :id;
+
+      update email_redirect
+      set former_emails = array(select regexp_replace(former, :pattern, :erased) from unnest(former_emails) former)
+      where email_id = :id
+      """;
+
+  private FormerAddressSql() {}
+}

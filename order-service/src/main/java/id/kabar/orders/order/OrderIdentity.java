@@ -1,0 +1,47 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.event.EventIds;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The values of an order that never change. With its first address, they derive its event ids. */
+public record OrderIdentity(
+    UUID id, @Nullable String orderNumber, long totalAmount, String currency) {
+
+  /** In the order of {@link ErasedAddress#eventIds()}, which is stored. */
+  private static final List<String> EVENTS = List.of("confirmation", "payment", "cancellation");
+
+  /**
+   * An order that a failover lost is created again with a new id, but with the same number.
+   * Customer and amount are included, so that a lost number that the shop reuses is still mailed.
+   */
+  UUID eventId(UUID namespace, String event, EmailAddress first) {
+    if (orderNumber == null) {
+      return EventIds.ofOrder(id, event);
+    }
+    return ErasedAddress.parse(first.value())
+        .map(erased -> erased.eventIds().get(EVENTS.indexOf(event)))
+        .orElseGet(
+            () ->
+                EventIds.named(
+                    namespace,
+                    event,
+                    orderNumber,
+                    first.mailbox(),
+                    Long.toString(totalAmount),
+                    currency));
+  }
+
+  /** What this order keeps of a former address. */
+  public ErasedAddress erase(EmailAddress former, UUID namespace) {
+    return ErasedAddress.of(
+        former, salt(), EVENTS.stream().map(event -> eventId(namespace, event, former)).toList());
+  }
+
+  String salt() {
+    return orderNumber == null ? id.toString() : orderNumber;
+  }
+}

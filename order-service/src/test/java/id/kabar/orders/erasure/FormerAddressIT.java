@@ -1,0 +1,211 @@
+package id.kabar.orders.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import id.kabar.orders.event.EventIds;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** In the requests, # stands for a text that is unique to the test. */
+@WholeService
+@Tag("sql")
+class FormerAddressIT {
+
+  private static final String ORDER =
+      "{'orderNumber': '#', 'customerEmail': 'Wrong#@example.com', 'customerName': 'Name #', 'totalAmount': 9, 'data': {'login': 'as wrong#@example.com'}}";
+  private static final String CORRECTION =
+      "{'orderNumber': '#', 'customerEmail': 'right#@example.com', 'reason': 'was wrong#@example.com'}";
+  private static final String REFUND =
+      "{'orderNumber': '#', 'reference': 'R', 'amount': 1, 'customerEmail': 'WRONG#@example.com'}";
+  private static final String EMAIL =
+      "{'kind': 'notice', 'key': '#', 'to': 'wrong#@example.com', 'data': {'name': 'Name #'}, 'attachments': [{'name': 'Name #.txt', 'contentType': 'text/plain', 'content': 'YQ=='}]}";
+
+  @Autowired Shop shop;
+
+  private final String unique = UUID.randomUUID().toString();
+
+  @Test
+  void keptOrderLosesOnlyTheAddressAndItsReportsStillMatch() {
+    String order = post("/payments", ORDER, "Idempotency-Key", unique).text("id");
+    shop.sql()
+        .update(
+            """
+        insert into outbox_archive (id, position, aggregate_type, aggregate_id, event_type, payload, created_at, partition, "offset")
+        select id, position, aggregate_type, aggregate_id, event_type, payload, created_at, 0, 1
+        from outbox_event where aggregate_id = ?
+        """,
+            order);
+    post("/corrections", CORRECTION);
+    String own = shop.placeOrder(text("wrong#@example.com"));
+    assertThat(preview("wrong")).containsExactly(order);
+
+    Shop.Response erased = erase("wrong", true);
+
+    assertThat(erased.json().get("orderIds")).hasToString("[\"" + own + "\"]");
+    assertThat(erased.text("keptIds/0")).isEqualTo(order);
+    assertThat(post("/payments", ORDER).status()).isEqualTo(200);
+    assertThat(post("/refunds", REFUND.replace("WRONG", "other")).status()).isEqualTo(409);
+    assertThat(post("/refunds", REFUND).status()).isEqualTo(201);
+    assertThat(shop.inOutbox(order, "customerEmail"))
+        .hasSize(2)
+        .containsOnly(text("right#@example.com"));
+    assertThat(shop.inOutbox(order, "customerName")).containsOnly(text("Name #"));
+    assertGone("wrong#");
+    assertThat(preview("wrong")).isEmpty();
+    assertThat(erase("wrong", false).text("keptIds/0")).as("a repeat").isEqualTo(order);
+
+    assertThat(erase("right", false).text("orders")).isEqualTo("1");
+    assertGone("right#", "Name #");
+    assertThat(erase("wrong", true).json().get("keptIds")).isEmpty();
+  }
+
+  @Test
+  void laterPaymentHasTheIdOfTheErasedAddress() {
+    String order = post("/orders", ORDER).text("id");
+    post("/corrections", CORRECTION);
+    post("/erasures/former-only", "{'address': 'wrong#@example.com'}", Shop.operator());
+    assertGone("wrong#");
+
+    post("/payments", ORDER);
+
+    UUID namespace = shop.sql().queryForObject("select id from event_id_namespace", UUID.class);
+    UUID released =
+        EventIds.named(namespace, "payment", unique, text("wrong#@example.com"), "9", "IDR");
+    assertThat(shop.inOutbox(order, "eventId")).containsExactly(released.toString());
+  }
+
+  @Test
+  void addressThatWasCorrectedBackIsNotFormer() {
+    post("/payments", ORDER);
+    post("/corrections", CORRECTION);
+    post("/corrections", CORRECTION.replace("right", "wrong"));
+
+    assertThat(preview("wrong")).isEmpty();
+    assertThat(erase("wrong", true).text("orders")).isEqualTo("1");
+  }
+
+  @Test
+  void withoutTheOptionTheOrderIsErasedAndItsReportsGetAWarning() {
+    String order = post("/orders", ORDER).text("id");
+    post("/corrections", CORRECTION);
+
+    erase("wrong", false);
+
+    assertThat(
+            List.of(
+                post("/orders", ORDER.replace("9", "9, 'payLater': true")),
+                shop.pay(order),
+                post("/payments", ORDER),
+                post("/refunds", REFUND),
+                post("/shipments", "{'orderNumber': '#', 'reference': 'P'}"),
+                post("/emails", "{'orderNumber': '#', 'kind': 'notice', 'key': '#'}")))
+        .allSatisfy(it -> assertThat(it.text("warnings/0/message")).contains("was erased"));
+    assertGone("wrong#", "right#", "Name #");
+  }
+
+  @Test
+  void redirectedEmailIsFoundAndErasedByItsNewAddress() {
+    String email = post("/emails", EMAIL).text("id");
+    assertThat(List.of(redirect(email, "right"), redirect(email, "right"))).containsOnly(204);
+
+    assertThat(shop.get(text("/search?q=right#@example.com")).text("matches/0/id"))
+        .isEqualTo(email);
+    assertThat(shop.get(text("/emails?to=right#@example.com")).text("emails/0/id"))
+        .isEqualTo(email);
+    assertThat(post("/emails", EMAIL).status()).isEqualTo(200);
+    assertThat(erase("right", true).text("emailIds/0")).isEqualTo(email);
+    assertThat(redirect(email, "right")).isEqualTo(409);
+    assertGone("wrong#", "right#", "Name #");
+  }
+
+  @Test
+  void redirectedEmailSurvivesTheErasureOfItsFormerAddresses() {
+    String email = post("/emails", EMAIL).text("id");
+    redirect(email, "second");
+    redirect(email, "right");
+    assertThat(preview("wrong")).containsExactly(email);
+
+    erase("wrong", true);
+    erase("second", true);
+
+    assertGone("wrong#", "second#");
+    assertThat(shop.get("/emails/" + email).body()).contains(text("right#"), text("Name #.txt"));
+    assertThat(post("/emails", EMAIL).status()).isEqualTo(200);
+    assertThat(post("/emails", EMAIL.replace("wrong", "other")).status()).isEqualTo(409);
+  }
+
+  @Test
+  void onlyAnEmailWithItsOwnRecipientIsRedirected() {
+    post("/payments", ORDER);
+    String toCustomer = post("/emails", "{'orderNumber': '#', 'kind': 'a', 'key': '#'}").text("id");
+    String toStock =
+        post("/emails", "{'orderNumber': '#', 'kind': 'b', 'key': '#', 'to': 'stock@example.com'}")
+            .text("eventId");
+
+    assertThat(redirect(toCustomer, "right")).isEqualTo(400);
+    assertThat(redirect(unique, "right")).isEqualTo(404);
+    assertThat(redirect(toStock, "two words")).isEqualTo(400);
+    assertThat(redirect(toStock, "right")).isEqualTo(204);
+    erase("wrong", false);
+    assertGone("right#");
+  }
+
+  @Test
+  void addressIsMaskedInANewReasonAndErasedFromAnOldOne() {
+    String order = post("/payments", ORDER).text("id");
+    post("/corrections", CORRECTION);
+    assertThat(shop.get("/orders/" + order + "/events").text("corrections/0/reason"))
+        .isEqualTo("was ***@***");
+    shop.sql()
+        .update(
+            "update address_correction set reason = ? where order_id = ?::uuid",
+            text("not 'third#@example.com'"),
+            order);
+
+    erase("third", false);
+
+    assertGone("third#");
+  }
+
+  @Test
+  void previewAndFormerOnlyRequireAnOperator() {
+    assertThat(List.of("/erasures/preview", "/erasures/former-only"))
+        .map(path -> post(path, "{'address': 'a@example.com'}").status())
+        .containsOnly(401);
+  }
+
+  private void assertGone(String... texts) {
+    assertThat(texts).allSatisfy(it -> assertThat(shop.database().columnsWith(text(it))).isEmpty());
+  }
+
+  private int redirect(String email, String name) {
+    return post("/emails/" + email + "/recipients", "{'to': '" + name + "#@example.com'}").status();
+  }
+
+  private List<String> preview(String name) {
+    return post("/erasures/preview", "{'address': '" + name + "#@example.com'}", Shop.operator())
+        .json()
+        .required("former")
+        .findValuesAsString("id");
+  }
+
+  private Shop.Response erase(String name, boolean formerOnly) {
+    String request = "{'address': '%s#@example.com', 'formerOnly': %s}".formatted(name, formerOnly);
+    Shop.Response erased = post("/erasures", request, Shop.operator());
+    assertThat(erased.status()).isEqualTo(200);
+    return erased;
+  }
+
+  private Shop.Response post(String path, String body, String... headers) {
+    return shop.post(path, text(body).replace('\'', '"'), headers);
+  }
+
+  private String text(String template) {
+    return template.replace("#", unique);
+  }
+}
