@@ -3,6 +3,7 @@ package id.kabar.notification;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.noContent;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
@@ -49,6 +50,7 @@ public final class GivenOrders {
     server.stubFor(
         get(urlPathEqualTo("/orders")).atPriority(9).willReturn(okJson("{\"orders\":[]}")));
     server.stubFor(post(urlPathMatching("/orders/.*/corrections")).willReturn(okJson("{}")));
+    server.stubFor(post(urlPathMatching("/emails/.*/recipients")).willReturn(noContent()));
     server.stubFor(
         get(urlPathMatching("/search.*"))
             .atPriority(9)
@@ -103,9 +105,15 @@ public final class GivenOrders {
 
   /** The bodies of the requests to correct this order. */
   public List<String> correctionsOf(UUID order) {
-    return server
-        .findAll(postRequestedFor(urlPathEqualTo("/orders/" + order + "/corrections")))
-        .stream()
+    return postsTo("/orders/" + order + "/corrections");
+  }
+
+  public void forbidsPostsTo(String path) {
+    server.stubFor(post(path).willReturn(okJson("{}").withStatus(403)));
+  }
+
+  public List<String> postsTo(String path) {
+    return server.findAll(postRequestedFor(urlPathEqualTo(path))).stream()
         .map(LoggedRequest::getBodyAsString)
         .toList();
   }

@@ -36,6 +36,11 @@ public record OrderEvent(
     return new StoredEvent(data).hasOtherRecipient();
   }
 
+  /** Whether its email goes to the address of an order's customer. */
+  public boolean isForCustomer() {
+    return !hasOtherRecipient() && (emailId() == null || data.hasNonNull("orderId"));
+  }
+
   /** Null unless it is a requested email, like {@link #kind} and {@link #key}. */
   public @Nullable UUID emailId() {
     return new StoredEvent(data).uuid("emailId");

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +35,11 @@ public class OrderService {
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final String INVALID_ADDRESS =
+      "to: must be one plain address, such as ani@example.com";
+
+  private static final Logger log = LoggerFactory.getLogger(OrderService.class);
 
   private final OrderServiceClient client;
 
@@ -171,7 +178,7 @@ public class OrderService {
       client.post(correction, TIMEOUT, "/orders/{order}/corrections", order);
     } catch (OrderServiceException e) {
       throw switch (e.status()) {
-        case 400 -> Problems.badRequest("to: must be one plain address, such as ani@example.com");
+        case 400 -> Problems.badRequest(INVALID_ADDRESS);
         case 403 ->
             new OrderLookupFailed(
                 "order-service returned HTTP 403; to correct addresses, grant notification-service's API key or token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
@@ -185,6 +192,26 @@ public class OrderService {
                 "The customer was erased, so the address cannot be corrected.");
         default -> lookupFailed(e);
       };
+    }
+  }
+
+  /**
+   * Records where a requested email is sent again, so that search and erasure find it by that
+   * address. The email is also sent if order-service is too old or the credential too narrow for
+   * it.
+   */
+  public void addRecipient(UUID email, String address) {
+    try {
+      client.post(Map.of("to", address), TIMEOUT, "/emails/{email}/recipients", email);
+    } catch (OrderServiceException e) {
+      switch (e.status()) {
+        case 400 -> throw Problems.badRequest(INVALID_ADDRESS);
+        case 403, 404 ->
+            log.warn(
+                "Search and erasure will not find email {} by the address of its resend: that requires order-service 0.4.0 and the scope orders:correct",
+                email);
+        default -> throw lookupFailed(e);
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,8 @@ public class OrderServiceClient {
       throw notConfigured();
     }
     try {
-      T body = request(type, null, timeout, uriTemplate, variables);
+      T body =
+          request(response -> response.requiredBody(type), null, timeout, uriTemplate, variables);
       recordSuccess();
       return body;
     } catch (OrderServiceException e) {
@@ -119,11 +121,11 @@ public class OrderServiceClient {
    * @throws OrderServiceException unless the response is 2xx
    */
   public void post(Object body, Duration timeout, String uriTemplate, Object... variables) {
-    request(JsonNode.class, body, timeout, uriTemplate, variables);
+    request(response -> response.toEntity(JsonNode.class), body, timeout, uriTemplate, variables);
   }
 
   private <T> T request(
-      Class<T> type,
+      Function<RestClient.ResponseSpec, T> read,
       @Nullable Object body,
       Duration timeout,
       String uriTemplate,
@@ -141,15 +143,15 @@ public class OrderServiceClient {
       request.contentType(MediaType.APPLICATION_JSON).body(body);
     }
     try {
-      return request
-          .headers(headers -> authenticate(headers, timeout))
-          .retrieve()
-          .onStatus(
-              status -> !status.is2xxSuccessful(),
-              (_, response) -> {
-                throw rejected(response);
-              })
-          .requiredBody(type);
+      return read.apply(
+          request
+              .headers(headers -> authenticate(headers, timeout))
+              .retrieve()
+              .onStatus(
+                  status -> !status.is2xxSuccessful(),
+                  (_, response) -> {
+                    throw rejected(response);
+                  }));
     } catch (ResourceAccessException e) {
       throw new OrderServiceException(
           0,

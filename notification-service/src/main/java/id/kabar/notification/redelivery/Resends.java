@@ -1,5 +1,6 @@
 package id.kabar.notification.redelivery;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.content.EmailKinds;
@@ -8,6 +9,7 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.StoredEmail;
@@ -29,11 +31,13 @@ class Resends {
   private final EmailKinds kinds;
   private final NewEmails emails;
   private final ResendQueue queue;
+  private final OrderService orders;
 
-  Resends(EmailKinds kinds, NewEmails emails, ResendQueue queue) {
+  Resends(EmailKinds kinds, NewEmails emails, ResendQueue queue, OrderService orders) {
     this.kinds = kinds;
     this.emails = emails;
     this.queue = queue;
+    this.orders = orders;
   }
 
   /** Runs in the transaction of {@link LockedEmails}. */
@@ -56,6 +60,10 @@ class Resends {
             request.order(),
             type,
             JsonMapper.shared().writeValueAsBytes(event.data()));
+    if (!event.isForCustomer()) {
+      // First, so that no email goes to an address by which it cannot be erased.
+      orders.addRecipient(requireNonNull(event.emailId()), recipient);
+    }
     queue.resend(
         new Resend(
             emails.resend(kinds.forResend(source, request.key(), recipient)),

@@ -64,15 +64,7 @@ public record EmailFacts(
 
   /** Whether it goes to the address of an order's customer, so that a correction applies to it. */
   public boolean isForCustomer() {
-    return event != null
-        && !isCopy()
-        && !event.hasOtherRecipient()
-        && !isStandalone()
-        && !isRedirected();
-  }
-
-  private boolean isStandalone() {
-    return event != null && event.emailId() != null && !event.data().hasNonNull("orderId");
+    return event != null && !isCopy() && event.isForCustomer() && !isRedirected();
   }
 
   private boolean isUnreadable() {

@@ -19,6 +19,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Operators find, preview and resend requested emails, with or without an order. */
@@ -185,6 +187,24 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
         .until(
             () -> texts(get("/orders/" + stock.id), "emails", "state"),
             List.of("BOUNCED", "SENT")::equals);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void orderServiceLearnsTheCorrectedAddressOfAStandaloneEmail(boolean forbidden) {
+    GivenRequestedEmail stock = sent(standalone(key));
+    if (forbidden) {
+      ORDERS.forbidsPostsTo("/emails/" + stock.id + "/recipients"); // as 0.3.0 does
+    }
+
+    operator()
+        .post(
+            "/orders/" + stock.id + "/emails/" + stock.eventId + "/send-again",
+            Map.of("key", resendId, "to", "right@example.com"));
+
+    assertThat(ORDERS.postsTo("/emails/" + stock.id + "/recipients"))
+        .containsExactly("{\"to\":\"right@example.com\"}");
+    awaitSent(resendId);
   }
 
   @Test
