@@ -456,6 +456,20 @@ CREATE FUNCTION public.reason_of_older_version(cause text, detail text) RETURNS 
     LANGUAGE sql IMMUTABLE
     RETURN CASE WHEN (cause <> ALL (ARRAY['UNEXPECTED'::text, 'OUTCOME_UNKNOWN'::text])) THEN NULL::text WHEN starts_with(detail, 'order-service has no such '::text) THEN 'REQUEST_LOST'::text WHEN starts_with(detail, 'Waiting for the templates of '::text) THEN 'TEMPLATES_MISSING'::text WHEN starts_with(detail, 'Template '::text) THEN 'TEMPLATE_FAILED'::text ELSE NULL::text END;
 
+CREATE FUNCTION public.record_report(report uuid, event uuid) RETURNS uuid
+    LANGUAGE plpgsql
+    AS $$
+declare
+    other uuid;
+begin
+    insert into reported_email as r (report_key, event_id)
+    values (report, event)
+    on conflict (report_key) do update
+    set other_event_id = coalesce(nullif(event, r.event_id), r.other_event_id), received_at = now()
+    returning coalesce(nullif(r.event_id, event), r.other_event_id) into other;
+    return other;
+end $$;
+
 CREATE FUNCTION public.requested_email_id(payload bytea) RETURNS uuid
     LANGUAGE sql IMMUTABLE
     RETURN CASE WHEN (POSITION(('\x22656d61696c496422'::bytea) IN (SUBSTRING(payload FROM 1 FOR 256))) > 0) THEN ("substring"(encode(SUBSTRING(payload FROM 1 FOR 256), 'escape'::text), '"emailId": ?"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"'::text))::uuid ELSE NULL::uuid END;
@@ -556,6 +570,32 @@ begin
     return move_to_dead_letters(entry, cause, null, detail, reopen);
 end $$;
 
+CREATE FUNCTION public.withhold_repeated_report(event uuid, other uuid) RETURNS boolean
+    LANGUAGE plpgsql STRICT
+    AS $$
+declare
+    entry processed_event;
+begin
+    perform from inbox i
+    where event_id = event and not exists (select from corrected_order where order_id = i.order_id and erased)
+    for update;
+    if not found then
+        return false;
+    end if;
+    perform add_waiting_to_ledger(event);
+    update processed_event
+    set unknown_since = coalesce(unknown_since, now()), unknown_provider = 'unknown',
+        first_failed_at = coalesce(first_failed_at, now()), last_failed_at = now()
+    where event_id = event and state = 'UNSENT'
+    returning * into entry;
+    return found and move_to_dead_letters(
+        entry, 'OUTCOME_UNKNOWN', 'REPORTED_AGAIN',
+        format('The same order number, kind and reference were also reported as event %s (its status then: %s), '
+               'as happens after a restore of orders. This email was not sent; check whether that one arrived',
+               other, coalesce((select status from email_status(other)), 'not recorded')),
+        reopen => true);
+end $$;
+
 -- The failed attempts of an email, or of an unreadable record's dead letter.
 CREATE TABLE public.attempt (
     event_id uuid,
@@ -625,6 +665,13 @@ CREATE VIEW public.claim_permission AS
     (provider_permission.fallback AND ledger_state.verified) AS fallback
    FROM public.provider_permission,
     public.ledger_state;
+
+-- The latest address of each corrected or erased order, as a digest. It reveals a correction that order-service has lost.
+CREATE TABLE public.confirmed_address (
+    order_key uuid NOT NULL,
+    digest text NOT NULL,
+    confirmed_at timestamp with time zone NOT NULL
+);
 
 -- A copy of order-service's list of corrected and erased orders and their events. It holds ids, and no addresses.
 CREATE TABLE public.corrected_order (
@@ -910,6 +957,8 @@ CREATE TABLE public.reconciliation (
     gap_from timestamp with time zone,
     gap_to timestamp with time zone,
     gap_found_at timestamp with time zone,
+    older_reports_from timestamp with time zone,
+    failed_after_feed boolean DEFAULT false NOT NULL,
     CONSTRAINT reconciliation_only_row CHECK (only_row)
 );
 
@@ -1044,6 +1093,14 @@ CREATE VIEW public.report_match AS
              OFFSET 0))))
         END;
 
+-- The event ids of each order number, kind and reference. A second one means that order-service had lost the first.
+CREATE TABLE public.reported_email (
+    report_key uuid NOT NULL,
+    event_id uuid NOT NULL,
+    other_event_id uuid,
+    received_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 -- Emails that were sent again under a new event id.
 CREATE TABLE public.resend (
     event_id uuid NOT NULL,
@@ -1067,6 +1124,9 @@ CREATE VIEW public.standing_failure AS
            FROM public.delivery_report
           WHERE ((delivery_report.event_id = f.event_id) AND (delivery_report.kind = 'DELIVERED'::text) AND (delivery_report.at > f.at))
          OFFSET 0))));
+
+ALTER TABLE ONLY public.confirmed_address
+    ADD CONSTRAINT confirmed_address_pkey PRIMARY KEY (order_key);
 
 ALTER TABLE ONLY public.corrected_order
     ADD CONSTRAINT corrected_order_pkey PRIMARY KEY (order_id);
@@ -1145,6 +1205,9 @@ ALTER TABLE ONLY public.replay_job
 
 ALTER TABLE ONLY public.replay_request
     ADD CONSTRAINT replay_request_pkey PRIMARY KEY (key);
+
+ALTER TABLE ONLY public.reported_email
+    ADD CONSTRAINT reported_email_pkey PRIMARY KEY (report_key);
 
 ALTER TABLE ONLY public.resend
     ADD CONSTRAINT resend_pkey PRIMARY KEY (event_id);
@@ -1229,6 +1292,8 @@ CREATE UNIQUE INDEX replay_job_one_redrive ON public.replay_job USING btree (kin
 CREATE INDEX replay_request_by_age ON public.replay_request USING btree (at);
 
 CREATE INDEX replay_request_by_letter ON public.replay_request USING btree (letter_id);
+
+CREATE INDEX reported_email_by_age ON public.reported_email USING btree (received_at);
 
 CREATE INDEX resend_by_age ON public.resend USING btree (at);
 

@@ -2,6 +2,18 @@
 -- Edit only the comment above each table. This command generates the rest, with pg_dump 18:
 -- ./mvnw verify -pl :service-support -am -Dit.test=SchemaFilesIT -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.regenerate=true
 
+CREATE FUNCTION public.correction_is_resolved(number text, correction_row text) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+	select exists (
+		select from public.orders o
+		where o.order_number = number
+			and (exists (select from public.applied_correction
+					where order_id = o.id and public.row_position(row_key) >= public.row_position(correction_row))
+				or exists (select from public.address_confirmation where order_id = o.id and correction_row = any(superseded_rows))
+				or exists (select from public.erased_order where order_id = o.id)))
+$$;
+
 CREATE FUNCTION public.erase_attachments(uuid[]) RETURNS void
     LANGUAGE sql
     AS $_$
@@ -69,6 +81,17 @@ begin
 		last_at = greatest(e.last_at, excluded.last_at);
 	return null;
 end $$;
+
+CREATE FUNCTION public.failed_corrections(number text) RETURNS text[]
+    LANGUAGE sql STABLE
+    AS $$
+	select array(
+		select row_key
+		from public.rejected_report r
+		join public.rejected_row on report_id = r.id
+		where coalesce(r.order_number, r.order_id::text) = number and r.kind = 'correction'
+			and not public.correction_is_resolved(number, row_key))
+$$;
 
 CREATE FUNCTION public.list_erased_order() RETURNS trigger
     LANGUAGE plpgsql
@@ -374,6 +397,17 @@ CREATE FUNCTION public.outbox_replayable(the_id uuid, the_aggregate text, the_ty
 		and (last_id is null or a.id <= last_id)
 $$;
 
+CREATE FUNCTION public.row_position(row_key text) RETURNS bigint[]
+    LANGUAGE sql IMMUTABLE
+    RETURN ARRAY[("substring"(row_key, '@(-?[0-9]+)$'::text))::bigint, ("substring"(row_key, '^([0-9]+)@'::text))::bigint];
+
+-- When an order last had a correction, even one to the same address.
+CREATE TABLE public.address_confirmation (
+    order_id uuid NOT NULL,
+    confirmed_at timestamp with time zone NOT NULL,
+    superseded_rows text[] NOT NULL
+);
+
 -- The corrections of an order's email address.
 CREATE TABLE public.address_correction (
     id bigint NOT NULL,
@@ -588,6 +622,9 @@ CREATE TABLE public.rejected_row (
     attempts integer DEFAULT 1 NOT NULL
 );
 
+ALTER TABLE ONLY public.address_confirmation
+    ADD CONSTRAINT address_confirmation_pkey PRIMARY KEY (order_id);
+
 ALTER TABLE ONLY public.address_correction
     ADD CONSTRAINT address_correction_pkey PRIMARY KEY (id);
 
@@ -744,6 +781,9 @@ CREATE TRIGGER order_event_discarded AFTER DELETE ON public.outbox_event FOR EAC
 CREATE TRIGGER refused_event_goes_on AFTER UPDATE OF attempts, parked_at ON public.outbox_event FOR EACH ROW WHEN (((old.attempts > 0) AND ((new.attempts = 0) OR ((old.parked_at IS NOT NULL) AND (new.parked_at IS NULL))))) EXECUTE FUNCTION public.outbox_release();
 
 CREATE TRIGGER refused_event_leaves AFTER DELETE ON public.outbox_event FOR EACH ROW WHEN ((old.attempts > 0)) EXECUTE FUNCTION public.outbox_release();
+
+ALTER TABLE ONLY public.address_confirmation
+    ADD CONSTRAINT address_confirmation_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY public.address_correction
     ADD CONSTRAINT address_correction_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;

@@ -14,5 +14,6 @@ create table kabar_outbox (
   due_ms       bigint not null default 0,
   waited_ms    bigint not null default 0,
   index kabar_outbox_due (status, due_ms, id),
-  index kabar_outbox_order (status, order_number)
+  index kabar_outbox_order (status, order_number),
+  index kabar_outbox_correction (status, type(10))
 ) engine = InnoDB default character set utf8mb4 collate utf8mb4_bin;

@@ -17,3 +17,4 @@ create table kabar_outbox (
 
 create index kabar_outbox_due on kabar_outbox (status, due_ms, id);
 create index kabar_outbox_order on kabar_outbox (order_number) where status = 'waiting' and order_number is not null;
+create index kabar_outbox_correction on kabar_outbox (status) where status <> 'done' and lower(type) like '%correction%';

@@ -55,7 +55,7 @@ export function correctAddress(order, email) {
   if (email && (order.key || email.otherRecipient || email.redirected)) return sendAgain(order, email, 'required');
   confirmAction({
     title: 'Correct the customer’s address', label: 'Correct and send', to: 'required', reason: 'optional',
-    text: 'The emails of this order that bounced or were rejected at the old address are sent again to the new one. All later emails go there too.',
+    text: 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one. All later emails go there too.',
     run: async ({ reason, to }) => {
       /** @type {Order} */
       const after = await request('POST', `/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });

@@ -66,6 +66,25 @@ public final class GivenOrders {
                 okJson("{\"orderIds\":[\"%s\"],\"next\":\"%s\"}".formatted(order, Instant.now()))));
   }
 
+  /** Returns this state of the order's address, which is also its digest. */
+  public String hasAddress(UUID order, String address, Instant confirmedAt, boolean failed) {
+    String state =
+        "{\"order\":\"INV/%s\",\"digest\":\"%s\",\"confirmedAt\":%s,\"correctionFailed\":%s}"
+            .formatted(order, address, JsonMapper.shared().writeValueAsString(confirmedAt), failed);
+    answers(
+        order + "/customer",
+        "{\"customerEmail\":\"%s\",\"addressState\":%s}".formatted(address, state));
+    return state;
+  }
+
+  /** The list of corrected orders has only this JSON value in this field. */
+  public void lists(String field, String value) {
+    server.stubFor(
+        get(urlPathEqualTo("/corrected-orders"))
+            .willReturn(
+                okJson("{\"%s\":[%s],\"next\":\"%s\"}".formatted(field, value, Instant.now()))));
+  }
+
   /** Lists this order and event as erased, and no other. */
   public void erased(UUID order, UUID event) {
     String list =

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -55,6 +56,7 @@ public class EmailComposer {
    * @throws RenderFailed if the templates yield no email for it
    * @throws id.kabar.notification.orderservice.OrderLookupFailed if order-service does not return
    *     the personal fields, or its list of corrected and erased orders after a restore
+   * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
   public Optional<Email> compose(Envelope envelope) {
     corrected.requireCurrent();
@@ -80,14 +82,24 @@ public class EmailComposer {
       throw new UnreadableRecord(
           "the data of this email has expired; request the email again with a new key");
     }
-    if (address.equals(OrderService.WITHHELD)) {
-      json.setAll(orders.personalFields(envelope, original));
-    } else if (!event.has(EmailKinds.OTHER_RECIPIENT)
-        && corrected.isCorrected(envelope.orderId(), original)) {
-      json.set("customerEmail", orders.personalFields(envelope, original).path("customerEmail"));
-    }
+    updatePersonalFields(json, envelope, original);
     return event.address("customerEmail").equals(OrderService.ERASED)
         ? Optional.empty()
         : Optional.of(renderer.render(kind, event));
+  }
+
+  private void updatePersonalFields(ObjectNode json, Envelope envelope, UUID original) {
+    var event = new EventData(json);
+    String order = json.path("orderNumber").stringValue(envelope.orderId().toString());
+    boolean aboutCustomer = !event.has(EmailKinds.OTHER_RECIPIENT);
+    boolean check =
+        aboutCustomer && !event.has(EmailKinds.COPY_OF) && corrected.mayBeCorrected(order);
+    Supplier<ObjectNode> request = () -> orders.personalFields(envelope, original);
+    Supplier<ObjectNode> fields = check ? () -> corrected.withoutDoubt(order, request) : request;
+    if (event.address("customerEmail").equals(OrderService.WITHHELD)) {
+      json.setAll(fields.get());
+    } else if (check || (aboutCustomer && corrected.isCorrected(envelope.orderId(), original))) {
+      json.set("customerEmail", fields.get().path("customerEmail"));
+    }
   }
 }

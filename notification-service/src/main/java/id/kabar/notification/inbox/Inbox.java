@@ -6,7 +6,9 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.Rows;
+import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -30,6 +32,8 @@ public class Inbox {
   private static final String BACKLOG = SqlFile.read(Inbox.class, "backlog.sql");
   private static final String RESET_DUE_TIMES = SqlFile.read(Inbox.class, "reset-due-times.sql");
 
+  private record Counts(int added, int withheld) {}
+
   private final QueueStatements statements;
   private final QueueMetrics metrics;
 
@@ -42,12 +46,16 @@ public class Inbox {
   public int enqueue(List<NewEmail> emails) {
     List<Row> rows =
         IntStream.range(0, emails.size()).mapToObj(i -> row(i, emails.get(i))).toList();
-    int added =
+    Counts counts =
         statements
-            .query(ENQUEUE, Map.of("emails", Rows.of(rows)), (row, _) -> row.getInt("added"))
+            .query(
+                ENQUEUE,
+                Map.of("emails", Rows.of(rows)),
+                (row, _) -> new Counts(row.getInt("added"), row.getInt("withheld")))
             .getFirst();
-    metrics.duplicates((long) emails.size() - added);
-    return added;
+    metrics.duplicates((long) emails.size() - counts.added());
+    metrics.deadLettered(Cause.OUTCOME_UNKNOWN, counts.withheld());
+    return counts.added();
   }
 
   /**
@@ -65,6 +73,7 @@ public class Inbox {
       @Nullable Instant reportedAt,
       @JsonUnwrapped OrderPosition position,
       boolean replayed,
+      @Nullable UUID reportKey,
       @Nullable Origin origin,
       byte @Nullable [] recordKey,
       byte[] payload,
@@ -81,6 +90,7 @@ public class Inbox {
         email.reportedAt(),
         email.position(),
         DeadLetterHeaders.reference(email.headers()) != null,
+        ReportKey.of(event),
         email.origin(),
         email.recordKey(),
         event.data(),

@@ -3,6 +3,7 @@ package id.kabar.notification.ledger;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,12 +28,16 @@ public class PossiblySentEmails {
       SqlFile.read(PossiblySentEmails.class, "next-unsent.sql");
   private static final String REMEMBER =
       SqlFile.read(PossiblySentEmails.class, "remember-events.sql");
+  private static final String REMEMBER_REPORTS =
+      SqlFile.read(PossiblySentEmails.class, "remember-reports.sql");
   private static final String MARK_WAITING =
       SqlFile.read(PossiblySentEmails.class, "mark-waiting.sql");
   private static final String MARK_DEAD_LETTERS =
       SqlFile.read(PossiblySentEmails.class, "mark-dead-letters.sql");
   private static final String WITHHOLD =
       SqlFile.read(PossiblySentEmails.class, "withhold-event.sql");
+
+  private record Report(@Nullable UUID reportKey, UUID eventId) {}
 
   private record Occurrence(UUID eventId, Instant occurredAt) {}
 
@@ -49,6 +55,7 @@ public class PossiblySentEmails {
    * later time.
    */
   public void remember(List<NewEmail> published) {
+    rememberReports(published);
     store(
         published.stream()
             .filter(email -> email.position().copyOf() == null)
@@ -59,6 +66,16 @@ public class PossiblySentEmails {
   /** Remembers the earliest time at which an email with this id can have been queued. */
   public void remember(UUID email, Instant earliest) {
     store(List.of(new Occurrence(email, earliest)));
+  }
+
+  /** Remembers what these emails report, so that none is sent again under another event id. */
+  void rememberReports(List<NewEmail> published) {
+    List<Report> reports =
+        published.stream()
+            .map(email -> new Report(ReportKey.of(email.envelope()), email.envelope().eventId()))
+            .toList();
+    metrics.deadLettered(
+        Cause.OUTCOME_UNKNOWN, count(REMEMBER_REPORTS, Map.of("reports", Rows.of(reports))));
   }
 
   private void store(List<Occurrence> occurrences) {

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
  * order-service's database has lost them too.
  */
 @Component
-class UnrecordedEvents {
+public class UnrecordedEvents {
 
   /** For late commits, and for the clocks of the databases and the relays. */
   private static final Duration MARGIN = Duration.ofHours(1);
@@ -33,6 +33,18 @@ class UnrecordedEvents {
   /** Must complete before claims are permitted again. Safe to repeat. */
   void collect(Checkpoint restored) {
     published.readFrom(intactUntil(restored).minus(MARGIN), possiblySent::remember);
+  }
+
+  /** Reads the latest events of versions up to 0.3.0 once. Safe to repeat. */
+  public void collectOlderReports() {
+    jdbc.sql("select older_reports_from from reconciliation")
+        .query(OffsetDateTime.class)
+        .optional()
+        .ifPresent(
+            from -> {
+              published.readFrom(from.toInstant(), possiblySent::rememberReports);
+              jdbc.sql("update reconciliation set older_reports_from = null").update();
+            });
   }
 
   private Instant intactUntil(Checkpoint restored) {

@@ -22,6 +22,8 @@ public class Pruning {
   private static final String RESENDS = SqlFile.read(Pruning.class, "prune-resends.sql");
   private static final String UNRECORDED_EVENTS =
       SqlFile.read(Pruning.class, "prune-unrecorded-events.sql");
+  private static final String REPORTED_EMAILS =
+      SqlFile.read(Pruning.class, "prune-reported-emails.sql");
   private static final String CONVERT_ERASED =
       SqlFile.read(Pruning.class, "convert-erased-markers.sql");
 
@@ -52,6 +54,7 @@ public class Pruning {
         topicRetention.compareTo(settings.retention()) > 0 ? topicRetention : settings.retention();
     return prune(LEDGER, retention)
         + prune(UNRECORDED_EVENTS, retention)
+        + prune(REPORTED_EMAILS, retention)
         + prune(RESENDS, settings.retention());
   }
 

@@ -1,8 +1,11 @@
 package id.kabar.notification.orderservice;
 
+import id.kabar.notification.event.Rows;
+import id.kabar.notification.orderservice.AddressState.Confirmed;
 import id.kabar.support.database.SqlFile;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -14,6 +17,8 @@ final class CorrectedOrderTable {
       SqlFile.read(CorrectedOrderTable.class, "corrected-order-state.sql");
   private static final String ADD =
       SqlFile.read(CorrectedOrderTable.class, "add-corrected-orders.sql");
+  private static final String ADD_CONFIRMED =
+      SqlFile.read(CorrectedOrderTable.class, "add-confirmed-addresses.sql");
 
   /**
    * The state of the table.
@@ -60,6 +65,20 @@ final class CorrectedOrderTable {
     if (!ids.isEmpty()) {
       jdbc.sql(ADD).param("ids", ids.toArray(UUID[]::new)).param("erased", erased).update();
     }
+  }
+
+  void addConfirmed(Collection<Confirmed> addresses) {
+    if (!addresses.isEmpty()) {
+      jdbc.sql(ADD_CONFIRMED).param("addresses", Rows.of(addresses)).update();
+    }
+  }
+
+  Optional<Confirmed> confirmed(UUID orderKey) {
+    return jdbc.sql(
+            "select order_key, digest, confirmed_at from confirmed_address where order_key = ?")
+        .param(orderKey)
+        .query(Confirmed.class)
+        .optional();
   }
 
   /** Has no effect on a database that has changed since the state was read. */

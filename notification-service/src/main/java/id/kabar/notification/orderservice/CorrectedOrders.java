@@ -1,16 +1,21 @@
 package id.kabar.notification.orderservice;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.function.Predicate.not;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.orderservice.AddressState.Confirmed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,11 +26,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The orders whose address was corrected or erased, and whose events may therefore have one that
- * must not be used. An order is listed with its own id and those of its events. A requested email
- * whose recipient was erased is listed with its {@code emailId}, which does not affect its order.
+ * must not be used. An order is listed with its own id, those of its events, and a key of its
+ * number. A requested email whose recipient was erased is listed with its {@code emailId}, which
+ * does not affect its order.
  *
  * <p>The list is requested from order-service and does not travel through Kafka, where it would
  * queue behind the very events that it corrects. It only grows, and is the union of
@@ -46,12 +54,17 @@ public class CorrectedOrders {
   /** Small enough for the timeout. */
   private static final int PAGE_SIZE = 500;
 
+  private static final String UNAVAILABLE =
+      "the list of corrected and erased orders is unavailable";
+
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Page(
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> orderIds,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> eventIds,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedOrderIds,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedEventIds,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<AddressState> addresses,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> failedCorrections,
       Instant next,
       @Nullable Boolean more) {}
 
@@ -65,6 +78,7 @@ public class CorrectedOrders {
   private final CorrectedOrderTable table;
   private final Set<UUID> corrected = ConcurrentHashMap.newKeySet();
   private final Set<UUID> erased = ConcurrentHashMap.newKeySet();
+  private final Map<UUID, Confirmed> confirmed = new HashMap<>();
 
   /** Fair, so that a sender waits for one page and not for the whole list. */
   private final ReentrantLock updating = new ReentrantLock(true);
@@ -83,6 +97,42 @@ public class CorrectedOrders {
   /** Returns whether the address was corrected, according to the latest refresh. */
   public boolean isCorrected(UUID order, UUID event) {
     return corrected.contains(order) || corrected.contains(event);
+  }
+
+  /** Also covers a failed correction, and an order that was lost and reported again. */
+  public boolean mayBeCorrected(String numberOrId) {
+    return corrected.contains(AddressState.keyOf(numberOrId));
+  }
+
+  /**
+   * Requests the personal fields of an email to an order's customer.
+   *
+   * @throws AddressInDoubt if a correction has failed, or order-service has lost one
+   */
+  public ObjectNode withoutDoubt(String numberOrId, Supplier<ObjectNode> request) {
+    // Read first: otherwise a correction in between would appear to be lost.
+    Optional<Confirmed> known = confirmed(numberOrId);
+    ObjectNode fields = request.get();
+    if (fields.hasNonNull("addressState") // version 0.3.0 has none
+        && !fields.path("customerEmail").asString("").equals(OrderService.ERASED)) {
+      var state = JsonMapper.shared().treeToValue(fields.get("addressState"), AddressState.class);
+      if (state.correctionFailed()) {
+        throw new AddressInDoubt("A correction of this order has failed in the shop's outbox");
+      }
+      if (known.filter(state::hasLost).isPresent()) {
+        throw new AddressInDoubt(
+            "order-service has lost a correction or erasure of this order in a restore or failover");
+      }
+    }
+    return fields;
+  }
+
+  private Optional<Confirmed> confirmed(String numberOrId) {
+    try {
+      return table.confirmed(AddressState.keyOf(numberOrId));
+    } catch (DataAccessException e) {
+      throw new OrderLookupFailed(UNAVAILABLE, false);
+    }
   }
 
   /** Returns whether the customer was erased, according to the latest refresh. */
@@ -120,7 +170,7 @@ public class CorrectedOrders {
             false);
       }
     } catch (DataAccessException e) {
-      throw new OrderLookupFailed("the list of corrected and erased orders is unavailable", false);
+      throw new OrderLookupFailed(UNAVAILABLE, false);
     }
   }
 
@@ -168,6 +218,7 @@ public class CorrectedOrders {
     erased.addAll(storedErased);
     corrected.addAll(stored);
     corrected.removeAll(erased);
+    table.addConfirmed(confirmed.values());
     table.add(erased.stream().filter(not(storedErased::contains)).toList(), true);
     table.add(corrected.stream().filter(not(stored::contains)).toList(), false);
   }
@@ -190,12 +241,33 @@ public class CorrectedOrders {
               PAGE_SIZE);
       store(concat(page.erasedOrderIds(), page.erasedEventIds()), true);
       store(concat(page.orderIds(), page.eventIds()), false);
+      storeAddresses(page);
       since = page.next();
       return Boolean.TRUE.equals(page.more()) ? Received.PART : Received.ALL;
     } catch (OrderServiceException e) {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
       return e.status() == 404 ? Received.ALL : Received.NOTHING; // version 0.2.0 keeps no list
     }
+  }
+
+  private void storeAddresses(Page page) {
+    List<Confirmed> changed =
+        page.addresses().stream()
+            .map(
+                it ->
+                    new Confirmed(
+                        AddressState.keyOf(it.order()),
+                        it.digest(),
+                        requireNonNullElse(it.confirmedAt(), Instant.EPOCH)))
+            .filter(it -> it.replaces(confirmed.get(it.orderKey())))
+            .toList();
+    table.addConfirmed(changed);
+    store(
+        concat(
+            changed.stream().map(Confirmed::orderKey).toList(),
+            page.failedCorrections().stream().map(AddressState::keyOf).toList()),
+        false);
+    changed.forEach(it -> confirmed.put(it.orderKey(), it));
   }
 
   /** Returns the ids that were new. */

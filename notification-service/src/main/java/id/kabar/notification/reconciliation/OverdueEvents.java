@@ -56,7 +56,6 @@ public class OverdueEvents {
 
   private boolean isFeedRead() {
     Status status = reports.status();
-    String problem = status.problem();
-    return problem == null ? !status.stale() : Reconciler.failedAfterReadingFeed(problem);
+    return status.problem() == null ? !status.stale() : status.failedAfterFeed();
   }
 }

@@ -32,9 +32,6 @@ class Reconciler {
   /** Per step and run, so that a large backlog in one step does not starve the others. */
   private static final Duration STEP_BUDGET = Duration.ofSeconds(4);
 
-  private static final String FAILED = "Failed to reconcile events: ";
-  private static final String KAFKA_FAILED = "Kafka request failed: ";
-
   private final ReconciliationState state;
   private final ExpectedEvents expected;
   private final FeedClient feed;
@@ -89,7 +86,8 @@ class Reconciler {
       state.recordSuccess();
     } catch (OrderServiceException | KafkaException e) {
       barrier = null;
-      state.recordFailure(FAILED + causeOf(e)); // for the other instances
+      // For the other instances. A run calls Kafka only after it has read the feed.
+      state.recordFailure("Failed to reconcile events: " + causeOf(e), e instanceof KafkaException);
       throw e;
     } catch (RuntimeException e) {
       barrier = null; // consumers without a database are stalled, not idle
@@ -168,16 +166,11 @@ class Reconciler {
     while (step.getAsBoolean() && System.nanoTime() - started < STEP_BUDGET.toNanos()) {}
   }
 
-  /** Whether the run that recorded this problem read the feed: it calls Kafka only afterwards. */
-  static boolean failedAfterReadingFeed(String problem) {
-    return problem.startsWith(FAILED + KAFKA_FAILED);
-  }
-
   /** Names the system that failed, and the cause. */
   static String causeOf(RuntimeException e) {
     return switch (e) {
       case OrderServiceException failure -> failure.getMessage();
-      case KafkaException _ -> KAFKA_FAILED + e;
+      case KafkaException _ -> "Kafka request failed: " + e;
       case DataAccessException _, TransactionException _ ->
           "database request failed: " + DatabaseErrors.describe(e);
       default -> e.toString();

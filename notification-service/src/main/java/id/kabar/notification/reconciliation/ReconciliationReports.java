@@ -25,6 +25,7 @@ class ReconciliationReports {
       @Nullable Instant succeededAt,
       @Nullable Instant recoveredAt,
       @Nullable String problem,
+      boolean failedAfterFeed,
       @Nullable Instant rewoundAt,
       boolean stale) {}
 

@@ -51,7 +51,9 @@ class ReconciliationState {
         .update();
   }
 
-  void recordFailure(String problem) {
-    jdbc.sql("update reconciliation set problem = ?, leased_at = now()").param(problem).update();
+  void recordFailure(String problem, boolean afterFeed) {
+    jdbc.sql("update reconciliation set problem = ?, failed_after_feed = ?, leased_at = now()")
+        .params(problem, afterFeed)
+        .update();
   }
 }

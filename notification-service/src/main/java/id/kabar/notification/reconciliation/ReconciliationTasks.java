@@ -3,6 +3,7 @@ package id.kabar.notification.reconciliation;
 import id.kabar.notification.ledger.CheckpointCopy;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerVerifier;
+import id.kabar.notification.ledger.UnrecordedEvents;
 import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ class ReconciliationTasks implements SmartLifecycle {
   private final ReconciliationSettings settings;
   private final LedgerCheckpoints ledger;
   private final LedgerVerifier verifier;
+  private final UnrecordedEvents unrecorded;
   private final Reconciler reconciler;
   private final String copyTask;
   private final Map<String, String> failures = new ConcurrentSkipListMap<>();
@@ -44,12 +46,14 @@ class ReconciliationTasks implements SmartLifecycle {
       ReconciliationSettings settings,
       LedgerCheckpoints ledger,
       LedgerVerifier verifier,
+      UnrecordedEvents unrecorded,
       Reconciler reconciler,
       CheckpointCopy copy) {
     this.scheduler = scheduler;
     this.settings = settings;
     this.ledger = ledger;
     this.verifier = verifier;
+    this.unrecorded = unrecorded;
     this.reconciler = reconciler;
     this.copyTask =
         "copy the ledger checkpoint to Kafka (requires Read on group " + copy.group() + ")";
@@ -68,6 +72,10 @@ class ReconciliationTasks implements SmartLifecycle {
       schedule("verify the ledger", VERIFY_INTERVAL, verifier::verify);
       schedule(copyTask, COPY_INTERVAL, verifier::copyCheckpoint);
       schedule("reconcile events", settings.interval(), reconciler::run);
+      schedule(
+          "review events from before the upgrade",
+          settings.interval(),
+          unrecorded::collectOlderReports);
     } else {
       log.warn(
           "Reconciliation is off (notification.reconciliation.enabled=false): lost events are not detected");

@@ -13,6 +13,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Intent;
 import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.Situation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +42,9 @@ public class Replacements {
   }
 
   /**
-   * Sends the emails that failed at an earlier address of the customer to the current one, each
-   * once per correction. The inbox sends them in the sequence of their events.
+   * Sends the emails that failed at an earlier address of the customer, or waited for a correction,
+   * to the current one, each once per correction. The inbox sends them in the sequence of their
+   * events.
    */
   public void afterCorrection(UUID order, String operator, String reason) {
     locked.withEvents(
@@ -51,7 +53,10 @@ public class Replacements {
         emails -> {
           List<Decision.SendNew> due =
               emails.stream()
-                  .filter(email -> email.situation().isRejection() && email.wasCorrectedSince())
+                  .filter(
+                      email ->
+                          email.situation() == Situation.ADDRESS_IN_DOUBT
+                              || (email.situation().isRejection() && email.wasCorrectedSince()))
                   .filter(email -> email.records().email(correctionKey(order, email)).isEmpty())
                   .map(email -> RedeliveryPolicy.decide(email, Intent.REPLACE, null))
                   .filter(Decision.SendNew.class::isInstance)

@@ -13,6 +13,7 @@ import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.orderservice.AddressInDoubt;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
@@ -196,6 +197,9 @@ class EmailSender {
                 : new Retry(email, attempt, email.failures(), ORDER_SERVICE_RETRY);
         yield new Outcome("unaddressed", result, false);
       }
+      case AddressInDoubt _ ->
+          deadLetter(
+              "unaddressed", email, Cause.UNEXPECTED, FailureReason.ADDRESS_IN_DOUBT, message);
       case UnreadableRecord e -> deadLetter("unreadable", email, Cause.POISON, null, e.reason());
       case RenderFailed e when e.isPermanent() ->
           deadLetter("unexpected", email, Cause.UNEXPECTED, e.reason(), message);

@@ -3,6 +3,7 @@ package id.kabar.notification.status;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 
 /**
  * What support staff need to know about an email. It is finer than {@link EmailState}, and depends
@@ -29,6 +30,8 @@ public enum Situation {
   FAILED,
   /** Its kind is misspelt, or has no usable templates. */
   TEMPLATES_MISSING,
+  /** Withheld, because a correction of its address has failed or was lost. */
+  ADDRESS_IN_DOUBT,
   REPLACED,
   DISCARDED,
   ERASED,
@@ -68,6 +71,9 @@ public enum Situation {
   private static Situation ofFailure(DeadLetter deadLetter, EmailFacts email) {
     if (deadLetter.waitsForTemplates()) {
       return TEMPLATES_MISSING;
+    }
+    if (deadLetter.reason() == FailureReason.ADDRESS_IN_DOUBT && !email.mayHaveArrived()) {
+      return ADDRESS_IN_DOUBT;
     }
     // Also if a later attempt was rejected.
     return email.mayHaveArrived()

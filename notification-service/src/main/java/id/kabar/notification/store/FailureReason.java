@@ -10,6 +10,10 @@ package id.kabar.notification.store;
 public enum FailureReason {
   /** order-service lacks the order, email or files. The shop's repeated request requeues it. */
   REQUEST_LOST,
+  /** Another event has its order number, kind and reference, and may have been sent. */
+  REPORTED_AGAIN,
+  /** A correction of its order's address has failed or was lost. No provider was called. */
+  ADDRESS_IN_DOUBT,
   /** Its kind has no usable templates. It is retried when they appear. */
   TEMPLATES_MISSING,
   /** A template failed on this email's data. */

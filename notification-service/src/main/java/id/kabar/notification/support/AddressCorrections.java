@@ -71,6 +71,7 @@ class AddressCorrections {
     String address = TypedAddress.read(requireNonNullElse(request.to(), ""));
     orders.correctAddress(order, address, operator, reason);
     corrected.add(List.of(order));
+    corrected.refresh(); // reads its digest, in case order-service loses the correction
     log.info("Operator {} corrected the address of order {}", operator, order);
     if (sendFailed) {
       thenSend(() -> replacements.afterCorrection(order, operator, reason));

@@ -56,7 +56,9 @@ record Advice(String summary, List<EmailAction> actions) {
       case ARRIVED -> email.confirmedBy() + " confirmed that it arrived.";
       case COMPLAINED -> "It arrived, and the recipient marked it as spam.";
       case OUTCOME_UNKNOWN ->
-          "It may have arrived; check with the " + recipient(email) + " or the email provider.";
+          doubt(email) + "; check with the " + recipient(email) + " or the email provider.";
+      case ADDRESS_IN_DOUBT ->
+          "It was not sent, because a correction of the address failed or was lost; enter the right address, even if it is the same.";
       case REPLACED -> replaced(email);
       case DISCARDED ->
           email.mayHaveArrived()
@@ -67,6 +69,14 @@ record Advice(String summary, List<EmailAction> actions) {
           email.mayHaveArrived()
               ? "It may have arrived, but Kabar no longer records what became of it."
               : "It is too old: Kabar no longer records what became of it.";
+    };
+  }
+
+  private static String doubt(EmailFacts email) {
+    return switch (email.openDeadLetter().map(DeadLetter::reason).orElse(null)) {
+      case REPORTED_AGAIN ->
+          "The shop reported it again with other details, and the first email may have arrived";
+      case null, default -> "It may have arrived";
     };
   }
 
@@ -174,7 +184,8 @@ record Advice(String summary, List<EmailAction> actions) {
     }
     return switch (situation) {
       case ADDRESS_UNKNOWN -> List.of(EmailAction.CORRECT_ADDRESS);
-      case BOUNCED, SUPPRESSED -> List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
+      case BOUNCED, SUPPRESSED, ADDRESS_IN_DOUBT ->
+          List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
       case BLOCKED, UNDELIVERED -> List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
       case OUTCOME_UNKNOWN -> List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
       case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED, DISCARDED ->

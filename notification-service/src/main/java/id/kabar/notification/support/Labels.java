@@ -24,6 +24,7 @@ public final class Labels {
       case OUTCOME_UNKNOWN -> "May have arrived";
       case FAILED -> "Not sent";
       case TEMPLATES_MISSING -> "No template";
+      case ADDRESS_IN_DOUBT -> "Address in doubt";
       case REPLACED -> "Sent again";
       case DISCARDED -> "Discarded";
       case ERASED -> "Customer erased";

@@ -12,6 +12,7 @@ import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -272,6 +273,9 @@ final class Timeline {
     }
     if (deadLetter.cause() == Cause.OUTCOME_UNKNOWN) {
       return "Not repeated automatically, because it may have arrived";
+    }
+    if (deadLetter.reason() == FailureReason.ADDRESS_IN_DOUBT) {
+      return "Withheld, because its address is in doubt";
     }
     if (deadLetter.waitsForTemplates()) {
       return "Waiting for its templates";

@@ -8,7 +8,7 @@ with arrived as materialized (
                offset 0) as request_was_lost
     from json_to_recordset(cast(:emails as json)) as n (
         place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz, reported_at timestamptz,
-        sequence integer, follows uuid, copy_of uuid, replayed boolean,
+        sequence integer, follows uuid, copy_of uuid, replayed boolean, report_key uuid,
         origin json, record_key text, payload text, headers text)
     left join lateral (
         select state from processed_event where event_id = coalesce(n.copy_of, n.event_id) offset 0) p on true
@@ -56,6 +56,15 @@ with arrived as materialized (
     first_occurrence(coalesce(copy_of, event_id), least(occurred_at, reported_at)) earliest
     where earliest.at <= (select lost_until from ledger_checkpoint)
       and not exists (select from processed_event where event_id = a.event_id offset 0)
+), queued as materialized (
+    select (select count(*) from added) as added, (select count(*) from in_doubt) as in_doubt,
+           replay_dead_letters(array(select id from replayed))
+), repeated as materialized ( -- the same report under another event id, as after a restore of orders
+    select withhold_repeated_report(event_id, record_report(report_key, event_id)) as withheld
+    from fresh
+    where report_key is not null and (select added > 0 from queued) -- which therefore runs first
+    group by report_key, event_id
+    order by report_key, min(place)
 )
-select (select count(*) from added) as added, (select count(*) from in_doubt) as in_doubt,
-       replay_dead_letters(array(select id from replayed))
+select added, (select count(*) from repeated where withheld) as withheld
+from queued

@@ -161,13 +161,13 @@ class AlertsIT extends SeveralInstances {
   /** The shop's time of an event may be long past when it reports the event. */
   @ParameterizedTest
   @CsvSource({
-    ", 0 minutes, false, 1",
-    ", 3 minutes, true,",
-    "Failed to reconcile events: order-service returned HTTP 500, 0 minutes, true,",
-    "Failed to reconcile events: Kafka request failed: timeout, 3 minutes, true, 1"
+    ", false, 0 minutes, false, 1",
+    ", false, 3 minutes, true,",
+    "Failed to reconcile events: order-service returned HTTP 500, false, 0 minutes, true,",
+    "Kafka timed out, true, 3 minutes, true, 1"
   })
   void anEventIsLateByItsTimeInTheOutboxWhileTheFeedIsRead(
-      String problem, String sinceSuccess, boolean fails, Long late) {
+      String problem, boolean afterFeed, String sinceSuccess, boolean fails, Long late) {
     var instance = instances.getFirst();
     OverdueEvents events = instance.getBean(OverdueEvents.class);
     instance
@@ -175,7 +175,8 @@ class AlertsIT extends SeveralInstances {
         .executeWithoutResult( // hides the rows from the running reconciliation
             transaction -> {
               transaction.setRollbackOnly();
-              givenUnpublishedEvents(instance.getBean(JdbcClient.class), problem, sinceSuccess);
+              givenUnpublishedEvents(
+                  instance.getBean(JdbcClient.class), problem, afterFeed, sinceSuccess);
 
               assertThat(events.reconciliationFails()).isEqualTo(fails);
               assertThat(events.unpublishedFor(Duration.ofHours(1)))
@@ -183,9 +184,11 @@ class AlertsIT extends SeveralInstances {
             });
   }
 
-  private static void givenUnpublishedEvents(JdbcClient jdbc, String problem, String sinceSuccess) {
-    jdbc.sql("update reconciliation set problem = ?, succeeded_at = now() - cast(? as interval)")
-        .params(problem, sinceSuccess)
+  private static void givenUnpublishedEvents(
+      JdbcClient jdbc, String problem, boolean afterFeed, String sinceSuccess) {
+    jdbc.sql(
+            "update reconciliation set problem = ?, failed_after_feed = ?, succeeded_at = now() - cast(? as interval)")
+        .params(problem, afterFeed, sinceSuccess)
         .update();
     jdbc.sql(
             """

@@ -83,6 +83,19 @@ class QueuePlansIT {
   }
 
   @Test
+  void searchForARepeatedReportReadsOnlyItsKey() {
+    Runnable enqueue =
+        () ->
+            store.enqueue(
+                requested("{\"orderNumber\":\"1\",\"key\":\"" + UUID.randomUUID() + "\"}"));
+    planOnEmptyTables(enqueue);
+    store.run(
+        "insert into reported_email select gen_random_uuid(), gen_random_uuid() from generate_series(1, 20000)");
+
+    assertReadsAtMost(MAX_BUFFERS_PER_EMAIL, enqueue);
+  }
+
+  @Test
   void claimSkipsTheOtherLaneWithoutReadingItsRows() {
     planOnEmptyTables(() -> store.claims.claim(upTo(BATCH)));
     fill(20_000);

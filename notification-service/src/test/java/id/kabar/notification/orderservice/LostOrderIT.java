@@ -8,15 +8,19 @@ import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.kafka.NewEmails;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /**
  * order-service lost an order in a failover, after its event had reached Kafka. The shop reports it
- * again: the order gets a new id, and its event the same one.
+ * again: the order gets a new id, and its event the same one unless the report differs.
  */
 class LostOrderIT extends RunningService {
 
@@ -90,12 +94,97 @@ class LostOrderIT extends RunningService {
     assertThat(corrected.isErased(reportedAgain, null)).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"arrived, 0", "send-again, 1", "replay, 1"})
+  void reportUnderAnotherEventIdWaitsForAnOperatorDespiteIdempotencyKeys(String action, int calls) {
+    UUID earlier = UUID.randomUUID();
+    publish(earlier, lost, "siti@wrong.example");
+    awaitSent(earlier);
+    storeAgain();
+
+    publish(reportedAgain, OrderService.WITHHELD);
+
+    awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN");
+    assertThat(get("/orders/" + reportedAgain).toString()).contains("The shop reported it again");
+    String replay = "/dead-letters/" + idOf(event) + "/replay";
+    post(replay, null).expect(409);
+    if (action.equals("replay")) {
+      post(replay, "{\"force\":true,\"reason\":\"checked\"}").expect(200);
+    } else {
+      String sendAgain = "{\"key\":\"%s\",\"acceptDuplicate\":true}".formatted(UUID.randomUUID());
+      post(
+              "/orders/" + reportedAgain + "/emails/" + event + "/" + action,
+              action.equals("arrived") ? "{}" : sendAgain)
+          .expect(200);
+    }
+    awaitDeadLetter(event, "RESOLVED OUTCOME_UNKNOWN");
+    assertThat(PROVIDER.callsOf(event)).hasSize(calls);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {OrderPaidRecords.ADDRESS, OrderService.WITHHELD})
+  void lostCorrectionWithholdsTheEmailUntilTheAddressIsConfirmed(String inEvent) {
+    Instant at = Instant.now();
+    listAddress("siti@right.example", at);
+    listAddress(OrderPaidRecords.ADDRESS, at.minusSeconds(1));
+
+    publish(reportedAgain, inEvent);
+
+    awaitAddressInDoubt();
+    post("/dead-letters/" + idOf(event) + "/replay", null).expect(200);
+    awaitAddressInDoubt();
+
+    ORDERS.hasAddress(reportedAgain, OrderPaidRecords.ADDRESS, at.plusSeconds(1), false);
+    post(
+            "/orders/" + reportedAgain + "/corrections",
+            "{\"to\":\"%s\",\"sendFailed\":true}".formatted(OrderPaidRecords.ADDRESS))
+        .expect(200);
+    awaitSent(one(UUID.class, "select event_id from resend where original_id = ?", event));
+  }
+
+  @Test
+  void orderThatIsReportedAgainWithTheCorrectedAddressIsNotInDoubt() {
+    listAddress("siti@right.example", Instant.now());
+    ORDERS.hasAddress(reportedAgain, "siti@right.example", null, false);
+
+    publish(reportedAgain, "siti@right.example");
+
+    assertMailedOnceTo("siti@right.example");
+  }
+
+  @Test
+  void failedCorrectionWithholdsAnEmailThatIsAlreadyPublished() {
+    ORDERS.hasAddress(reportedAgain, OrderPaidRecords.ADDRESS, null, true);
+    ORDERS.lists("failedCorrections", "\"INV/" + reportedAgain + "\"");
+    corrected.refresh();
+
+    publish(reportedAgain, OrderPaidRecords.ADDRESS);
+
+    awaitAddressInDoubt();
+  }
+
+  private void listAddress(String address, Instant confirmedAt) {
+    ORDERS.lists("addresses", ORDERS.hasAddress(reportedAgain, address, confirmedAt, false));
+    corrected.refresh();
+  }
+
+  private void awaitAddressInDoubt() {
+    awaitDeadLetter(event, "OPEN UNEXPECTED");
+    assertThat(get("/orders/" + reportedAgain).toString())
+        .contains("ADDRESS_IN_DOUBT", "CORRECT_ADDRESS", "\"needsAttention\":true");
+    assertThat(PROVIDER.callsOf(event)).isEmpty();
+  }
+
   private void storeAgain() {
     ORDERS.published(
         reportedAgain, EmailKinds.RECEIPT_TYPE, OrderPaidRecords.json(event, reportedAgain));
   }
 
   private void publish(UUID order, String address) {
+    publish(event, order, address);
+  }
+
+  private void publish(UUID event, UUID order, String address) {
     String json =
         OrderPaidRecords.json(event, order)
             .replace(OrderPaidRecords.ADDRESS, address)

@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -25,6 +26,7 @@ public class AddressChanges {
    *
    * @param next the start of the next period
    * @param more whether the limit ended the period early
+   * @param failedCorrections the order numbers of rejected correction rows
    */
   public record Page(
       List<UUID> orderIds,
@@ -32,7 +34,8 @@ public class AddressChanges {
       List<UUID> erasedOrderIds,
       List<UUID> erasedEventIds,
       Instant next,
-      boolean more) {}
+      boolean more,
+      List<String> failedCorrections) {}
 
   private final JdbcClient jdbc;
   private final Clock clock;
@@ -62,8 +65,19 @@ public class AddressChanges {
                     ids(row, 3),
                     ids(row, 4),
                     row.getObject(5, OffsetDateTime.class).toInstant(),
-                    row.getBoolean(6)))
+                    row.getBoolean(6),
+                    List.of((String[]) row.getArray(7).getArray())))
         .single();
+  }
+
+  /** Skips the ids that belong to no order. */
+  public List<AddressState> statesOf(List<UUID> orders) {
+    return orders.isEmpty()
+        ? List.of()
+        : jdbc.sql(OrderSql.ADDRESS_STATES)
+            .param("ids", orders.toArray(UUID[]::new))
+            .query(new DataClassRowMapper<>(AddressState.class))
+            .list();
   }
 
   private static List<UUID> ids(ResultSet row, int column) throws SQLException {

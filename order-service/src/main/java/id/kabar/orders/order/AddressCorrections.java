@@ -1,5 +1,6 @@
 package id.kabar.orders.order;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Modifying;
@@ -19,4 +20,11 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   @Modifying
   @NativeQuery(OrderSql.MARK_CORRECTION_APPLIED)
   void markApplied(UUID orderId, String rowKey);
+
+  @NativeQuery(OrderSql.CORRECTION_IS_RESOLVED)
+  boolean isResolved(String number, String rowKey);
+
+  @Modifying
+  @NativeQuery(OrderSql.CONFIRM_ADDRESS)
+  void confirm(UUID orderId, Instant now, boolean overHttp);
 }

@@ -29,7 +29,7 @@ public class OrderCorrections {
   }
 
   public Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
-    return correct(orders.lock(selector), correction);
+    return correct(orders.lock(selector), correction, /* overHttp= */ true);
   }
 
   /**
@@ -42,18 +42,24 @@ public class OrderCorrections {
     if (corrections.wasApplied(order.id(), rowKey) && order.hasHad(correction.address())) {
       return new Recorded<>(order, false);
     }
-    Recorded<Order> result = correct(order, correction);
+    Recorded<Order> result = correct(order, correction, /* overHttp= */ false);
     corrections.markApplied(order.id(), rowKey); // even if the order already had the address
     return result;
   }
 
-  private Recorded<Order> correct(Order order, NewCorrection correction) {
+  private Recorded<Order> correct(Order order, NewCorrection correction, boolean overHttp) {
     boolean changed = order.correctAddress(correction.address());
     if (changed) {
       corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
       log.info("Correcting the address of order {}", order.id());
     }
+    corrections.confirm(order.id(), clock.instant(), overHttp);
     return new Recorded<>(order, changed);
+  }
+
+  /** Whether a correction row was applied, or superseded by a later correction or an erasure. */
+  public boolean isResolved(String orderNumber, String rowKey) {
+    return corrections.isResolved(orderNumber, rowKey);
   }
 
   /** The corrections of an order, oldest first. */

@@ -16,7 +16,7 @@ public record OrderIdentity(
 
   /**
    * An order that a failover lost is created again with a new id, but with the same number.
-   * Customer and amount are included, so that a lost number that the shop reuses is still mailed.
+   * Customer and amount are included, so that a lost number that the shop reuses is not dropped.
    */
   UUID eventId(UUID namespace, String event, EmailAddress first) {
     if (orderNumber == null) {

@@ -64,6 +64,20 @@ public class OrderPayments {
     return new Recorded<>(order, false);
   }
 
+  /** Whether the request's number belongs to an order that never had its address. */
+  public boolean isOfAnotherCustomer(NewOrder request) {
+    return findLocked(request.orderNumber())
+        .filter(order -> !order.hasHad(request.customerEmail()))
+        .isPresent();
+  }
+
+  /** Places a pending order, unless any order has its number. */
+  public void placeIfAbsent(NewOrder request) {
+    if (findLocked(request.orderNumber()).isEmpty()) {
+      create(request);
+    }
+  }
+
   private Order create(NewOrder request) {
     Order order = new Order(ids.get(), request, clock);
     events.requirePublishable(order);

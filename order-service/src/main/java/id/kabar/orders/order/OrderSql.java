@@ -30,6 +30,32 @@ final class OrderSql {
       on conflict do nothing
       """;
 
+  static final String CORRECTION_IS_RESOLVED = "select correction_is_resolved(:number, :rowKey)";
+
+  static final String CONFIRM_ADDRESS =
+      """
+      insert into address_confirmation as c (order_id, confirmed_at, superseded_rows)
+      select id, :now, case when :overHttp then failed_corrections(order_number) else '{}' end
+      from orders
+      where id = :orderId
+      on conflict (order_id) do update
+      set confirmed_at = greatest(c.confirmed_at, excluded.confirmed_at),
+          superseded_rows = c.superseded_rows || excluded.superseded_rows
+      """;
+
+  /** Version 0.3.0 records a correction without a confirmation. */
+  static final String ADDRESS_STATES =
+      """
+      select "order",
+             encode(sha256(convert_to(concat_ws(' ', n.id, "order", lower(customer_email)), 'UTF8')), 'hex') as digest,
+             greatest((select confirmed_at from address_confirmation where order_id = o.id),
+                      (select max(corrected_at) from address_correction where order_id = o.id),
+                      (select erased_at from erased_order where order_id = o.id)) as confirmed_at,
+             failed_corrections(order_number) <> '{}' as correction_failed
+      from orders o, (select id from event_id_namespace limit 1) n, coalesce(o.order_number, o.id::text) as "order"
+      where o.id = any(:ids)
+      """;
+
   // Materialized, so that the planner does not walk the primary key of all orders to avoid a sort.
   static final String NEWEST_OF_CUSTOMER =
       """
@@ -80,7 +106,9 @@ final class OrderSql {
              array(select order_id from erased),
              array(select unnest(event_ids) from erased),
              coalesce(until, horizon),
-             until is not null
+             until is not null,
+             array(select order_number from rejected_report
+                   where kind = 'correction' and order_number is not null and last_at >= :since)
       from page
       """;
 

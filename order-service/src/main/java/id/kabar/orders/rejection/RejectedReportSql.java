@@ -138,6 +138,8 @@ final class RejectedReportSql {
       where r.id = :id and (r.order_number is not null or (r.kind = 'email' and r.reference ~ '/.'))
       """;
 
+  static final String HAS_ROW = "select exists (select from rejected_row where row_key = :row)";
+
   static final String COUNT = "select count(*) from rejected_report";
 
   static final String DISMISS = "delete from rejected_report where id = :id returning *";

@@ -110,6 +110,10 @@ public class RejectedReports {
     }
   }
 
+  public boolean hasRow(String rowKey) {
+    return jdbc.sql(RejectedReportSql.HAS_ROW).param("row", rowKey).query(Boolean.class).single();
+  }
+
   List<String> rowsOf(long id) {
     return jdbc.sql(RejectedReportSql.ROWS_OF)
         .param("id", id)

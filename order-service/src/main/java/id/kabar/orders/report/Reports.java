@@ -46,6 +46,7 @@ public class Reports {
   private final ProblemMapper problems;
   private final JsonBodies bodies;
   private final RejectedReports rejected;
+  private final CorrectionRows corrections;
   private final TransactionTemplate transaction;
   private final JdbcClient jdbc;
 
@@ -54,12 +55,14 @@ public class Reports {
       ProblemMapper problems,
       JsonBodies bodies,
       RejectedReports rejected,
+      CorrectionRows corrections,
       TransactionTemplate transaction,
       JdbcClient jdbc) {
     types.forEach(type -> this.types.put(type.name(), type));
     this.problems = problems;
     this.bodies = bodies;
     this.rejected = rejected;
+    this.corrections = corrections;
     this.transaction = transaction;
     this.jdbc = jdbc;
   }
@@ -70,9 +73,14 @@ public class Reports {
    *
    * @param rowKey identifies the row across restores of the shop's database
    * @param mayWait whether a report that precedes its order or payment is early, or rejected
+   * @param related by id; none unless the order has a waiting or failed correction
    */
   public Outcome apply(
-      @Nullable String type, byte @Nullable [] json, String rowKey, boolean mayWait) {
+      @Nullable String type,
+      byte @Nullable [] json,
+      String rowKey,
+      boolean mayWait,
+      RelatedRow... related) {
     String name = TypedText.trimmed(requireNonNullElse(type, "")).toLowerCase(Locale.ROOT);
     ReportType<?> known = types.get(name);
     byte[] body = requireNonNullElse(json, EMPTY);
@@ -81,7 +89,7 @@ public class Reports {
           rejected.add(Report.ofRow(UNKNOWN_TYPE, body), unknownType(), rowKey));
     }
     try {
-      return accept(known, body, rowKey);
+      return accept(known, body, rowKey, List.of(related));
     } catch (RuntimeException failure) {
       ProblemDetail problem = problemOf(failure).orElseThrow(() -> failure);
       return mayWait && failure instanceof OrderRejection rejection && rejection.isEarly()
@@ -110,15 +118,26 @@ public class Reports {
     rejected.dismissRow(rowKey);
   }
 
-  private <T> Outcome accept(ReportType<T> type, byte[] body, String rowKey) {
+  /** Makes sure that the failed corrections among these rows have their rejected reports. */
+  public void keepRejected(List<RelatedRow> rows) {
+    rows.stream()
+        .filter(row -> row.kind() == RelatedRow.Kind.FAILED_CORRECTION)
+        .forEach(corrections::keepRejected);
+  }
+
+  private <T> Outcome accept(
+      ReportType<T> type, byte[] body, String rowKey, List<RelatedRow> related) {
     List<InvalidField> warnings = new ArrayList<>();
     String[] alsoRequired = type.needsOrder() ? new String[] {"orderNumber"} : new String[0];
     T request = bodies.read(body, type.body(), warnings::addAll, alsoRequired);
     transaction.executeWithoutResult(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
-          Recorded<?> result = type.useCase().apply(request, rowKey);
+          Recorded<?> result =
+              corrections.applyBefore(
+                  request, () -> type.useCase().apply(request, rowKey), related);
           rejected.resolve(Report.ofRow(type.name(), body), result.created(), rowKey);
+          keepRejected(related); // an older correction has resolved the report that they share
           warnings.addAll(Warnings.of(result));
         });
     return new Outcome.Accepted(warnings.stream().map(InvalidField::sentence).toList());

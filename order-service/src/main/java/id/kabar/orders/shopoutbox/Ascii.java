@@ -1,10 +1,14 @@
 package id.kabar.orders.shopoutbox;
 
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Makes text storable in any character set, with the escapes of JSON. */
 final class Ascii {
+
+  private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
 
   private Ascii() {}
 
@@ -28,5 +32,14 @@ final class Ascii {
     }
     String ascii = escape(text);
     return ascii.substring(0, Math.min(ascii.length(), maxLength));
+  }
+
+  static String unescape(String ascii) {
+    return ESCAPE
+        .matcher(ascii)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(
+                    Character.toString(HexFormat.fromHexDigits(found.group(1)))));
   }
 }

@@ -1,10 +1,12 @@
 package id.kabar.orders.shopoutbox;
 
 import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +40,15 @@ final class BatchRun {
 
   private final Reports reports;
   private final WaitClock clock;
+  private final Map<String, List<RelatedRow>> corrections;
   private final long deadline = System.nanoTime() + BUDGET.toNanos();
   private final Map<Long, Mark> marks = new ConcurrentHashMap<>();
   private volatile @Nullable String outage;
 
-  BatchRun(Reports reports, WaitClock clock) {
+  BatchRun(Reports reports, WaitClock clock, Map<String, List<RelatedRow>> corrections) {
     this.reports = reports;
     this.clock = clock;
+    this.corrections = corrections;
   }
 
   /** A row without a mark stays as it is, for the next batch. */
@@ -84,10 +88,10 @@ final class BatchRun {
     while (!pending.isEmpty() && System.nanoTime() - deadline < 0) {
       Row row = pending.getFirst();
       Optional<Row> awaited = pending.stream().skip(1).filter(Row::isOrderOrPayment).findFirst();
-      Result result = attempt(row, awaited.isPresent() || !sequence.complete());
+      Result result = attempt(row, pending, awaited.isPresent() || !sequence.complete());
       if (result == Result.EARLY && awaited.isPresent()) {
         row = awaited.get(); // the only case in which a row overtakes another
-        result = attempt(row, false);
+        result = attempt(row, pending, false);
       }
       pending.remove(row);
       if (result != Result.FINISHED) {
@@ -105,7 +109,7 @@ final class BatchRun {
     }
   }
 
-  private Result attempt(Row row, boolean mustWait) {
+  private Result attempt(Row row, List<Row> pending, boolean mustWait) {
     if (row.payload() == null) {
       mark(Mark.failed(row, "The payload has bytes that the database cannot convert to UTF-8."));
       return Result.FINISHED;
@@ -113,7 +117,11 @@ final class BatchRun {
     try {
       Outcome outcome =
           reports.apply(
-              row.type(), row.payload().get(), row.key(), mustWait || !clock.isExpired(row));
+              row.type(),
+              row.payload().get(),
+              row.key(),
+              mustWait || !clock.isExpired(row),
+              relatedTo(row, pending));
       mark(markFor(row, outcome));
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
@@ -125,6 +133,21 @@ final class BatchRun {
       }
       return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
     }
+  }
+
+  private RelatedRow[] relatedTo(Row row, List<Row> pending) {
+    List<RelatedRow> open =
+        row.orderNumber() == null ? null : corrections.get(Ascii.unescape(row.orderNumber()));
+    if (open == null) {
+      return new RelatedRow[0];
+    }
+    Stream<RelatedRow> orders =
+        pending.stream()
+            .filter(other -> other.isOrderOrPayment() && other.id() != row.id())
+            .flatMap(other -> other.as(RelatedRow.Kind.ORDER_OR_PAYMENT).stream());
+    return Stream.concat(open.stream(), orders)
+        .sorted(Comparator.comparingLong(RelatedRow::id))
+        .toArray(RelatedRow[]::new);
   }
 
   private Mark markFor(Row row, Outcome outcome) {

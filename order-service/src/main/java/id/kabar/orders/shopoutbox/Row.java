@@ -1,6 +1,8 @@
 package id.kabar.orders.shopoutbox;
 
 import id.kabar.orders.api.TypedText;
+import id.kabar.orders.report.RelatedRow;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,17 @@ record Row(
 
   /** Whether other rows may be waiting for this one. */
   boolean isOrderOrPayment() {
-    return type != null && TypedText.trimmed(type).matches("(?i)order|payment");
+    return hasType("order") || hasType("payment");
+  }
+
+  boolean hasType(String name) {
+    return type != null && TypedText.trimmed(type).equalsIgnoreCase(name);
+  }
+
+  /** Returns nothing for a row that names no order. */
+  Optional<RelatedRow> as(RelatedRow.Kind kind) {
+    return orderNumber == null || payload == null
+        ? Optional.empty()
+        : Optional.of(new RelatedRow(id, key(), Ascii.unescape(orderNumber), kind, payload));
   }
 }

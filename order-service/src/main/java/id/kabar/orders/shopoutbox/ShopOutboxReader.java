@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
+import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;
 import java.time.Duration;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +17,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Polls the shop's outbox on one connection. A batch stays locked while it is applied, and is
@@ -34,6 +37,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final Reports reports;
   private final int workers;
   private final LargeRows largeRows = new LargeRows();
+  private final OpenCorrections corrections = new OpenCorrections();
   private final WaitClock clock;
   private final Incident reading = new Incident("Reading");
   private final Incident pruning = new Incident("Pruning");
@@ -101,7 +105,11 @@ class ShopOutboxReader implements SmartLifecycle {
           if (batch.sequences().isEmpty()) {
             return IDLE_POLL;
           }
-          BatchRun run = new BatchRun(reports, clock);
+          Set<Object> orders =
+              batch.sequences().stream()
+                  .map(it -> it.rows().getFirst().sequence())
+                  .collect(Collectors.toSet());
+          BatchRun run = new BatchRun(reports, clock, corrections.of(orders, shop, rows));
           List<Mark> marks = run.apply(batch.sequences(), workers);
           unmarkable.addAll(rows.mark(marks));
           logOutage(run.outage());
@@ -136,9 +144,20 @@ class ShopOutboxReader implements SmartLifecycle {
       }
       pruning.record(fault);
     }
+    keepCorrectionsRejected(shop);
     unmarkable.clear();
     nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
     return false;
+  }
+
+  /** Their rejected reports withhold the orders' other emails, and a restore may have lost them. */
+  void keepCorrectionsRejected(ShopConnection shop) {
+    List<RelatedRow> failed = shop.inTransaction(_ -> OpenCorrections.failed(shop));
+    try {
+      reports.keepRejected(failed);
+    } catch (DataAccessException | TransactionException failure) {
+      logOutage(Optional.of(Fault.of(failure).detail()));
+    }
   }
 
   private void pause(Duration pause) {

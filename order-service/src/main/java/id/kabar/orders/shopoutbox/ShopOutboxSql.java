@@ -41,6 +41,19 @@ final class ShopOutboxSql {
       where status = 'waiting' and order_number in (:orderNumbers) and due_ms > 0
       """;
 
+  /**
+   * The type "correction" sorts outside the other types in any case and with any padding, which
+   * lets MySQL use kabar_outbox_correction. Without that index, this reads all waiting and failed
+   * rows.
+   */
+  static final String OPEN_CORRECTIONS =
+      """
+      select id, EPOCH_MS[created_at] as created_ms, EPOCH_MS[processed_at] as processed_ms,
+             status = 'failed' as failed, order_number
+      from kabar_outbox
+      where status in ('waiting', 'failed') and (type < 'e' or type > 't') and lower(type) like '%correction%'
+      """;
+
   static final String LOCK =
       "select id from kabar_outbox where id in (:ids) for update skip locked";
 

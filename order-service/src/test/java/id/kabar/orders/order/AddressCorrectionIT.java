@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,32 @@ class AddressCorrectionIT {
   @BeforeEach
   void payWithTheWrongAddress() {
     id = pay(wrong).text("id");
+  }
+
+  @Test
+  void addressStateRevealsALostCorrectionUntilTheAddressIsConfirmed() {
+    String fields =
+        "{\"orderNumber\": \"" + UUID.randomUUID() + "\", \"customerEmail\": \"%s@example.com\"%s}";
+    String total = ", \"totalAmount\": 1";
+    String lost = shop.post("/payments", fields.formatted("ani", total)).text("id");
+    JsonNode first = shop.get("/orders/" + lost + "/customer").json().get("addressState");
+    shop.post("/corrections", fields.formatted("budi", ""));
+    JsonNode corrected = shop.get("/orders/" + lost + "/customer").json().get("addressState");
+    assertThat(corrected.get("digest")).isNotEqualTo(first.get("digest"));
+    assertThat(shop.get("/corrected-orders").json().get("addresses")).contains(corrected);
+
+    shop.sql().update("update orders set order_number = null where id = ?::uuid", lost);
+    String again =
+        "/orders/"
+            + shop.post("/payments", fields.formatted("Budi", total)).text("id")
+            + "/customer";
+
+    assertThat(shop.get(again).json().at("/addressState/digest"))
+        .isEqualTo(corrected.get("digest"));
+    assertThat(shop.get(again).json().get("addressState").hasNonNull("confirmedAt")).isFalse();
+    shop.post("/corrections", fields.formatted("Budi", ""));
+    assertThat(Instant.parse(shop.get(again).text("addressState/confirmedAt")))
+        .isAfter(corrected.get("confirmedAt").asString());
   }
 
   @Test

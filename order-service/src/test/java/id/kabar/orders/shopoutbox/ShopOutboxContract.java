@@ -11,6 +11,7 @@ import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.attachment.GivenAttachments;
+import id.kabar.orders.event.EventIds;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.testservers.Database;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.AdditionalAnswers;
 import org.mockito.Mockito;
 import org.mockito.stubbing.Answer;
@@ -48,6 +51,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.CannotCreateTransactionException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What holds on every supported database, with the restricted role and the real use cases. Most
@@ -520,6 +524,126 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void correctionBeyondTheBatchPrecedesTheEmailsAlsoIfItIsLockedAndTheReaderCrashes()
+      throws SQLException {
+    insert("payment", "A", PAID);
+    insert("shipment", "A", SHIPMENT);
+    insertMany(3 * Claim.BATCH_SIZE, "payment", "other", PAID);
+    insert(" Correction", "A", correctionTo("budi"));
+    Connection otherReader = transaction();
+    try (Statement lock = otherReader.createStatement()) {
+      lock.execute("select id from kabar_outbox where id = 603 for update");
+    }
+    Function<Long, @Nullable Outcome> skipOthers =
+        id -> id > 2 && id < 603 ? new Outcome.Accepted(List.of()) : null;
+    interceptor =
+        id -> {
+          if (id == 1) {
+            terminateKabarSessions();
+          }
+          return skipOthers.apply(id);
+        };
+
+    assertThatThrownBy(() -> reader.poll(connection)).isInstanceOf(DataAccessException.class);
+    assertThat(recipients("A")).containsOnly("budi");
+
+    otherReader.rollback();
+    interceptor = skipOthers;
+    connection = closing(new ShopConnection(settings(kabar)));
+    assertThat(drain()).containsOnly("done");
+    assertThat(recipients("A")).containsExactly("budi", "budi");
+    assertThat(orderView("A", "events").get("corrections")).hasSize(1);
+  }
+
+  @Test
+  void correctionsKeepTheirOrderAndTheEventIdOfTheReportedAddress() {
+    insert("correction", "A", correctionTo("budi"));
+    drain();
+    insert("payment", "A", PAID);
+    insert("order", "B", PAID.replace("}", ", \"payLater\": true}"));
+    insert("correction", "B", correctionTo("budi"));
+    insert("email", "B", ORDER_EMAIL);
+    insert("correction", "B", correctionTo("ani"));
+
+    assertThat(drain()).containsOnly("done");
+
+    assertThat(recipients("A")).containsExactly("budi");
+    assertThat(recipients("B")).containsExactly("ani", "ani");
+    assertThat(orderView("B", "events").get("corrections")).hasSize(2);
+    UUID namespace =
+        requireNonNull(api.sql().queryForObject("select id from event_id_namespace", UUID.class));
+    assertThat(events("A").getFirst())
+        .contains(
+            EventIds.named(namespace, "payment", prefix + "A", "ani@example.com", "100", "IDR")
+                .toString());
+  }
+
+  @Test
+  void correctionOfAnotherCustomerWithTheSameNumberIsNotAppliedAhead() {
+    insert("order", "A", PAID);
+    insert("payment", "A", PAID.replace("ani", "citra"));
+    insert("correction", "A", correctionTo("citra"));
+
+    assertThat(drain()).containsExactly("done", "failed", "failed");
+    assertThat(orderView("A", "customer").get("customerEmail").asString()).startsWith("ani@");
+  }
+
+  @Test
+  void retryOfAllRowsWaitsForTheLastFailedCorrectionAlsoAfterARestore() {
+    insert("payment", "é", PAID.replace("100", "-1"));
+    insert("correction", "é", correctionTo("citra"));
+    insert("correction", "é", correctionTo("budi"));
+    insert("shipment", "é", SHIPMENT);
+    drain();
+    almostExpire();
+    await().until(() -> !drain().contains("waiting"));
+    loseRejectedReports("é");
+    shop.execute("update kabar_outbox set payload = '%s' where id = 1".formatted(json("é", PAID)));
+
+    outbox.retry(2, null);
+    outbox.retryAll();
+
+    assertThat(drain()).containsExactly("failed", "waiting", "failed", "waiting");
+    assertThat(column("error").getFirst()).contains("in doubt", "--retry 3");
+    assertThat(rejectedReports("é")).isOne();
+    assertThat(events("é")).isEmpty();
+
+    outbox.retry(3, null);
+    outbox.retryAll();
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(recipients("é")).containsExactly("budi", "budi");
+    assertThat(rejectedReports("é")).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dismissal, ani", "row, budi", "request, budi", "request, ani"})
+  void invalidCorrectionWithholdsNewEmailsUntilItIsResolved(String by, String recipient) {
+    api.post("/payments", json("A", PAID));
+    insert("shipment", "A", SHIPMENT);
+    insert("correction", "A", correctionTo("@"));
+    insert("payment", "A", PAID);
+    assertThat(drain()).containsExactly("failed", "failed", "done");
+    loseRejectedReports("A");
+    reader.keepCorrectionsRejected(connection);
+    assertThat(correctionFailed("A")).isTrue();
+    assertThat(api.get("/corrected-orders").json().get("failedCorrections").toString())
+        .contains(prefix + "A");
+
+    switch (by) {
+      case "dismissal" -> outbox.dismiss(2);
+      case "row" -> insert("correction", "A", correctionTo(recipient));
+      default -> api.post("/corrections", json("A", correctionTo(recipient)));
+    }
+    outbox.retryAll();
+
+    assertThat(drain().getFirst()).isEqualTo("done");
+    assertThat(recipients("A")).containsExactlyInAnyOrder("ani", recipient);
+    reader.keepCorrectionsRejected(connection);
+    assertThat(correctionFailed("A")).isFalse();
+  }
+
+  @Test
   void prunesOldDoneRowsAndThePayloadsOfOldFailedRows() {
     insertMany(600, "payment", "A", PAID);
     shop.execute("update kabar_outbox set status = 'done', due_ms = 1");
@@ -759,5 +883,28 @@ abstract class ShopOutboxContract {
     return api.sql()
         .queryForList("select id from rejected_report where order_number = ?", prefix + order)
         .size();
+  }
+
+  private static String correctionTo(String name) {
+    return "{\"orderNumber\": \"#\", \"customerEmail\": \"" + name + "@example.com\"}";
+  }
+
+  private List<String> recipients(String order) {
+    return events(order).stream()
+        .map(event -> event.replaceAll(".*\"customerEmail\":\"(\\w+)@.*", "$1"))
+        .toList();
+  }
+
+  private JsonNode orderView(String order, String view) {
+    String id = api.get("/orders?orderNumber=" + prefix + order).text("orders/0/id");
+    return api.get("/orders/" + id + "/" + view).json();
+  }
+
+  private boolean correctionFailed(String order) {
+    return orderView(order, "customer").at("/addressState/correctionFailed").booleanValue();
+  }
+
+  private void loseRejectedReports(String order) {
+    api.sql().update("delete from rejected_report where order_number = ?", prefix + order);
   }
 }

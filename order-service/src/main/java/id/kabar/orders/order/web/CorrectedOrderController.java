@@ -3,6 +3,7 @@ package id.kabar.orders.order.web;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.order.AddressChanges;
+import id.kabar.orders.order.AddressState;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -11,6 +12,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -35,7 +37,11 @@ class CorrectedOrderController {
                   "The events of those orders before the erasure, and of those emails without an order")
           List<UUID> erasedEventIds,
       @Schema(description = "The `since` of the next request") Instant next,
-      @Schema(description = "Whether `limit` ended the list early") boolean more) {}
+      @Schema(description = "Whether `limit` ended the list early") boolean more,
+      @Schema(description = "The current state of the listed orders' addresses")
+          List<AddressState> addresses,
+      @Schema(description = "The order numbers of rejected correction rows")
+          List<String> failedCorrections) {}
 
   private final AddressChanges changes;
 
@@ -65,6 +71,9 @@ class CorrectedOrderController {
         page.erasedOrderIds(),
         page.erasedEventIds(),
         page.next(),
-        page.more());
+        page.more(),
+        changes.statesOf(
+            Stream.concat(page.orderIds().stream(), page.erasedOrderIds().stream()).toList()),
+        page.failedCorrections());
   }
 }

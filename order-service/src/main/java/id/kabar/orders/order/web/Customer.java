@@ -10,6 +10,7 @@ import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.event.ParcelEvent;
+import id.kabar.orders.order.AddressState;
 import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
@@ -35,13 +36,15 @@ public record Customer(
     @Nullable List<Adjustment> adjustments,
     @Nullable Details details,
     @Schema(description = "True if the data of a requested email is no longer stored")
-        @Nullable Boolean dataExpired) {
+        @Nullable Boolean dataExpired,
+    @Schema(description = "Reveals a failed or lost correction of the order's address")
+        @Nullable AddressState addressState) {
 
   public static Customer of(Event event) {
-    return of(event.addressee(), event);
+    return of(event.addressee(), event, null);
   }
 
-  static Customer of(Addressee addressee, @Nullable Event event) {
+  static Customer of(Addressee addressee, @Nullable Event event, @Nullable AddressState state) {
     OrderSnapshot order = addressee instanceof OrderSnapshot it ? it : null;
     Receipt receipt = order == null ? Receipt.EMPTY : order.receipt();
     Parcel parcel = event instanceof ParcelEvent it ? it.parcel() : null;
@@ -62,6 +65,7 @@ public record Customer(
           case EmailRequested it -> it.details();
           case null, default -> null;
         },
-        (event instanceof EmailRequested email && email.dataExpired()) ? true : null);
+        (event instanceof EmailRequested email && email.dataExpired()) ? true : null,
+        state);
   }
 }

@@ -3,6 +3,8 @@ package id.kabar.orders.order.web;
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.event.Event;
 import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.order.AddressChanges;
+import id.kabar.orders.order.AddressState;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderEvents;
 import id.kabar.orders.order.VisibleOrders;
@@ -16,6 +18,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -42,6 +45,7 @@ class OrderEventController {
   private final OrderEvents events;
   private final WaitingEvents waiting;
   private final EventViews views;
+  private final AddressChanges addresses;
   private final Caller caller;
 
   OrderEventController(
@@ -49,11 +53,13 @@ class OrderEventController {
       OrderEvents events,
       WaitingEvents waiting,
       EventViews views,
+      AddressChanges addresses,
       Caller caller) {
     this.orders = orders;
     this.events = events;
     this.waiting = waiting;
     this.views = views;
+    this.addresses = addresses;
     this.caller = caller;
   }
 
@@ -68,6 +74,8 @@ class OrderEventController {
       @Parameter(description = "Adds the fields of this refund, shipment or requested email")
           @RequestParam(required = false)
           @Nullable UUID eventId) {
+    // Read first: otherwise a correction in between would confirm the replaced address.
+    AddressState state = addresses.statesOf(List.of(id)).stream().findFirst().orElse(null);
     Order order = orders.find(id);
     Event event =
         events.of(order).stream()
@@ -76,7 +84,7 @@ class OrderEventController {
             .filter(it -> caller.isShop() || !(it instanceof EmailRequested))
             .findFirst()
             .orElse(null);
-    return event == null ? Customer.of(order.snapshot(), null) : Customer.of(event);
+    return Customer.of(event == null ? order.snapshot() : event.addressee(), event, state);
   }
 
   @Operation(summary = "Get the publication state of an order's payment event")

@@ -1,0 +1,20 @@
+package id.kabar.orders.report;
+
+import id.kabar.orders.order.Recorded;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Keeps the emails of a row from an address that another row replaces. */
+public interface CorrectionRows {
+
+  /**
+   * Runs a use case after the waiting corrections of its order, in the caller's transaction. Throws
+   * if it records something new while a correction is unresolved; the caller then rolls back.
+   *
+   * @param related by id
+   */
+  Recorded<?> applyBefore(Object request, Supplier<Recorded<?>> useCase, List<RelatedRow> related);
+
+  /** Gives an unresolved correction a rejected report if it has none, as after a restore. */
+  void keepRejected(RelatedRow failed);
+}
