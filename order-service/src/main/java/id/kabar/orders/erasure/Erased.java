@@ -1,9 +1,11 @@
 package id.kabar.orders.erasure;
 
+import id.kabar.orders.shopoutbox.RowErasures;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** What an erasure found. */
 record Erased(
@@ -20,4 +22,26 @@ record Erased(
         List<String> emailIds,
     @Schema(description = "The orders and emails that lost only this former address") int kept,
     @Schema(description = "The `kept` of notification-service's erasure") List<UUID> keptIds,
-    String message) {}
+    String message,
+    @Schema(description = "The rows of the shop's outbox that were blanked or lost the address")
+        int rows,
+    @Schema(description = "Why the shop's outbox is not erased yet; Kabar retries. Null if it is")
+        @Nullable String shopOutboxPending) {
+
+  Erased with(RowErasures.Result inShop) {
+    return new Erased(
+        orders,
+        emails,
+        attachments,
+        events,
+        answers,
+        addresses,
+        orderIds,
+        emailIds,
+        kept,
+        keptIds,
+        message,
+        inShop.rows(),
+        inShop.pending());
+  }
+}

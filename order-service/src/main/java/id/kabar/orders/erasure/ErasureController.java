@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.shopoutbox.RowErasures;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -44,9 +45,11 @@ class ErasureController {
   record Preview(List<FormerAddresses.Subject> former) {}
 
   private final Erasures erasures;
+  private final RowErasures rows;
 
-  ErasureController(Erasures erasures) {
+  ErasureController(Erasures erasures, RowErasures rows) {
     this.erasures = erasures;
+    this.rows = rows;
   }
 
   @Operation(
@@ -55,8 +58,9 @@ class ErasureController {
   @ApiResponse(responseCode = "200", description = "What was erased")
   @PostMapping(path = "/erasures", produces = "application/json")
   Erased forget(@RequestBody Forget request, Principal operator) {
-    Erased erased =
-        erasures.erase(request.validAddress(), Boolean.TRUE.equals(request.formerOnly()));
+    EmailAddress address = request.validAddress();
+    boolean formerOnly = Boolean.TRUE.equals(request.formerOnly());
+    Erased erased = erasures.erase(address, formerOnly).with(rows.erase(address, formerOnly));
     log.info(
         "Operator {} erased a customer: {} orders, {} requested emails, {} attachments, {} events, {} stored responses, {} former addresses",
         operator.getName(),

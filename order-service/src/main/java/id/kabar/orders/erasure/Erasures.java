@@ -141,7 +141,9 @@ class Erasures {
         kept.ids(),
         found.isEmpty() && kept.count() == 0
             ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before."
-            : "The customer's personal data was erased.");
+            : "The customer's personal data was erased.",
+        0,
+        null);
   }
 
   /** Runs before the archive is erased, because a relay may move events there in between. */

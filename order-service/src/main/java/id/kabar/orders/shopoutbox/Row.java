@@ -26,7 +26,7 @@ record Row(
     boolean large,
     @Nullable Supplier<byte @Nullable []> payload) {
 
-  private static final int ORDER_NUMBER_LENGTH = 255;
+  static final int ORDER_NUMBER_LENGTH = 255;
 
   /** Identifies the row even if a restored database assigns its id again. */
   static String key(long id, long createdAt) {

@@ -35,6 +35,7 @@ class ShopOutboxReader implements SmartLifecycle {
 
   private final ShopOutboxSettings settings;
   private final Reports reports;
+  private final RowErasures erasures;
   private final int workers;
   private final LargeRows largeRows = new LargeRows();
   private final OpenCorrections corrections = new OpenCorrections();
@@ -53,9 +54,11 @@ class ShopOutboxReader implements SmartLifecycle {
   ShopOutboxReader(
       ShopOutboxSettings settings,
       Reports reports,
+      RowErasures erasures,
       @Value("${spring.datasource.hikari.maximum-pool-size:10}") int poolSize) {
     this.settings = settings;
     this.reports = reports;
+    this.erasures = erasures;
     this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
     this.clock = new WaitClock(settings.maxWait());
   }
@@ -68,6 +71,7 @@ class ShopOutboxReader implements SmartLifecycle {
     while (isRunning()) {
       try (ShopConnection shop = new ShopConnection(settings)) {
         shop.inTransaction(_ -> shop.sql(ShopOutboxSql.PROBE).update());
+        erasures.retry(shop); // before an erased person's waiting rows are applied
         while (isRunning()) {
           Duration pause = poll(shop);
           reading.end();
@@ -144,6 +148,7 @@ class ShopOutboxReader implements SmartLifecycle {
       }
       pruning.record(fault);
     }
+    erasures.retry(shop);
     keepCorrectionsRejected(shop);
     unmarkable.clear();
     nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();

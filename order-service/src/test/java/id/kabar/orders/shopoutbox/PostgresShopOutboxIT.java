@@ -63,6 +63,7 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
     assertThat(other.texts("select status from kabar_outbox order by id"))
         .containsExactly("failed", "failed", "done");
     assertThat(new ShopOutbox(settings, Mockito.mock(Reports.class)).oldest(10)).hasSize(2);
+    assertThat(erase(other.as(ROLE), false).pending()).isNull();
   }
 
   @Test

@@ -11,6 +11,7 @@ import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.attachment.GivenAttachments;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
@@ -50,6 +51,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.CannotCreateTransactionException;
 import tools.jackson.databind.JsonNode;
 
@@ -757,6 +759,100 @@ abstract class ShopOutboxContract {
     await().until(() -> column("status").equals(List.of("done")));
   }
 
+  @Test
+  void erasureBlanksThePersonsRowsOfEveryStatus() {
+    String paid = PAID.replace("ani", prefix + "x");
+    String large = paid.replace("{", "{\"data\": {\"a\": \"" + "a".repeat(20_000) + "\"}, ");
+    insertDone("payment", "A", paid);
+    insertDone("refund", "A", REFUND);
+    insertDone("email", "E", STANDALONE_EMAIL.replace("stock", prefix + "X"));
+    insert("payment", "B", paid.replace("}", ",,"));
+    drain();
+    insert("refund", "C", REFUND);
+    insert("payment", "C", large.replace("@", "\\u0040"));
+    insert("payment", "D", PAID.replace("ani", "other." + prefix + "x"));
+
+    assertThat(erase(kabar, false)).isEqualTo(new RowErasures.Result(6, null));
+
+    assertThat(column("payload").subList(0, 6)).containsOnlyNulls();
+    assertThat(drain()).containsOnly("done");
+    assertThat(rejectedReports("B")).isZero();
+    assertThat(events("C")).isEmpty();
+    assertThat(events("D")).hasSize(1);
+  }
+
+  @Test
+  void erasureOfAFormerAddressLeavesTheOrdersRowsUsable() {
+    String paid = PAID.replace("ani", prefix + "x");
+    String correction = "{\"orderNumber\": \"#\", \"customerEmail\": \"right@example.com\"}";
+    insertDone("payment", "A", paid);
+    insertDone("correction", "A", correction);
+    insert(
+        "refund",
+        "A",
+        REFUND.replace("}", ", \"customerEmail\": \"" + prefix + "x@example.com\"}"));
+    insert("payment", "B", paid);
+    insert("correction", "B", correction);
+
+    erase(kabar, true);
+
+    assertThat(column("payload")).allMatch(it -> it.contains("right@") && !it.contains("x@"));
+    assertThat(drain()).containsOnly("done");
+    assertThat(events("A")).hasSize(2);
+    assertThat(events("B")).singleElement().asString().contains("right@");
+  }
+
+  @Test
+  void erasureFailsAWaitingCorrectionToTheAddress() {
+    insertDone("payment", "A", PAID);
+    insert(
+        "correction",
+        "A",
+        "{\"orderNumber\": \"#\", \"customerEmail\": \"" + prefix + "x@example.com\"}");
+
+    erase(kabar, false);
+
+    assertThat(column("status")).containsExactly("done", "failed");
+    assertThat(column("payload")).containsExactly(json("A", PAID), null);
+  }
+
+  @Test
+  void erasureThatCannotReachTheShopPrecedesTheNextPollAndSparesLaterOrders() {
+    String paid = PAID.replace("ani", prefix + "x");
+    insert("payment", "A", paid);
+
+    assertThat(erase(kabar.as("nobody"), false).pending()).isNotNull();
+    assertThat(api.database().columnsWith(prefix + "x")).isEmpty();
+    insert("payment", "B", paid);
+    shop.execute(
+        "update kabar_outbox set created_at = created_at + interval '1' minute where id = 2");
+    reader.start();
+
+    await().until(() -> column("status"), List.of("done", "done")::equals);
+    assertThat(events("A")).isEmpty();
+    assertThat(events("B")).hasSize(1);
+    assertThat(api.sql().queryForList("select id from shop_erasure")).isEmpty();
+  }
+
+  private void insertDone(String type, String order, String template) {
+    insert(type, order, template);
+    drain();
+    shop.execute(
+        "update kabar_outbox set payload = '%s' where payload is null"
+            .formatted(json(order, template)));
+  }
+
+  RowErasures.Result erase(Database database, boolean formerOnly) {
+    String address = prefix + "x@example.com";
+    String request = "{\"address\": \"%s\", \"formerOnly\": %s}".formatted(address, formerOnly);
+    assertThat(api.post("/erasures", request, Shop.operator()).status()).isEqualTo(200);
+    return erasures(database).erase(new EmailAddress(address), formerOnly);
+  }
+
+  private RowErasures erasures(Database database) {
+    return new RowErasures(settings(database), JdbcClient.create(api.sql()), reports);
+  }
+
   private Reports observed(Reports real) {
     Answer<Object> delegate = AdditionalAnswers.delegatesTo(real);
     Answer<Object> observer =
@@ -797,7 +893,8 @@ abstract class ShopOutboxContract {
   }
 
   ShopOutboxReader reader(Database database) {
-    ShopOutboxReader replica = new ShopOutboxReader(settings(database), reports, 10);
+    ShopOutboxReader replica =
+        new ShopOutboxReader(settings(database), reports, erasures(database), 10);
     closing(replica::stop);
     return replica;
   }

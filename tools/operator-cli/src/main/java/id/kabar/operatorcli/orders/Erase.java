@@ -37,6 +37,7 @@ public final class Erase implements Callable<Integer> {
           "/orderService/orders",
           "/orderService/emails",
           "/orderService/kept",
+          "/orderService/rows",
           "/orderService/events",
           "/orderService/answers",
           "/notificationService/waiting",
@@ -150,6 +151,12 @@ public final class Erase implements Callable<Integer> {
   }
 
   private void print(JsonNode result) {
+    JsonNode pending = result.at("/orderService/shopOutboxPending");
+    if (pending.isString()) {
+      Terminal.caution(
+          "The rows in the shop's outbox are not erased yet; Kabar retries automatically. %s",
+          pending.asString());
+    }
     if (!result.path("matched").asBoolean()) {
       Terminal.caution(
           "Nothing matched %s, so nothing was erased. Check the spelling; the customer may already have been erased.",
@@ -173,6 +180,10 @@ public final class Erase implements Callable<Integer> {
           Table.sentence(
               result,
               "Kept {orderService/kept} orders and emails, which lost only this former address."));
+    }
+    if (result.at("/orderService/rows").asLong(0) > 0) {
+      Terminal.good(
+          Table.sentence(result, "Erased from {orderService/rows} rows of the shop's outbox."));
     }
     Terminal.info("Copies remain until they expire:");
     for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {

@@ -48,6 +48,20 @@ class EraseTest {
   }
 
   @Test
+  void warnsThatTheShopsRowsArePending() throws IOException {
+    String erased =
+        """
+        {"addresses": [], "orderIds": [], "shopOutboxPending": "The database is unavailable."}
+        """;
+    try (var deployment = new FakeDeployment(erased)) {
+      var result = deployment.kabar("erase", "--address", "a@example.com");
+
+      assertThat(result.code()).isZero();
+      assertThat(result.output()).contains("not erased yet", "The database is unavailable.");
+    }
+  }
+
+  @Test
   void olderServiceErasesNothingWithoutConsent() throws IOException {
     try (var deployment = new FakeDeployment(FakeDeployment.NOT_FOUND)) {
       var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
