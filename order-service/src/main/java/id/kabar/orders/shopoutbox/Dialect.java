@@ -35,6 +35,7 @@ enum Dialect {
       Map.of(
           "connectTimeout", "5000",
           "socketTimeout", "10000",
+          "socketFactory", GreetingSockets.class.getName(),
           "allowLocalInfile", "false",
           "allowPublicKeyRetrieval", "true")); // for MySQL's default authentication without TLS
 
@@ -54,7 +55,8 @@ enum Dialect {
       String ascii,
       String utf8,
       Map<String, String> driverDefaults) {
-    this.begin = SqlFile.read(Dialect.class, beginFile);
+    this.begin =
+        SqlFile.read(Dialect.class, beginFile).replaceAll("--.*\\R", ""); // sent with every poll
     this.now = now;
     this.epochMillis = epochMillis;
     this.ascii = ascii;
@@ -81,8 +83,7 @@ enum Dialect {
       properties.put("user", settings.username());
     }
     properties.put("password", settings.password());
-    return DriverManager.getConnection(
-        settings.url().replaceFirst("^jdbc:mysql:", "jdbc:mariadb:"), properties);
+    return DriverManager.getConnection(DriverUrl.of(settings.url()), properties);
   }
 
   /** The statements that start each transaction. PostgreSQL takes them in one round trip. */

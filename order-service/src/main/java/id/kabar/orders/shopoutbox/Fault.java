@@ -1,9 +1,18 @@
 package id.kabar.orders.shopoutbox;
 
+import java.io.EOFException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessResourceFailureException;
 
 /** Why the shop's outbox cannot be used, with the driver's message. */
 record Fault(Kind kind, String detail) {
@@ -11,9 +20,25 @@ record Fault(Kind kind, String detail) {
   /** The names are the statuses of the health component. */
   enum Kind {
     LOGIN_REJECTED(
-        "28...|1045|1698|3118|4151",
+        "28...|1045|1130|1698|3118|4151",
         "The shop's database rejects the login",
-        "Check orders.shop-outbox.username and orders.shop-outbox.password, and that the role may connect from this host."),
+        "Check orders.shop-outbox.username and orders.shop-outbox.password, and that the role may connect from this host, with or without TLS as the URL says."),
+    TLS_FAILED(
+        "3159",
+        "No TLS connection to the shop's database could be established",
+        "Check that the server has TLS enabled, and that orders.shop-outbox.url names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem."),
+    STOPPED(
+        "",
+        "Kabar has stopped connecting, because more failed handshakes would make the shop's database block this host",
+        "Fix the cause, then restart order-service."),
+    HOST_BLOCKED(
+        "1129",
+        "The shop's database has blocked this host after too many failed handshakes",
+        "Check the TLS settings of every client on this host, then run mysqladmin flush-hosts."),
+    ROWS_HIDDEN(
+        "",
+        "Row-level security hides the rows of kabar_outbox from Kabar's role, which needs a policy",
+        "Run that statement as the table's owner, and exempt the role from restrictive policies."),
     READ_ONLY(
         "25006|1290|1792|1836",
         "The shop's database is read-only",
@@ -57,7 +82,43 @@ record Fault(Kind kind, String detail) {
     }
   }
 
+  /** A failure whose fault is already known. */
+  static final class Diagnosed extends DataAccessResourceFailureException {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Fault fault;
+
+    Diagnosed(Fault fault) {
+      super(fault.toString());
+      this.fault = fault;
+    }
+  }
+
+  private static final Pattern ABOUT_TLS =
+      Pattern.compile("(?i)\\b(ssl|tls)|certificate|hostnameverifier|(key|trust)store");
+
+  /** The drivers have no code for a TLS failure, and often no cause either. */
+  static Fault ofConnecting(SQLException failure) {
+    Fault fault = of(failure);
+    boolean unexplained = fault.kind == Kind.UNAVAILABLE || fault.kind == Kind.FAILING;
+    boolean tls =
+        switch (NestedExceptionUtils.getMostSpecificCause(failure)) {
+          case SocketException _,
+              SocketTimeoutException _,
+              UnknownHostException _,
+              EOFException _ ->
+              false;
+          case SSLException _, GeneralSecurityException _ -> true;
+          default -> ABOUT_TLS.matcher(fault.detail).find();
+        };
+    return unexplained && tls ? new Fault(Kind.TLS_FAILED, fault.detail) : fault;
+  }
+
   static Fault of(Throwable failure) {
+    if (failure instanceof Diagnosed diagnosed) {
+      return diagnosed.fault;
+    }
     List<SQLException> causes = sqlCauses(failure);
     Kind kind =
         Stream.of(Kind.values())

@@ -19,7 +19,8 @@ final class Incident {
 
   void record(Fault next) {
     if (fault().map(Fault::kind).filter(next.kind()::equals).isEmpty()) {
-      log.warn("{} the shop's outbox failed; retrying. {}", task, next);
+      String retrying = next.kind() == Fault.Kind.STOPPED ? "" : "; retrying";
+      log.warn("{} the shop's outbox failed{}. {}", task, retrying, next);
     }
     fault = next;
   }

@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,15 +22,21 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 final class ShopConnection implements AutoCloseable {
 
   private static final int IDS_PER_STATEMENT = 1000;
+  private static final Duration POLICY_CHECK_INTERVAL = Duration.ofSeconds(10);
+
+  /** Only a new connection notices a changed address, password or certificate. */
+  private static final Duration MAX_REUSE = Duration.ofMinutes(1);
 
   private final Dialect dialect;
   private final Connection connection;
   private final SingleConnectionDataSource source;
   private final NamedParameterJdbcTemplate jdbc;
+  private final long openedAt = System.nanoTime();
+  private long nextPolicyCheck = openedAt;
 
   ShopConnection(ShopOutboxSettings settings) {
     dialect = Dialect.of(settings.url());
-    connection = unchecked(() -> dialect.connect(settings));
+    connection = HandshakeLimit.of(settings.url()).connect(settings);
     source = new SingleConnectionDataSource(connection, true);
     jdbc = new NamedParameterJdbcTemplate(source);
   }
@@ -39,6 +46,7 @@ final class ShopConnection implements AutoCloseable {
     run(() -> connection.setAutoCommit(false));
     try {
       dialect.begin().forEach(jdbc.getJdbcOperations()::execute);
+      checkPolicies();
       T result = work.apply(sql(ShopOutboxSql.TIME).query(Long.class).single());
       run(connection::commit);
       return result;
@@ -50,6 +58,23 @@ final class ShopConnection implements AutoCloseable {
       }
       throw failure;
     }
+  }
+
+  /** No caller may take hidden rows for an empty table. */
+  private void checkPolicies() {
+    if (System.nanoTime() - nextPolicyCheck >= 0) {
+      access().requireVisibleRows();
+      nextPolicyCheck = System.nanoTime() + POLICY_CHECK_INTERVAL.toNanos();
+    }
+  }
+
+  TableAccess access() {
+    return new TableAccess(this, dialect);
+  }
+
+  boolean isReusable() {
+    return System.nanoTime() - openedAt < MAX_REUSE.toNanos()
+        && unchecked(() -> connection.isValid(1));
   }
 
   /** Runs a step whose failure leaves the transaction usable. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.rejection.FailedRows;
 import id.kabar.orders.report.Reports;
+import jakarta.annotation.PreDestroy;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -23,7 +24,7 @@ import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.stereotype.Component;
 
 /**
- * The shop's outbox as operators see it. Each call opens a connection, so it does not wait for the
+ * The shop's outbox as operators see it. It has its own connections, so it does not wait for the
  * reader. All but {@link #backlog} throw {@link Unavailable} if the table cannot be used.
  */
 @Component
@@ -78,9 +79,11 @@ public class ShopOutbox implements FailedRows {
 
   private final ShopOutboxSettings settings;
   private final Reports reports;
+  private final SpareConnection spare;
 
   ShopOutbox(ShopOutboxSettings settings, Reports reports) {
     this.settings = settings;
+    this.spare = new SpareConnection(settings);
     this.reports = reports;
   }
 
@@ -225,8 +228,8 @@ public class ShopOutbox implements FailedRows {
       throw new Unavailable("No shop's outbox is configured. Set orders.shop-outbox.url.");
     }
     awaitConnection();
-    try (ShopConnection shop = new ShopConnection(settings)) {
-      return shop.inTransaction(now -> work.apply(shop, now));
+    try {
+      return spare.use(shop -> shop.inTransaction(now -> work.apply(shop, now)));
     } catch (DataAccessException failure) {
       throw new Unavailable(Fault.of(failure).toString());
     } finally {
@@ -243,5 +246,10 @@ public class ShopOutbox implements FailedRows {
       Thread.currentThread().interrupt();
     }
     throw new Unavailable("Earlier requests still wait for the shop's database. Try again later.");
+  }
+
+  @PreDestroy
+  void close() {
+    spare.close();
   }
 }

@@ -25,13 +25,15 @@ record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, Shop
       return List.of(Finding.ok("Not configured; reports arrive over HTTP only."));
     }
     List<Finding> findings = new ArrayList<>();
-    probe()
+    List<Finding> access = new ArrayList<>();
+    probe(access)
         .or(reader::fault)
         .ifPresent(fault -> findings.add(Finding.error(fault.cause(), fault.fix())));
     ShopOutbox.Backlog backlog = outbox.backlog();
     if (backlog.problem() != null && findings.isEmpty()) {
       findings.add(Finding.error(backlog.problem(), "Run the check again when that is fixed."));
     }
+    findings.addAll(access);
     if (backlog.failed() > 0) {
       findings.add(
           Finding.warning(
@@ -54,7 +56,7 @@ record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, Shop
         : findings;
   }
 
-  private Optional<Fault> probe() {
+  private Optional<Fault> probe(List<Finding> warnings) {
     try (ShopConnection shop = new ShopConnection(settings)) {
       shop.inTransaction(
           _ ->
@@ -63,6 +65,7 @@ record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, Shop
                       .param("id", -1)
                       .param("status", "done")
                       .update());
+      warnings.addAll(shop.inTransaction(_ -> shop.access().warnings()));
       return Optional.empty();
     } catch (DataAccessException failure) {
       return Optional.of(Fault.of(failure));

@@ -40,6 +40,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final LargeRows largeRows = new LargeRows();
   private final OpenCorrections corrections = new OpenCorrections();
   private final WaitClock clock;
+  private final IdleBackoff idle = new IdleBackoff();
   private final Incident reading = new Incident("Reading");
   private final Incident pruning = new Incident("Pruning");
 
@@ -73,7 +74,7 @@ class ShopOutboxReader implements SmartLifecycle {
         shop.inTransaction(_ -> shop.sql(ShopOutboxSql.PROBE).update());
         erasures.retry(shop); // before an erased person's waiting rows are applied
         while (isRunning()) {
-          Duration pause = poll(shop);
+          Duration pause = idle.lengthen(poll(shop));
           reading.end();
           pause(keepHouse(shop) ? Duration.ZERO : pause);
         }

@@ -1,22 +1,27 @@
 package id.kabar.orders.shopoutbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import id.kabar.orders.report.Reports;
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.PgBouncer;
 import id.kabar.testservers.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Mockito;
 
 /** The contract on a PostgreSQL database in LATIN1, and what only PostgreSQL has. */
 @Tag("slow")
@@ -62,8 +67,8 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
 
     assertThat(other.texts("select status from kabar_outbox order by id"))
         .containsExactly("failed", "failed", "done");
-    assertThat(new ShopOutbox(settings, Mockito.mock(Reports.class)).oldest(10)).hasSize(2);
     assertThat(erase(other.as(ROLE), false).pending()).isNull();
+    assertThat(outbox(other.as(ROLE)).oldest(10)).hasSize(2);
   }
 
   @Test
@@ -80,6 +85,95 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
     assertThat(column("status")).containsOnly("done");
     assertThat(pooled.texts("show enable_seqscan")).containsExactly("on");
     assertThat(pooled.texts("select name from pg_prepared_statements")).isEmpty();
+  }
+
+  @Test
+  void runningReaderNoticesRowLevelSecurityAndRecoversWithThePolicyThatItNames() {
+    String policy = "create policy kabar on kabar_outbox to " + ROLE + " using (true)";
+    ShopOutboxReader reader = reader(kabar);
+    insert("payment", "A", PAID);
+    reader.start();
+    await().until(() -> column("status").equals(List.of("done")));
+
+    administer("alter table kabar_outbox enable row level security");
+    insert("payment", "B", PAID);
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> reader.fault().isPresent());
+    assertThat(reader.fault().map(Fault::kind)).contains(Fault.Kind.ROWS_HIDDEN);
+    assertThat(outbox(kabar).backlog().problem()).contains(policy);
+    administer(policy);
+    await()
+        .until(() -> column("status").equals(List.of("done", "done")) && reader.fault().isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "using (true), OK",
+    "for select using (true); for update using (true); for delete using (true), OK",
+    "for select using (true); for update using (true), WARNING",
+    "using (type = 'payment'), WARNING",
+    "using (current_user = 'service_role'), ERROR",
+    "to order_service using (true), ERROR",
+    "for select using (true), ERROR",
+    "with check (true), ERROR",
+    "using (true); as restrictive using (false), ERROR"
+  })
+  void doctorRatesThePolicies(String policies, Severity expected) {
+    insert("payment", "A", PAID);
+    administer("alter table kabar_outbox enable row level security");
+    for (String policy : policies.split(";", -1)) {
+      administer("create policy \"%1$s\" on kabar_outbox %1$s".formatted(policy));
+    }
+
+    assertThat(doctor(kabar)).extracting(Finding::severity).containsExactly(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"select, public", "all, anon", "insert (payload), anon"})
+  void doctorReportsAPublicGrantWithTheStatementThatRevokesIt(String privilege, String role) {
+    administer("create role anon; grant %s on kabar_outbox to %s".formatted(privilege, role));
+    closing(() -> administer("drop owned by anon; drop role anon"));
+
+    Finding finding = doctor(kabar).getFirst();
+
+    assertThat(finding.message()).contains("is granted to", role);
+    administer(finding.fix().replaceFirst(".*: ", ""));
+    assertThat(doctor(kabar)).extracting(Finding::severity).containsExactly(Severity.OK);
+  }
+
+  @Test
+  void documentedUrlsEncryptAndFailuresNameTls(@TempDir Path folder) throws Exception {
+    var certificate = ServerCertificate.in(folder);
+    String verified = "sslmode=verify-full&sslrootcert=" + certificate.file();
+    assertTlsFails(at("localhost", "ssl-mode=REQUIRED"));
+    upload(certificate.file(), "server.crt");
+    upload(certificate.key(), "server.key");
+    closing(() -> switchTls("off"));
+    switchTls("on");
+
+    assertTlsFails(at("127.0.0.1", verified));
+    assertTlsFails(at("localhost", verified + ".missing"));
+    assertTlsFails(at("localhost", "sslmode=verify-full"));
+
+    String version = "select version from pg_stat_ssl where pid = pg_backend_pid()";
+    assertThat(List.of(verified, "sslmode=require"))
+        .allSatisfy(it -> assertThat(queryAs(at("localhost", it), version)).contains("TLS"));
+    closing(certificate.trustByDefault());
+    assertThat(queryAs(at("localhost", "sslmode=verify-full"), version)).contains("TLS");
+    assertTlsFails(at("127.0.0.1", "sslmode=verify-full"));
+  }
+
+  /** Into the data folder, which may be in a container. */
+  private void upload(Path file, String name) throws IOException {
+    admin.execute(
+        "copy (select string_to_table('%s', chr(10))) to program 'umask 077; cat > %s'"
+            .formatted(Files.readString(file), name));
+  }
+
+  private void switchTls(String value) {
+    admin.execute("alter system set ssl = " + value);
+    admin.execute("select pg_reload_conf()");
+    await().until(() -> admin.texts("show ssl").equals(List.of(value)));
   }
 
   private Database database(String name, String encoding) {

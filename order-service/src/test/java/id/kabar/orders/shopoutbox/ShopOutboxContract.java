@@ -121,7 +121,7 @@ abstract class ShopOutboxContract {
     reports = observed(realReports);
     reader = reader(kabar);
     connection = closing(new ShopConnection(settings(kabar)));
-    outbox = new ShopOutbox(settings(kabar), reports);
+    outbox = outbox(kabar);
   }
 
   @AfterEach
@@ -707,6 +707,18 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void spareConnectionIsReusedUntilItBreaks() {
+    var spare = new SpareConnection(settings(kabar));
+    closing(spare::close);
+    ShopConnection first = spare.use(it -> it);
+    assertThat(spare.<ShopConnection>use(it -> it)).isSameAs(first);
+
+    terminateKabarSessions();
+
+    assertThat(spare.<Long>use(it -> it.inTransaction(now -> now))).isPositive();
+  }
+
+  @Test
   void doctorNamesCauseAndFix() {
     assertThat(doctor(kabar)).singleElement().extracting(Finding::severity).isEqualTo(Severity.OK);
     assertThat(doctor(new Database(kabar.jdbcUrl(), kabar.user(), "wrong-secret")).toString())
@@ -899,10 +911,30 @@ abstract class ShopOutboxContract {
     return replica;
   }
 
-  private List<Finding> doctor(Database database) {
-    return new ShopOutboxDiagnostic(
-            settings(database), new ShopOutbox(settings(database), reports), reader)
-        .run();
+  ShopOutbox outbox(Database database) {
+    ShopOutbox opened = new ShopOutbox(settings(database), reports);
+    closing(opened::close);
+    return opened;
+  }
+
+  List<Finding> doctor(Database database) {
+    return new ShopOutboxDiagnostic(settings(database), outbox(database), reader).run();
+  }
+
+  /** Kabar's role, with another name of this machine and other parameters in its URL. */
+  Database at(String host, String parameters) {
+    String url = kabar.jdbcUrl().replaceFirst("//[^:]+([^?]+).*", "//" + host + "$1");
+    return new Database(url + "?" + parameters, kabar.user(), kabar.password());
+  }
+
+  static String queryAs(Database database, String query) {
+    try (var own = new ShopConnection(settings(database))) {
+      return own.inTransaction(_ -> own.sql(query).query().singleRow().toString());
+    }
+  }
+
+  void assertTlsFails(Database database) {
+    assertThat(doctor(database).toString()).as(database.jdbcUrl()).contains("No TLS connection");
   }
 
   <T extends AutoCloseable> T closing(T resource) {

@@ -1,0 +1,90 @@
+package id.kabar.orders.shopoutbox;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens connections, and backs off and then stops after failed handshakes with MySQL or MariaDB.
+ * They block a host, for all its users, after 100 in a row, however far apart. An unreachable
+ * server and a rejected login count neither there nor here.
+ */
+final class HandshakeLimit {
+
+  /** Leaves room for restarts, and for replicas behind one address. */
+  static final int MAX_FAILURES = 15;
+
+  private static final long FIRST_PAUSE_SECONDS = 5;
+  private static final long MAX_PAUSE_SECONDS = 600;
+
+  /** The server's own reports of a bad or interrupted handshake. */
+  private static final Set<Integer> HANDSHAKE_ERRORS = Set.of(1043, 1156, 1158, 1159, 1160, 1161);
+
+  /** One per process, so that no caller can have a count of its own. */
+  private static final Map<String, HandshakeLimit> BY_URL = new ConcurrentHashMap<>();
+
+  private final LongSupplier nanoTime;
+  private int failures;
+  private long pausedUntil;
+  private @Nullable Fault fault;
+
+  HandshakeLimit(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  static HandshakeLimit of(String url) {
+    return BY_URL.computeIfAbsent(url, _ -> new HandshakeLimit(System::nanoTime));
+  }
+
+  Connection connect(ShopOutboxSettings settings) {
+    rejectIfPaused();
+    var greeted = new AtomicBoolean();
+    try {
+      Connection connection =
+          ScopedValue.where(GreetingSockets.GREETED, greeted)
+              .call(() -> Dialect.of(settings.url()).connect(settings));
+      reset();
+      return connection;
+    } catch (SQLException failure) {
+      Fault cause = Fault.ofConnecting(failure);
+      throw new Fault.Diagnosed(greeted.get() && !isRejection(failure) ? count(cause) : cause);
+    }
+  }
+
+  private synchronized void rejectIfPaused() {
+    if (fault != null && (failures >= MAX_FAILURES || nanoTime.getAsLong() - pausedUntil < 0)) {
+      throw new Fault.Diagnosed(fault);
+    }
+  }
+
+  private synchronized void reset() {
+    failures = 0;
+    fault = null;
+  }
+
+  private static boolean isRejection(SQLException failure) {
+    return Fault.sqlCauses(failure).stream()
+        .map(SQLException::getErrorCode)
+        .anyMatch(code -> code > 0 && !HANDSHAKE_ERRORS.contains(code));
+  }
+
+  private synchronized Fault count(Fault cause) {
+    long seconds = Math.min(FIRST_PAUSE_SECONDS << failures, MAX_PAUSE_SECONDS);
+    pausedUntil = nanoTime.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
+    failures++;
+    String pause =
+        "; failed handshake %s of at most %s, followed by a pause of %s s"
+            .formatted(failures, MAX_FAILURES, seconds);
+    fault =
+        failures < MAX_FAILURES
+            ? new Fault(cause.kind(), cause.detail() + pause)
+            : new Fault(Fault.Kind.STOPPED, cause.toString());
+    return fault;
+  }
+}

@@ -1,0 +1,91 @@
+package id.kabar.orders.shopoutbox;
+
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.support.database.SqlFile;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what no statement fails on: rows hidden from Kabar, and rows open to everyone. */
+record TableAccess(ShopConnection shop, Dialect dialect) {
+
+  private static final String POLICIES = SqlFile.read(TableAccess.class, "policies.sql");
+
+  /** Supabase and PostgREST give anon and authenticated to the callers of their public API. */
+  private static final String PUBLIC_ROLES =
+      """
+      select name
+      from (select 'public' union select rolname from pg_roles where rolname in ('anon', 'authenticated')) role (name)
+      where has_any_column_privilege(name, 'kabar_outbox', 'select, insert, update')
+         or has_table_privilege(name, 'kabar_outbox', 'delete, truncate')
+      order by name
+      """;
+
+  private record Policies(String role, boolean unconditional, boolean usable) {
+
+    String missing() {
+      return "create policy kabar on kabar_outbox to " + role + " using (true)";
+    }
+  }
+
+  void requireVisibleRows() {
+    Optional<Policies> hiding = policies().filter(it -> !it.usable());
+    if (hiding.isPresent()) {
+      throw new Fault.Diagnosed(new Fault(Fault.Kind.ROWS_HIDDEN, hiding.get().missing()));
+    }
+  }
+
+  List<Finding> warnings() {
+    return Stream.concat(limitingPolicies().stream(), publicGrants().stream()).toList();
+  }
+
+  private Optional<Policies> policies() {
+    return dialect == Dialect.POSTGRESQL
+            && shop.sql("select row_security_active('kabar_outbox')").query(Boolean.class).single()
+        ? shop.sql(POLICIES).query(Policies.class).optional()
+        : Optional.empty();
+  }
+
+  private Optional<Finding> limitingPolicies() {
+    return policies()
+        .filter(it -> !it.unconditional())
+        .map(
+            it ->
+                Finding.warning(
+                    "Row-level security may keep Kabar from reading, updating or deleting some rows of kabar_outbox.",
+                    "Replace the policies for Kabar's role with: " + it.missing()));
+  }
+
+  private Optional<Finding> publicGrants() {
+    return Optional.of(String.join(", ", publicRoles()))
+        .filter(roles -> !roles.isEmpty())
+        .map(
+            roles ->
+                Finding.warning(
+                    "kabar_outbox is granted to %s. Others may be able to read customers' data, or to send emails in the shop's name."
+                        .formatted(roles),
+                    "Grant it to the roles of the shop and of Kabar only, and revoke the rest, as in: revoke all on kabar_outbox from "
+                        + roles));
+  }
+
+  /** MySQL has no PUBLIC, and MariaDB shows its grants to every user. */
+  private List<String> publicRoles() {
+    if (dialect == Dialect.POSTGRESQL) {
+      return texts(PUBLIC_ROLES);
+    }
+    var grant =
+        Pattern.compile(
+            "^GRANT (?!USAGE ).* ON (\\*|%s)\\.(\\*|kabar_outbox) TO PUBLIC\\b"
+                .formatted(Pattern.quote(texts("select database()").getFirst())));
+    return texts("show grants").stream()
+            .map(line -> line.replaceAll("[`\"\\\\]", ""))
+            .anyMatch(grant.asPredicate())
+        ? List.of("public")
+        : List.of();
+  }
+
+  private List<String> texts(String query) {
+    return shop.sql(query).query((row, _) -> row.getString(1)).list();
+  }
+}
