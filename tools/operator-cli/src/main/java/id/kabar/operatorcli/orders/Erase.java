@@ -12,6 +12,7 @@ import java.io.Console;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
@@ -64,8 +65,9 @@ public final class Erase implements Callable<Integer> {
   public Integer call() {
     try (Deployment deployment = call.deployment()) {
       ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE);
-      Console console = System.console();
-      if (!formerOnly && !call.printsJson() && console != null && console.isTerminal()) {
+      Console console =
+          Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
+      if (!formerOnly && !call.printsJson() && console != null) {
         formerOnly =
             asksToKeep(orders, address, text -> String.valueOf(console.readLine("%s", text)));
       }
