@@ -73,6 +73,18 @@ begin
     return null;
 end $$;
 
+CREATE FUNCTION public.cancel_replays(events uuid[]) RETURNS bigint[]
+    LANGUAGE sql
+    SET enable_seqscan TO 'off'
+    AS $$
+    with reopened as (
+        update dead_letter
+        set state = 'OPEN', replays = greatest(0, replays - 1)
+        where event_id = any(events) and state = 'REPLAYED'
+        returning id)
+    select array(select id from reopened)
+$$;
+
 CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint)
     LANGUAGE plpgsql
     AS $$
@@ -189,7 +201,7 @@ $$;
 
 COMMENT ON FUNCTION public.dead_letter_overview(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) IS 'Only version 0.3.0 calls this function. dead_letter_status replaces it.';
 
-CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text, reason text)
+CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text, reason text, next_actor text)
     LANGUAGE sql STABLE
     AS $$
     select d.id, d.event_id, d.order_id, d.cause, d.detail, d.state,
@@ -200,21 +212,26 @@ CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives inte
                 then d.last_failed_at + least(backoff * (power(2, least(d.redrives, 20)) - 1), max_backoff)
            end,
            coalesce(obstacle, case when quarantined then 'TOO_MANY_REPLAYS' end),
-           d.reason
+           d.reason,
+           case when obstacle in ('NOT_OPEN', 'ALREADY_SENT', 'ALREADY_RESENT') or p.state = 'ERASED' then 'NOBODY'
+                when obstacle = 'ON_ITS_WAY' or awaits_provider
+                     or exists (select from inbox where event_id = d.event_id offset 0) then 'KABAR'
+                else 'PERSON' -- also if it awaits templates: Kabar retries only after a person has added them
+           end
     from dead_letter d
     left join lateral (select * from processed_event where event_id = d.event_id offset 0) p on true
     cross join lateral (
-        select case when d.state = 'OPEN' and is_reported_failure(d.cause) then
-                        case when is_resent(d.event_id) then 'ALREADY_RESENT'
-                             when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED'
-                        end
+        select case when d.state = 'OPEN' and is_resent(d.event_id) then 'ALREADY_RESENT'
+                    when d.state = 'OPEN' and is_reported_failure(d.cause) then
+                        case when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED' end
                     when p.state = 'SENT' and d.state in ('OPEN', 'REPLAYED') then 'ALREADY_SENT'
                     when d.state = 'REPLAYED' then 'ON_ITS_WAY'
                     when d.state <> 'OPEN' then 'NOT_OPEN'
                     when p.unknown_since is not null
                          and not idempotency_key_is_valid(p.unknown_since, p.unknown_provider, key_windows)
                         then 'OUTCOME_UNKNOWN'
-               end as obstacle) replay
+               end as obstacle
+        offset 0) replay -- evaluated once per row
     cross join lateral (
         select d.state = 'OPEN' and d.replays >= max_replays as quarantined,
                awaits_redrive(d.state, d.cause, d.redrives, max_redrives)
@@ -222,6 +239,21 @@ CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives inte
                d.state = 'OPEN' and d.cause = 'UNEXPECTED' and d.reason is not distinct from 'TEMPLATES_MISSING'
                    and obstacle is null and d.event_id is not null as awaits_templates) limits
 $$;
+
+CREATE FUNCTION public.discard_dead_letters(ids bigint[], by_operator text, why text, withdrawn boolean DEFAULT false) RETURNS integer
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+declare
+    locked bigint[] := array(
+        select id from dead_letter where id = any(ids) and (state = 'OPEN' or withdrawn) order by id for update);
+begin
+    update dead_letter set state = 'DISCARDED', settled_at = now() where id = any(locked);
+    insert into dead_letter_audit (operator, action, letter_id, count, reason)
+    select by_operator, 'DISCARD', unnest(locked), 1, why
+    where by_operator is not null;
+    return cardinality(locked);
+end $$;
 
 CREATE FUNCTION public.email_status(email uuid) RETURNS TABLE(status text)
     LANGUAGE sql STABLE
@@ -285,16 +317,19 @@ CREATE FUNCTION public.is_resent(email uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
     select exists (
-        select from processed_event e
-        left join resend own on own.event_id = e.event_id
+        select
+        from (select) as one_row
+        left join resend own on own.event_id = email
         cross join lateral (
-            select at from resend where original_id = coalesce(own.original_id, e.event_id)
+            select at from resend where original_id = coalesce(own.original_id, email)
             union all
             select at from resend -- one without an original id is of the receipt
-            where order_id = e.order_id and original_id is null
-              and e.copy_of is null and coalesce(e.type, 'id.kabar.OrderPaid.v1') = 'id.kabar.OrderPaid.v1'
+            where original_id is null and order_id = (
+                select order_id from processed_event
+                where event_id = email and copy_of is null
+                  and coalesce(type, 'id.kabar.OrderPaid.v1') = 'id.kabar.OrderPaid.v1')
             offset 0) later
-        where e.event_id = email and later.at > coalesce(own.at, '-infinity'))
+        where later.at > coalesce(own.at, '-infinity'))
 $$;
 
 -- The ledger: each email's claim and outcome. Its primary key removes duplicates.
@@ -470,9 +505,38 @@ begin
     return other;
 end $$;
 
+CREATE FUNCTION public.replay_dead_letters(ids bigint[], kind text DEFAULT NULL::text, due jsonb DEFAULT NULL::jsonb) RETURNS integer
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+begin
+    update dead_letter
+    set state = 'REPLAYED',
+        replays = replays + (kind is not distinct from 'REPLAY')::integer,
+        redrives = redrives + (kind is not distinct from 'REDRIVE')::integer,
+        replayed_at = coalesce(cast(due ->> id::text as timestamptz), now()),
+        settled_at = null
+    where id = any(ids);
+    return cardinality(ids);
+end $$;
+
 CREATE FUNCTION public.requested_email_id(payload bytea) RETURNS uuid
     LANGUAGE sql IMMUTABLE
     RETURN CASE WHEN (POSITION(('\x22656d61696c496422'::bytea) IN (SUBSTRING(payload FROM 1 FOR 256))) > 0) THEN ("substring"(encode(SUBSTRING(payload FROM 1 FOR 256), 'escape'::text), '"emailId": ?"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"'::text))::uuid ELSE NULL::uuid END;
+
+CREATE FUNCTION public.resolve_dead_letters(events uuid[]) RETURNS integer
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+declare
+    changed integer;
+begin
+    update dead_letter
+    set state = 'RESOLVED', settled_at = now()
+    where event_id = any(events) and state in ('OPEN', 'REPLAYED');
+    get diagnostics changed = row_count;
+    return changed;
+end $$;
 
 CREATE FUNCTION public.take_over_email(event uuid, lifetime interval) RETURNS boolean
     LANGUAGE plpgsql

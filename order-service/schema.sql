@@ -30,6 +30,14 @@ begin
 	return null;
 end $$;
 
+CREATE FUNCTION public.erase_email_redirect() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+	delete from public.email_redirect where email_id = new.id;
+	return null;
+end $$;
+
 CREATE FUNCTION public.erase_emails_of_order() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -447,6 +455,13 @@ CREATE TABLE public.attachment (
 );
 ALTER TABLE ONLY public.attachment ALTER COLUMN content SET STORAGE EXTERNAL;
 
+-- The address to which support last sent a requested email again, and the addresses that the email had before.
+CREATE TABLE public.email_redirect (
+    email_id uuid NOT NULL,
+    recipient text NOT NULL,
+    former_emails text[] NOT NULL
+);
+
 -- The ids of the orders whose customer was erased, for notification-service.
 CREATE TABLE public.erased_order (
     order_id uuid NOT NULL,
@@ -622,6 +637,14 @@ CREATE TABLE public.rejected_row (
     attempts integer DEFAULT 1 NOT NULL
 );
 
+-- The erasures that have yet to reach the shop's outbox, each with a digest of its address.
+CREATE TABLE public.shop_erasure (
+    id uuid NOT NULL,
+    digest text NOT NULL,
+    former_only boolean NOT NULL,
+    requested_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 ALTER TABLE ONLY public.address_confirmation
     ADD CONSTRAINT address_confirmation_pkey PRIMARY KEY (order_id);
 
@@ -633,6 +656,9 @@ ALTER TABLE ONLY public.applied_correction
 
 ALTER TABLE ONLY public.attachment
     ADD CONSTRAINT attachment_pkey PRIMARY KEY (event_id, "position");
+
+ALTER TABLE ONLY public.email_redirect
+    ADD CONSTRAINT email_redirect_pkey PRIMARY KEY (email_id);
 
 ALTER TABLE ONLY public.email_request
     ADD CONSTRAINT email_request_event_id_key UNIQUE (event_id);
@@ -706,6 +732,9 @@ ALTER TABLE ONLY public.shipment
 ALTER TABLE ONLY public.shipment
     ADD CONSTRAINT shipment_pkey PRIMARY KEY (event_id);
 
+ALTER TABLE ONLY public.shop_erasure
+    ADD CONSTRAINT shop_erasure_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY public.tracking_update
     ADD CONSTRAINT tracking_update_order_id_reference_key UNIQUE (order_id, reference);
 
@@ -778,6 +807,8 @@ CREATE TRIGGER order_event_appended AFTER INSERT ON public.outbox_event FOR EACH
 
 CREATE TRIGGER order_event_discarded AFTER DELETE ON public.outbox_event FOR EACH ROW WHEN (((old.parked_at IS NOT NULL) AND (old.replayed_at IS NULL))) EXECUTE FUNCTION public.event_feed_discard();
 
+CREATE TRIGGER redirect_erased AFTER UPDATE OF recipient ON public.email_request FOR EACH ROW WHEN (((new.recipient IS NULL) OR (new.recipient = 'erased@kabar.invalid'::text))) EXECUTE FUNCTION public.erase_email_redirect();
+
 CREATE TRIGGER refused_event_goes_on AFTER UPDATE OF attempts, parked_at ON public.outbox_event FOR EACH ROW WHEN (((old.attempts > 0) AND ((new.attempts = 0) OR ((old.parked_at IS NOT NULL) AND (new.parked_at IS NULL))))) EXECUTE FUNCTION public.outbox_release();
 
 CREATE TRIGGER refused_event_leaves AFTER DELETE ON public.outbox_event FOR EACH ROW WHEN ((old.attempts > 0)) EXECUTE FUNCTION public.outbox_release();
@@ -790,6 +821,9 @@ ALTER TABLE ONLY public.address_correction
 
 ALTER TABLE ONLY public.applied_correction
     ADD CONSTRAINT applied_correction_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY public.email_redirect
+    ADD CONSTRAINT email_redirect_email_id_fkey FOREIGN KEY (email_id) REFERENCES public.email_request(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY public.email_request
     ADD CONSTRAINT email_request_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
