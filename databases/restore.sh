@@ -107,6 +107,34 @@ end $$;
 SQL
 }
 
+# For the orders database. Reports after its newest order may be lost, which order-service shows until it has checked them.
+audit_restore() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regclass('public.outbox_audit') is not null then
+    insert into public.outbox_audit (operator, action, selected, count)
+    select current_user, 'restore', to_json(coalesce(
+      (select max(created_at) from public.orders), (select min(installed_on) from public.flyway_schema_history))) #>> '{}', 0;
+  end if;
+end $$;
+SQL
+}
+
+# A dump of version 0.3.0 or older lacks the function.
+declare_ledger_restore() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regproc('public.declare_restore') is null then
+    update public.ledger_checkpoint set server = 'restored';
+  else
+    perform public.declare_restore();
+  end if;
+end $$;
+SQL
+}
+
 report_dropped_tables() {
   cat <<'SQL'
 do $$
@@ -130,8 +158,9 @@ trap 'echo "The restore failed. An error about the role of another service means
   drop_objects
   load_dump
   check_dump
+  audit_restore
   if $declare_restore; then
-    echo "update public.ledger_checkpoint set server = 'restored';"
+    declare_ledger_restore
   fi
   report_dropped_tables
   echo 'commit;'

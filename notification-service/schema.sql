@@ -240,6 +240,13 @@ CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives inte
                    and obstacle is null and d.event_id is not null as awaits_templates) limits
 $$;
 
+CREATE FUNCTION public.declare_restore() RETURNS void
+    LANGUAGE sql
+    AS $$
+    update public.ledger_checkpoint
+    set server = 'restored', restore_declared_at = now(), lost_until = greatest(lost_until, now())
+$$;
+
 CREATE FUNCTION public.discard_dead_letters(ids bigint[], by_operator text, why text, withdrawn boolean DEFAULT false) RETURNS integer
     LANGUAGE plpgsql
     SET enable_seqscan TO 'off'

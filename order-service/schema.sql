@@ -230,6 +230,16 @@ CREATE FUNCTION public.order_event_ids(uuid) RETURNS uuid[]
     LANGUAGE sql STABLE
     RETURN array_remove(ARRAY(SELECT unnest(ARRAY[orders.payment_event_id, orders.confirmation_event_id, orders.last_event_id]) AS unnest FROM public.orders WHERE (orders.id = $1) UNION SELECT refund.event_id FROM public.refund WHERE (refund.order_id = $1) UNION SELECT shipment.event_id FROM public.shipment WHERE (shipment.order_id = $1) UNION SELECT tracking_update.event_id FROM public.tracking_update WHERE (tracking_update.order_id = $1) UNION SELECT milestone.event_id FROM public.milestone WHERE (milestone.order_id = $1) UNION SELECT email_request.event_id FROM public.email_request WHERE (email_request.order_id = $1)), NULL::uuid);
 
+-- The done rows of the shop's outbox that this database has. A done row without an entry was lost.
+CREATE TABLE public.applied_row (
+    row_key text NOT NULL COLLATE pg_catalog."C",
+    done_ms bigint NOT NULL
+);
+
+CREATE FUNCTION public.orders_server() RETURNS text
+    LANGUAGE sql STABLE
+    RETURN (((EXTRACT(epoch FROM pg_postmaster_start_time()))::text || '/'::text) || pg_relation_filepath('public.applied_row'::regclass));
+
 CREATE FUNCTION public.outbox_archive_extend(days integer) RETURNS integer
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'pg_catalog', 'public', 'pg_temp'
@@ -408,6 +418,20 @@ $$;
 CREATE FUNCTION public.row_position(row_key text) RETURNS bigint[]
     LANGUAGE sql IMMUTABLE
     RETURN ARRAY[("substring"(row_key, '@(-?[0-9]+)$'::text))::bigint, ("substring"(row_key, '^([0-9]+)@'::text))::bigint];
+
+-- One row: how far the shop's outbox was compared with applied_row, and the signs that it lacks reports.
+CREATE TABLE public.row_comparison (
+    only_row boolean DEFAULT true NOT NULL,
+    compared_ms bigint,
+    compared_at timestamp with time zone,
+    untraced_at timestamp with time zone,
+    older_version_at timestamp with time zone,
+    CONSTRAINT row_comparison_only_row_check CHECK (only_row)
+);
+
+CREATE FUNCTION public.table_has_all_reports(restored_at timestamp with time zone) RETURNS boolean
+    LANGUAGE sql STABLE
+    RETURN (SELECT (COALESCE((row_comparison.compared_at >= table_has_all_reports.restored_at), false) AND COALESCE((row_comparison.untraced_at < (table_has_all_reports.restored_at - '30 days'::interval)), true) AND COALESCE((row_comparison.older_version_at < table_has_all_reports.restored_at), true)) FROM public.row_comparison);
 
 -- When an order last had a correction, even one to the same address.
 CREATE TABLE public.address_confirmation (
@@ -608,6 +632,12 @@ ALTER TABLE public.outbox_replay ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTIT
     CACHE 1
 );
 
+-- The events of lost rows that were applied again, with the earliest time at which each can have been mailed.
+CREATE TABLE public.recovered_event (
+    event_id uuid NOT NULL,
+    earliest timestamp with time zone NOT NULL
+);
+
 -- The shop's reports that were rejected, and neither repeated successfully nor dismissed.
 CREATE TABLE public.rejected_report (
     id bigint NOT NULL,
@@ -653,6 +683,9 @@ ALTER TABLE ONLY public.address_correction
 
 ALTER TABLE ONLY public.applied_correction
     ADD CONSTRAINT applied_correction_pkey PRIMARY KEY (order_id, row_key);
+
+ALTER TABLE ONLY public.applied_row
+    ADD CONSTRAINT applied_row_pkey PRIMARY KEY (row_key);
 
 ALTER TABLE ONLY public.attachment
     ADD CONSTRAINT attachment_pkey PRIMARY KEY (event_id, "position");
@@ -714,6 +747,9 @@ ALTER TABLE ONLY public.outbox_replay_event
 ALTER TABLE ONLY public.outbox_replay
     ADD CONSTRAINT outbox_replay_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY public.recovered_event
+    ADD CONSTRAINT recovered_event_pkey PRIMARY KEY (event_id);
+
 ALTER TABLE ONLY public.refund
     ADD CONSTRAINT refund_once_per_reference UNIQUE (order_id, reference);
 
@@ -725,6 +761,9 @@ ALTER TABLE ONLY public.rejected_report
 
 ALTER TABLE ONLY public.rejected_row
     ADD CONSTRAINT rejected_row_pkey PRIMARY KEY (row_key, report_id);
+
+ALTER TABLE ONLY public.row_comparison
+    ADD CONSTRAINT row_comparison_pkey PRIMARY KEY (only_row);
 
 ALTER TABLE ONLY public.shipment
     ADD CONSTRAINT shipment_once_per_reference UNIQUE (order_id, reference);
@@ -744,6 +783,8 @@ ALTER TABLE ONLY public.tracking_update
 CREATE INDEX address_correction_by_time ON public.address_correction USING btree (corrected_at);
 
 CREATE INDEX address_correction_of_order ON public.address_correction USING btree (order_id);
+
+CREATE INDEX applied_row_by_age ON public.applied_row USING btree (done_ms);
 
 CREATE INDEX attachment_by_age ON public.attachment USING btree (created_at) WHERE (content IS NOT NULL);
 

@@ -44,7 +44,7 @@ public record DeadLetter(
     @JsonIgnore int originPartition,
     @JsonIgnore long originOffset,
     @JsonIgnore @Nullable Instant originAt,
-    @JsonIgnore @Nullable FailureReason reason,
+    @Nullable FailureReason reason,
     NextActor nextActor) {
 
   /** The life cycle. */

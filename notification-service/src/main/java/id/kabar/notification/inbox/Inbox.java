@@ -8,6 +8,8 @@ import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.Rows;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
@@ -61,6 +63,8 @@ public class Inbox {
   /**
    * An email as the statement reads it.
    *
+   * @param takenAt when a server first took its row from the shop's outbox
+   * @param recoveredFrom set if order-service had lost that row after it was done
    * @param replayed whether version 0.1.0 republished it from a dead letter
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -71,6 +75,8 @@ public class Inbox {
       String type,
       Instant occurredAt,
       @Nullable Instant reportedAt,
+      @Nullable Instant takenAt,
+      @Nullable Instant recoveredFrom,
       @JsonUnwrapped OrderPosition position,
       boolean replayed,
       @Nullable UUID reportKey,
@@ -87,7 +93,11 @@ public class Inbox {
         event.orderId(),
         event.type(),
         email.occurredAt(),
-        email.reportedAt(),
+        StoredHeaders.text(email.headers(), "kabar-ignore-reported-time") == null
+            ? email.reportedAt()
+            : null,
+        StoredEvent.parseTime(StoredHeaders.text(email.headers(), "kabar-taken-at")),
+        StoredEvent.parseTime(StoredHeaders.text(email.headers(), "kabar-recovered-from")),
         email.position(),
         DeadLetterHeaders.reference(email.headers()) != null,
         ReportKey.of(event),

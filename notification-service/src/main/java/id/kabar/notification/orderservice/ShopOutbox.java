@@ -23,9 +23,15 @@ public record ShopOutbox(
     boolean late,
     long failed,
     @Nullable Long oldestFailedSeconds,
-    List<Row> rows) {
+    List<Row> rows,
+    @Nullable UncheckedPeriod unchecked) {
 
-  static final ShopOutbox NONE = new ShopOutbox(false, null, 0, null, false, 0, null, List.of());
+  /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record UncheckedPeriod(Instant from, Instant to) {}
+
+  static final ShopOutbox NONE =
+      new ShopOutbox(false, null, 0, null, false, 0, null, List.of(), null);
 
   /** A waiting or failed row, without its payload. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -39,6 +45,6 @@ public record ShopOutbox(
       @Nullable String error) {}
 
   public static ShopOutbox unreadable(String problem) {
-    return new ShopOutbox(true, problem, 0, null, false, 0, null, List.of());
+    return new ShopOutbox(true, problem, 0, null, false, 0, null, List.of(), null);
   }
 }

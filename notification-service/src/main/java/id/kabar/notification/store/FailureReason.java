@@ -10,6 +10,8 @@ package id.kabar.notification.store;
 public enum FailureReason {
   /** order-service lacks the order, email or files. The shop's repeated request requeues it. */
   REQUEST_LOST,
+  /** A restore may have lost the record of sending it. No call is known. */
+  RECORD_LOST,
   /** Another event has its order number, kind and reference, and may have been sent. */
   REPORTED_AGAIN,
   /** A correction of its order's address has failed or was lost. No provider was called. */

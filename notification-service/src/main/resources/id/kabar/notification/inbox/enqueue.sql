@@ -9,6 +9,7 @@ with arrived as materialized (
     from json_to_recordset(cast(:emails as json)) as n (
         place integer, event_id uuid, order_id uuid, type text, occurred_at timestamptz, reported_at timestamptz,
         sequence integer, follows uuid, copy_of uuid, replayed boolean, report_key uuid,
+        taken_at timestamptz, recovered_from timestamptz,
         origin json, record_key text, payload text, headers text)
     left join lateral (
         select state from processed_event where event_id = coalesce(n.copy_of, n.event_id) offset 0) p on true
@@ -45,16 +46,19 @@ with arrived as materialized (
     on conflict (event_id) do nothing
     returning event_id, copy_of, occurred_at
 ), backdated as materialized ( -- may repeat a report of which a restore has left no trace, not even in Kafka
-    select event_id, min(reported_at) as reported_at
-    from fresh
-    where reported_at <= (select restore_declared_at from ledger_checkpoint)
+    select event_id, min(recovered_from) as recovered_from,
+           min(least(taken_at, recovered_from, case when reported_at <= restore_declared_at then reported_at end)) as reported_at
+    from fresh, (select restore_declared_at, lost_until from ledger_checkpoint where only_row) c
+    where reported_at <= restore_declared_at or taken_at <= lost_until or recovered_from is not null
     group by event_id
 ), in_doubt as materialized ( -- redelivered after the ledger lost the period in which it may have been sent
-    select mark_possibly_sent(event_id, earliest.at)
+    select mark_possibly_sent(event_id, case
+               -- An earlier installation derived other event ids, so no idempotency key is valid.
+               when recovered_from < (select covered_from from reconciliation) then 'epoch' else earliest.at end)
     from added a
     left join backdated using (event_id),
     first_occurrence(coalesce(copy_of, event_id), least(occurred_at, reported_at)) earliest
-    where earliest.at <= (select lost_until from ledger_checkpoint)
+    where (earliest.at <= (select lost_until from ledger_checkpoint) or recovered_from is not null)
       and not exists (select from processed_event where event_id = a.event_id offset 0)
 ), queued as materialized (
     select (select count(*) from added) as added, (select count(*) from in_doubt) as in_doubt,

@@ -80,7 +80,7 @@ class ConditionsTest {
   @Test
   void countsLateEventsAndLateAndFailedRows() {
     when(orders.findShopOutbox())
-        .thenReturn(Optional.of(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of())));
+        .thenReturn(Optional.of(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of(), null)));
 
     assertThat(conditions.ofOrders())
         .filteredOn(Observation::holds)

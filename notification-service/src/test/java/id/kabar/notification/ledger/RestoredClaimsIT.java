@@ -101,6 +101,42 @@ class RestoredClaimsIT {
     assertThat(store.claimOnly(report).unknown() != null).isEqualTo(inDoubt);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true,  kabar-taken-at,       PT0S,  true,  false",
+    "true,  kabar-taken-at,       PT0S,  false, true",
+    "true,  kabar-taken-at,       -PT1H, true,  true",
+    "false, kabar-taken-at,       -PT1H, true,  false",
+    "false, kabar-recovered-from, -PT1H, true,  true"
+  })
+  void rowIsInDoubtOnlyIfALostServerCanHaveMailedIt(
+      boolean restored, String header, Duration fromNow, boolean ignoreTime, boolean inDoubt) {
+    store.empty();
+    if (restored) {
+      store.texts("select declare_restore()");
+    }
+    Instant now = Instant.now();
+    email.headers().add(header, now.plus(fromNow).toString().getBytes(UTF_8));
+    if (ignoreTime) {
+      email.headers().add("kabar-ignore-reported-time", "true".getBytes(UTF_8));
+    }
+
+    store.enqueue(
+        new NewEmail(
+            email.envelope(),
+            null,
+            email.headers(),
+            null,
+            now,
+            now.minusSeconds(60),
+            email.position()));
+    if (restored) {
+      store.checkpoints.recordRewind(store.checkpoints.read(), 0, false, Duration.ofMinutes(1));
+    }
+
+    assertThat(store.claimOnly(email).unknown() != null).isEqualTo(inDoubt);
+  }
+
   private static void detectRestore() {
     store.run("update ledger_checkpoint set lost_until = now() + interval '1 minute'");
     store.possiblySent.markAllUnsent(Instant.EPOCH);

@@ -10,6 +10,7 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.kafka.NewEmails;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Test;
@@ -161,6 +162,28 @@ class LostOrderIT extends RunningService {
     publish(reportedAgain, OrderPaidRecords.ADDRESS);
 
     awaitAddressInDoubt();
+  }
+
+  @Test
+  void recoveredRowOfAnEarlierInstallationIsListedWithItsMessageIdAndTheTrueCause() {
+    records()
+        .send(
+            null,
+            reportedAgain.toString(),
+            OrderPaidRecords.json(event, reportedAgain),
+            Map.of(
+                "ce_type",
+                EmailKinds.RECEIPT_TYPE,
+                "kabar-recovered-from",
+                Instant.now().minusSeconds(7200).toString()));
+
+    awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN");
+    assertThat(PROVIDER.callsOf(event)).isEmpty();
+    assertThat(get("/dead-letters?orderId=" + reportedAgain).toString())
+        .contains("<" + event + "@kabar.id>", "RECORD_LOST");
+    assertThat(get("/orders/" + reportedAgain).toString())
+        .contains("in a restore")
+        .doesNotContain("did not confirm");
   }
 
   private void listAddress(String address, Instant confirmedAt) {

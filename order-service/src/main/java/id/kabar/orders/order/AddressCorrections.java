@@ -3,6 +3,7 @@ package id.kabar.orders.order;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
@@ -26,5 +27,5 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
 
   @Modifying
   @NativeQuery(OrderSql.CONFIRM_ADDRESS)
-  void confirm(UUID orderId, Instant now, boolean overHttp);
+  void confirm(UUID orderId, Instant now, @Nullable String rowKey, boolean recovering);
 }

@@ -1,8 +1,10 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
@@ -29,7 +31,7 @@ public class OrderCorrections {
   }
 
   public Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
-    return correct(orders.lock(selector), correction, /* overHttp= */ true);
+    return correct(orders.lock(selector), correction, null);
   }
 
   /**
@@ -42,18 +44,18 @@ public class OrderCorrections {
     if (corrections.wasApplied(order.id(), rowKey) && order.hasHad(correction.address())) {
       return new Recorded<>(order, false);
     }
-    Recorded<Order> result = correct(order, correction, /* overHttp= */ false);
+    Recorded<Order> result = correct(order, correction, rowKey);
     corrections.markApplied(order.id(), rowKey); // even if the order already had the address
     return result;
   }
 
-  private Recorded<Order> correct(Order order, NewCorrection correction, boolean overHttp) {
+  private Recorded<Order> correct(Order order, NewCorrection correction, @Nullable String rowKey) {
     boolean changed = order.correctAddress(correction.address());
     if (changed) {
       corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
       log.info("Correcting the address of order {}", order.id());
     }
-    corrections.confirm(order.id(), clock.instant(), overHttp);
+    corrections.confirm(order.id(), clock.instant(), rowKey, RowOrigin.isRecovering());
     return new Recorded<>(order, changed);
   }
 

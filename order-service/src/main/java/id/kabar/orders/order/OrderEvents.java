@@ -13,6 +13,7 @@ import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.OrderTrackingAdded;
 import id.kabar.orders.outbox.Outbox;
+import id.kabar.orders.recovery.RecoveryState;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ public class OrderEvents {
   private final Attachments attachments;
   private final List<OrderEventSource> sources;
   private final Outbox outbox;
+  private final RecoveryState recovery;
   private final JsonMapper json;
   private final EventSettings settings;
 
@@ -55,6 +57,7 @@ public class OrderEvents {
       Attachments attachments,
       List<OrderEventSource> sources,
       Outbox outbox,
+      RecoveryState recovery,
       JsonMapper json,
       EventSettings settings,
       MeterRegistry meters) {
@@ -66,6 +69,7 @@ public class OrderEvents {
     this.attachments = attachments;
     this.sources = sources;
     this.outbox = outbox;
+    this.recovery = recovery;
     this.json = json;
     this.settings = settings;
     // Reported as 0 until the first event
@@ -106,12 +110,15 @@ public class OrderEvents {
 
   /** Publishes an event that the caller has stored, and stores its files. */
   public void append(Event event, @Nullable NewAttachments files) {
-    outbox.append(attachments.store(event.toOutboxEvent(json, settings.addresses()), files));
+    outbox.append(
+        recovery.withOrigin(
+            attachments.store(event.toOutboxEvent(json, settings.addresses()), files)));
   }
 
   /** A stored event as it would be published now. */
   public Outbox.Event rebuild(Event event) {
-    return attachments.withSummary(event.toOutboxEvent(json, settings.addresses()));
+    return recovery.withStoredOrigin(
+        attachments.withSummary(event.toOutboxEvent(json, settings.addresses())));
   }
 
   /** Rejects an order now if a later event of it could exceed the outbox's limit. */

@@ -32,10 +32,12 @@ final class OrderSql {
 
   static final String CORRECTION_IS_RESOLVED = "select correction_is_resolved(:number, :rowKey)";
 
+  /** A recovered row keeps its time, because a later correction by support may be lost too. */
   static final String CONFIRM_ADDRESS =
       """
       insert into address_confirmation as c (order_id, confirmed_at, superseded_rows)
-      select id, :now, case when :overHttp then failed_corrections(order_number) else '{}' end
+      select id, least(:now, case when :recovering then to_timestamp((row_position(:rowKey))[1] / 1000.0) end),
+             case when cast(:rowKey as text) is null then failed_corrections(order_number) else '{}' end
       from orders
       where id = :orderId
       on conflict (order_id) do update
@@ -48,8 +50,8 @@ final class OrderSql {
       """
       select "order",
              encode(sha256(convert_to(concat_ws(' ', n.id, "order", lower(customer_email)), 'UTF8')), 'hex') as digest,
-             greatest((select confirmed_at from address_confirmation where order_id = o.id),
-                      (select max(corrected_at) from address_correction where order_id = o.id),
+             greatest(coalesce((select confirmed_at from address_confirmation where order_id = o.id),
+                               (select max(corrected_at) from address_correction where order_id = o.id)),
                       (select erased_at from erased_order where order_id = o.id)) as confirmed_at,
              failed_corrections(order_number) <> '{}' as correction_failed
       from orders o, (select id from event_id_namespace limit 1) n, coalesce(o.order_number, o.id::text) as "order"

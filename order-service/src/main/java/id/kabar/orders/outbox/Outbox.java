@@ -47,6 +47,12 @@ public class Outbox {
       String payload,
       Map<String, String> headers) {
 
+    public Event withHeaders(Map<String, String> added) {
+      Map<String, String> all = new HashMap<>(headers);
+      all.putAll(added);
+      return new Event(id, aggregateType, aggregateId, type, payload, all);
+    }
+
     /** Without the payload, which may hold what no log should. */
     @Override
     public String toString() {

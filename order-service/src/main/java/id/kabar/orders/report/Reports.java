@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.JsonBodies;
+import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ProblemMapper;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.order.OrderRejection;
@@ -123,6 +124,16 @@ public class Reports {
     rows.stream()
         .filter(row -> row.kind() == RelatedRow.Kind.FAILED_CORRECTION)
         .forEach(corrections::keepRejected);
+  }
+
+  /** Records a lost row that has no payload as a rejected report, and returns its error. */
+  public String rejectLost(String type, @Nullable String orderNumber, String rowKey) {
+    String name = TypedText.trimmed(type).toLowerCase(Locale.ROOT);
+    return rejected.add(
+        new Report(types.containsKey(name) ? name : UNKNOWN_TYPE, null, orderNumber, null),
+        Problem.NOT_FOUND.detail(
+            "Kabar lost this report in a restore, and its row no longer has a payload. Its email may have been sent. Retry the row with its payload, or dismiss it."),
+        rowKey);
   }
 
   private <T> Outcome accept(

@@ -77,6 +77,7 @@ class ApiAccess {
             "/diagnostics",
             "/rejected-reports/*/dismiss",
             "/shop-outbox/retry",
+            "/shop-outbox/accept-restore",
             "/shop-outbox/*/retry",
             "/shop-outbox/*/dismiss"),
         "operator-credentials");

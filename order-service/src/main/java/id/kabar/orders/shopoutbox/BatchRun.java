@@ -1,14 +1,17 @@
 package id.kabar.orders.shopoutbox;
 
+import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -41,11 +44,17 @@ final class BatchRun {
   private final Reports reports;
   private final WaitClock clock;
   private final Map<String, List<RelatedRow>> corrections;
+  private final boolean tableHasAllReports;
   private final long deadline = System.nanoTime() + BUDGET.toNanos();
   private final Map<Long, Mark> marks = new ConcurrentHashMap<>();
   private volatile @Nullable String outage;
 
-  BatchRun(Reports reports, WaitClock clock, Map<String, List<RelatedRow>> corrections) {
+  BatchRun(
+      Reports reports,
+      WaitClock clock,
+      Map<String, List<RelatedRow>> corrections,
+      boolean tableHasAllReports) {
+    this.tableHasAllReports = tableHasAllReports;
     this.reports = reports;
     this.clock = clock;
     this.corrections = corrections;
@@ -115,13 +124,17 @@ final class BatchRun {
       return Result.FINISHED;
     }
     try {
+      byte[] payload = row.payload().get();
       Outcome outcome =
-          reports.apply(
-              row.type(),
-              row.payload().get(),
-              row.key(),
-              mustWait || !clock.isExpired(row),
-              relatedTo(row, pending));
+          originOf(row)
+              .during(
+                  () ->
+                      reports.apply(
+                          row.type(),
+                          payload,
+                          row.key(),
+                          mustWait || !clock.isExpired(row),
+                          relatedTo(row, pending)));
       mark(markFor(row, outcome));
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
@@ -133,6 +146,15 @@ final class BatchRun {
       }
       return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
     }
+  }
+
+  private RowOrigin originOf(Row row) {
+    Taken taken = Objects.requireNonNull(row.taken());
+    return new RowOrigin(
+        Instant.ofEpochMilli(row.createdAt()),
+        Instant.ofEpochMilli(taken.at()),
+        taken.lost(),
+        tableHasAllReports);
   }
 
   private RelatedRow[] relatedTo(Row row, List<Row> pending) {

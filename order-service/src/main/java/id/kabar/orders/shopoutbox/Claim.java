@@ -26,6 +26,11 @@ final class Claim {
    */
   record Sequence(List<Row> rows, boolean complete) {
 
+    private Sequence taken() {
+      List<Row> taken = rows.stream().takeWhile(row -> row.taken() != null).toList();
+      return new Sequence(taken, complete && taken.size() == rows.size());
+    }
+
     boolean hasLargeRow() {
       return rows.stream().anyMatch(Row::large);
     }
@@ -34,7 +39,20 @@ final class Claim {
   /**
    * @param backlog whether more new rows wait than a batch holds
    */
-  record Batch(List<Sequence> sequences, boolean backlog) {}
+  record Batch(List<Sequence> sequences, boolean backlog) {
+
+    List<Row> untaken() {
+      return sequences.stream()
+          .flatMap(it -> it.rows().stream())
+          .filter(row -> row.taken() == null)
+          .toList();
+    }
+
+    /** Each sequence up to its first row without a committed mark. */
+    List<Sequence> taken() {
+      return sequences.stream().map(Sequence::taken).filter(it -> !it.rows().isEmpty()).toList();
+    }
+  }
 
   private record Due(long id, boolean isNew) {}
 

@@ -19,29 +19,38 @@ record Mark(
 
   static Mark done(Row row, List<String> warnings, long now) {
     return new Mark(
-        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, 0);
+        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, 1);
   }
 
   /** Resets the schedule, so that setting the status is all that a retry needs. */
   static Mark failed(Row row, String error) {
-    return new Mark(row, "failed", error, null, 0, 0);
+    return new Mark(row, "failed", error, takenOf(row), 0, 0);
   }
 
   static Mark postponed(Row row, String reason, long dueAt, long waited) {
-    return new Mark(row, "waiting", reason, null, dueAt, waited);
+    return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited);
+  }
+
+  private static @Nullable String takenOf(Row row) {
+    return row.taken() == null ? null : row.taken().stored();
+  }
+
+  boolean isDone() {
+    return status.equals("done");
   }
 
   boolean isFinal() {
     return !status.equals("waiting");
   }
 
-  SqlParameterSource parameters() {
+  SqlParameterSource parameters(boolean keepPayload) {
     return new MapSqlParameterSource()
         .addValue("id", row.id())
         .addValue("status", status)
         .addValue("error", Ascii.escape(error, TEXT_LENGTH), Types.VARCHAR)
         .addValue("warnings", Ascii.escape(warnings, TEXT_LENGTH), Types.VARCHAR)
         .addValue("orderNumber", row.orderNumber(), Types.VARCHAR)
+        .addValue("keepPayload", keepPayload)
         .addValue("due", dueAt)
         .addValue("waited", waited);
   }

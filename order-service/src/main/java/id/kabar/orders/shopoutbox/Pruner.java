@@ -5,8 +5,8 @@ import java.util.List;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Deletes old done rows, erases the payloads of old failed rows, and drops due times that a wrong
- * clock has set, a small batch at a time.
+ * Deletes old done rows, erases the payloads of old rows, and drops due times that a wrong clock
+ * has set, a small batch at a time.
  */
 final class Pruner {
 
@@ -35,6 +35,27 @@ final class Pruner {
     return prune(shop, "done", ShopOutboxSql.EXPIRED_DONE, retention, ShopOutboxSql.DELETE)
         || moreFailed
         || morePostponed;
+  }
+
+  /** The cursor saves reading the same erased rows each time. Returns whether more may follow. */
+  static boolean erasePayloads(ShopConnection shop, DoneRows cursor, Duration age) {
+    return cursor.advancePast(
+        shop.inTransaction(
+            now -> {
+              List<DoneRows.Done> page = cursor.page(shop, now - age.toMillis());
+              List<Long> ids =
+                  shop.lock(
+                      page.stream()
+                          .filter(DoneRows.Done::hasPayload)
+                          .map(DoneRows.Done::id)
+                          .toList());
+              shop.batch(
+                  ShopOutboxSql.ERASE_PAYLOAD,
+                  ids.stream()
+                      .map(id -> new MapSqlParameterSource("id", id).addValue("status", "done"))
+                      .toList());
+              return page;
+            }));
   }
 
   private static boolean prune(

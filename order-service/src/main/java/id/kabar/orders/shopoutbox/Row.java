@@ -23,6 +23,7 @@ record Row(
     long dueAt,
     long postponedAt,
     long waited,
+    @Nullable Taken taken,
     boolean large,
     @Nullable Supplier<byte @Nullable []> payload) {
 
@@ -46,6 +47,7 @@ record Row(
         dueAt,
         postponedAt,
         waited,
+        taken,
         large,
         payload);
   }

@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;
 import java.time.Duration;
@@ -20,8 +21,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
 /**
- * Polls the shop's outbox on one connection. A batch stays locked while it is applied, and is
- * marked afterwards: a crash in between repeats its rows, which is harmless, and never loses one.
+ * Polls the shop's outbox on one connection. A row is first marked as taken. Its batch then stays
+ * locked while it is applied, and is marked afterwards: a crash in between repeats its rows, which
+ * is harmless, and never loses one.
  */
 @Component
 class ShopOutboxReader implements SmartLifecycle {
@@ -39,6 +41,9 @@ class ShopOutboxReader implements SmartLifecycle {
   private final int workers;
   private final LargeRows largeRows = new LargeRows();
   private final OpenCorrections corrections = new OpenCorrections();
+  private final DoneRows withPayload = new DoneRows(0);
+  private final RecoveryState recovery;
+  private final LostRows lost;
   private final WaitClock clock;
   private final IdleBackoff idle = new IdleBackoff();
   private final Incident reading = new Incident("Reading");
@@ -54,6 +59,7 @@ class ShopOutboxReader implements SmartLifecycle {
 
   ShopOutboxReader(
       ShopOutboxSettings settings,
+      RecoveryState recovery,
       Reports reports,
       RowErasures erasures,
       @Value("${spring.datasource.hikari.maximum-pool-size:10}") int poolSize) {
@@ -61,6 +67,8 @@ class ShopOutboxReader implements SmartLifecycle {
     this.reports = reports;
     this.erasures = erasures;
     this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
+    this.recovery = recovery;
+    this.lost = new LostRows(recovery, reports, settings.retention());
     this.clock = new WaitClock(settings.maxWait());
   }
 
@@ -100,28 +108,56 @@ class ShopOutboxReader implements SmartLifecycle {
   }
 
   private Duration poll(ShopConnection shop, WaitingRows rows) {
-    return shop.inTransaction(
-        now -> {
-          clock.polled(now);
-          Claim.Batch batch = new Claim(shop, rows, unmarkable).next(now);
-          if (batch.backlog()) {
-            clock.fellBehind();
-          }
-          if (batch.sequences().isEmpty()) {
-            return IDLE_POLL;
-          }
-          Set<Object> orders =
-              batch.sequences().stream()
-                  .map(it -> it.rows().getFirst().sequence())
-                  .collect(Collectors.toSet());
-          BatchRun run = new BatchRun(reports, clock, corrections.of(orders, shop, rows));
-          List<Mark> marks = run.apply(batch.sequences(), workers);
-          unmarkable.addAll(rows.mark(marks));
-          logOutage(run.outage());
-          return kabarUnavailable && marks.stream().noneMatch(Mark::isFinal)
-              ? AFTER_FAILURE
-              : Duration.ZERO;
-        });
+    try {
+      boolean hasAllReports = lost.reopen(shop);
+      return shop.inTransaction(
+              now -> {
+                Claim.Batch batch = claim(shop, rows, now);
+                if (batch.untaken().isEmpty()) {
+                  return Optional.of(apply(batch, shop, rows, hasAllReports));
+                }
+                unmarkable.addAll(rows.take(batch.untaken(), new Taken(recovery.now(), false)));
+                return Optional.<Duration>empty();
+              })
+          // Committing the marks has released the locks.
+          .orElseGet(
+              () ->
+                  shop.inTransaction(
+                      now -> apply(claim(shop, rows, now), shop, rows, hasAllReports)));
+    } catch (LostRows.KabarUnavailable failure) {
+      logOutage(Optional.ofNullable(failure.getMessage()));
+      clock.fellBehind();
+      return AFTER_FAILURE;
+    }
+  }
+
+  private Claim.Batch claim(ShopConnection shop, WaitingRows rows, long now) {
+    clock.polled(now);
+    long dueUntil = lost.dueUntil(shop, now, unmarkable);
+    Claim.Batch batch = new Claim(shop, rows, unmarkable).next(dueUntil);
+    if (batch.backlog() || dueUntil < now) {
+      clock.fellBehind();
+    }
+    return batch;
+  }
+
+  private Duration apply(
+      Claim.Batch batch, ShopConnection shop, WaitingRows rows, boolean hasAllReports) {
+    if (batch.sequences().isEmpty()) {
+      return IDLE_POLL;
+    }
+    Set<Object> orders =
+        batch.sequences().stream()
+            .map(it -> it.rows().getFirst().sequence())
+            .collect(Collectors.toSet());
+    BatchRun run = new BatchRun(reports, clock, corrections.of(orders, shop, rows), hasAllReports);
+    List<Mark> marks = run.apply(batch.taken(), workers);
+    lost.recordDone(marks, clock.now());
+    unmarkable.addAll(rows.mark(marks, settings.payloadRetention().isPositive()));
+    logOutage(run.outage());
+    return kabarUnavailable && marks.stream().noneMatch(Mark::isFinal)
+        ? AFTER_FAILURE
+        : Duration.ZERO;
   }
 
   private void logOutage(Optional<String> outage) {
@@ -137,11 +173,16 @@ class ShopOutboxReader implements SmartLifecycle {
       return false;
     }
     try {
-      boolean more = Pruner.prune(shop, settings.retention());
+      lost.confirm(shop);
+      boolean morePayloads = Pruner.erasePayloads(shop, withPayload, settings.payloadRetention());
+      boolean more = morePayloads || Pruner.prune(shop, settings.retention());
       pruning.end();
       if (more) {
         return true;
       }
+    } catch (LostRows.KabarUnavailable failure) {
+      logOutage(Optional.ofNullable(failure.getMessage()));
+      return false;
     } catch (DataAccessException failure) {
       Fault fault = Fault.of(failure);
       if (fault.kind() != Fault.Kind.ACCESS_DENIED && fault.kind() != Fault.Kind.FAILING) {

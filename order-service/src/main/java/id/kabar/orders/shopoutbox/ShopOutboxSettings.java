@@ -14,7 +14,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param password That role's password.
  * @param maxWait How long a row waits for its order or payment before it fails. Outages and
  *     backlogs do not count.
- * @param retention How long a done row is kept, without its payload.
+ * @param retention How long a done row is kept.
+ * @param payloadRetention How long a done row keeps its payload, from which Kabar recovers it after
+ *     a restore. It should exceed the interval between backups.
  */
 @ConfigurationProperties("orders.shop-outbox")
 record ShopOutboxSettings(
@@ -22,7 +24,8 @@ record ShopOutboxSettings(
     @DefaultValue("") String username,
     @DefaultValue("") String password,
     @DefaultValue("1h") Duration maxWait,
-    @DefaultValue("7d") Duration retention) {
+    @DefaultValue("7d") Duration retention,
+    @DefaultValue("2d") Duration payloadRetention) {
 
   private static final Pattern CREDENTIALS = Pattern.compile("(?i)//[^/?]*@|[?&]password=");
 
@@ -33,6 +36,10 @@ record ShopOutboxSettings(
     if (CREDENTIALS.matcher(url).find()) { // drivers quote the URL in their messages
       throw new IllegalArgumentException(
           "orders.shop-outbox.url must not contain credentials; set orders.shop-outbox.username and orders.shop-outbox.password");
+    }
+    if (payloadRetention.isNegative()) {
+      throw new IllegalArgumentException(
+          "orders.shop-outbox.payload-retention must not be negative; 0 erases payloads at once");
     }
     if (maxWait.isNegative() || retention.isNegative()) {
       throw new IllegalArgumentException(

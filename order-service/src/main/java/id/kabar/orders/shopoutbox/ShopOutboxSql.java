@@ -9,7 +9,9 @@ package id.kabar.orders.shopoutbox;
  * of the secondary index whose rows it skipped, and replicas would deadlock.
  *
  * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
- * is the time of the next attempt, and for a done row the time of completion.
+ * is the time of the next attempt, and for a done row the time of completion. It is -1 for a row
+ * that is being recovered. A done row has {@code waited_ms} 1 if Kabar's database has recorded it,
+ * which version 0.3.0 did not.
  */
 final class ShopOutboxSql {
 
@@ -59,7 +61,7 @@ final class ShopOutboxSql {
 
   private static final String READ_WITHOUT_PAYLOAD =
       """
-      select id, status, due_ms, waited_ms, order_number,
+      select id, status, due_ms, waited_ms, order_number, warnings,
              EPOCH_MS[created_at] as created_ms,
              case when due_ms > 0 and error is not null then EPOCH_MS[processed_at] end as postponed_ms,
              ASCII[left(type, 100)] as type
@@ -89,8 +91,28 @@ final class ShopOutboxSql {
       update kabar_outbox
       set status = :status, error = :error, warnings = :warnings, order_number = :orderNumber,
           processed_at = NOW, due_ms = :due, waited_ms = :waited,
-          payload = case when :status <> 'done' then payload end
+          payload = case when :status <> 'done' or :keepPayload then payload end
       where id = :id
+      """;
+
+  static final String TAKE = "update kabar_outbox set warnings = :warnings where id = :id";
+
+  /** An erased row has an error. */
+  static final String DONE_AFTER =
+      """
+      select id, due_ms, EPOCH_MS[created_at] as created_ms, left(type, 100) as type, order_number,
+             waited_ms = 1 as recorded, payload is not null as has_payload
+      from kabar_outbox
+      where status = 'done' and due_ms between :due and :until and (due_ms > :due or id > :id) and error is null
+      order by due_ms, id
+      limit :limit
+      """;
+
+  static final String REOPEN =
+      """
+      update kabar_outbox
+      set status = :status, error = :error, warnings = :warnings, due_ms = :due, waited_ms = 0
+      where id = :id and lower(status) = 'done' and error is null
       """;
 
   static final String EXPIRED_DONE =

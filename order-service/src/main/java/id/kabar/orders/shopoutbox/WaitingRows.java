@@ -1,6 +1,7 @@
 package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import id.kabar.orders.report.Reports;
 import java.nio.ByteBuffer;
@@ -16,6 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -77,7 +80,9 @@ final class WaitingRows {
         throw failure;
       }
       return query(List.of(id), 0).stream()
-          .map(row -> new Row(id, row.createdAt(), row.type(), null, 0, 0, 0, false, null))
+          .map(
+              row ->
+                  new Row(id, row.createdAt(), row.type(), null, 0, 0, 0, row.taken(), false, null))
           .toList();
     }
   }
@@ -130,6 +135,7 @@ final class WaitingRows {
         result.getLong("due_ms"),
         result.getLong("postponed_ms"),
         result.getLong("waited_ms"),
+        Taken.parse(result.getString("warnings")),
         large,
         payload);
   }
@@ -199,32 +205,42 @@ final class WaitingRows {
   }
 
   /** Returns the ids of the rows that the shop's database refused to update. */
-  List<Long> mark(List<Mark> marks) {
+  List<Long> mark(List<Mark> marks, boolean keepPayloads) {
     marks.stream().filter(Mark::isFinal).forEach(mark -> largeRows.remove(mark.row().id()));
+    return write(
+        ShopOutboxSql.MARK, marks.stream().map(mark -> mark.parameters(keepPayloads)).toList());
+  }
+
+  /** The same for the mark that precedes a row's first attempt. */
+  List<Long> take(List<Row> rows, Taken mark) {
+    return write(
+        ShopOutboxSql.TAKE,
+        rows.stream()
+            .map(
+                row ->
+                    new MapSqlParameterSource("id", row.id()).addValue("warnings", mark.stored()))
+            .toList());
+  }
+
+  private List<Long> write(String statement, List<? extends SqlParameterSource> marks) {
     if (!oneByOne) {
-      write(marks);
+      shop.batch(statement, marks);
       return List.of();
     }
     List<Long> unmarked = new ArrayList<>();
-    for (Mark mark : marks) {
+    for (SqlParameterSource mark : marks) {
+      Long id = (Long) requireNonNull(mark.getValue("id"));
       try {
-        shop.inSavepoint(() -> write(List.of(mark)));
+        shop.inSavepoint(() -> shop.batch(statement, List.of(mark)));
       } catch (DataAccessException failure) {
         Fault fault = Fault.of(failure);
         if (fault.kind() != Fault.Kind.FAILING) {
           throw failure;
         }
-        log.warn(
-            "Row {} of the shop's outbox cannot be marked; retrying later. {}",
-            mark.row().id(),
-            fault);
-        unmarked.add(mark.row().id());
+        log.warn("Row {} of the shop's outbox cannot be marked; retrying later. {}", id, fault);
+        unmarked.add(id);
       }
     }
     return unmarked;
-  }
-
-  private int[] write(List<Mark> marks) {
-    return shop.batch(ShopOutboxSql.MARK, marks.stream().map(Mark::parameters).toList());
   }
 }

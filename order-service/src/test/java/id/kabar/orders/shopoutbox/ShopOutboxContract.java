@@ -13,6 +13,7 @@ import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventIds;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.testservers.Database;
@@ -25,6 +26,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,6 +78,7 @@ abstract class ShopOutboxContract {
 
   @Autowired Shop api;
   @Autowired private Reports realReports;
+  @Autowired private RecoveryState recovery;
 
   /** The shop's own view of its database, and the view of Kabar's role. */
   Database shop;
@@ -133,7 +136,8 @@ abstract class ShopOutboxContract {
   }
 
   @Test
-  void rowIsAppliedAndLosesItsPayload() {
+  void rowIsAppliedAndLosesItsPayloadIfNoneIsRetained() {
+    reader = reader(settings(kabar, Duration.ZERO));
     insert("payment", "A", PAID.replace("}", ", \"customerName\": \"René\\nS\"}"));
 
     drain();
@@ -646,6 +650,106 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void lostRowsAreRecoveredBeforeNewOnesWhateverTheirIds() throws SQLException {
+    Connection late = transaction();
+    insert(late, "payment", "A", PAID);
+    insert("payment", "kept", PAID);
+    drain();
+    insert("payment", "A", PAID);
+    insert("correction", "A", correctionTo("budi"));
+    drainOnAServerThatIsLost();
+    late.commit();
+    insert("shipment", "A", SHIPMENT.replace("}", ", \"shippedAt\": \"2026-01-01T00:00:00Z\"}"));
+
+    assertThat(recovery.unchecked()).isPresent();
+    assertThat(drain()).containsOnly("done");
+
+    assertThat(accepted).containsExactly(3L, 4L, 1L, 5L);
+    assertThat(recipients("A")).containsExactly("budi", "budi");
+    assertThat(headers("A").getFirst()).contains("kabar-recovered-from");
+    assertThat(headers("A").getLast()).contains("kabar-taken-at", "kabar-ignore-reported-time");
+    assertThat(recovery.unchecked()).isEmpty();
+    assertThat(Instant.parse(orderView("A", "customer").at("/addressState/confirmedAt").asString()))
+        .isBefore(
+            api.sql()
+                .queryForObject("select max(at) from outbox_audit", OffsetDateTime.class)
+                .toInstant());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"payload = null, failed", "waited_ms = 0, done", "request, done"})
+  void restoreThatTheTableCannotMakeUpForStaysUnchecked(String cause, String status) {
+    insert("payment", "A", PAID);
+    drainOnAServerThatIsLost();
+    if (cause.equals("request")) {
+      api.post("/payments", json("other", PAID));
+    } else {
+      shop.execute("update kabar_outbox set " + cause);
+    }
+    insert("payment", "dated", PAID.replace("}", ", \"paidAt\": \"2026-01-01T00:00:00Z\"}"));
+    insert("payment", "undated", PAID);
+    shop.execute("update kabar_outbox set created_at = '2026-02-15 12:00:00' where id = 3");
+
+    assertThat(drain()).containsExactly(status, "done", "done");
+
+    assertThat(rejectedReports("A")).isEqualTo(status.equals("failed") ? 1 : 0);
+    assertThat(headers("dated").getFirst()).doesNotContain("kabar-ignore-reported-time");
+    assertThat(headers("undated").getFirst()).contains("kabar-ignore-reported-time");
+    assertThat(events("undated").getFirst()).contains("\"paidAt\":\"2026-02-1");
+    assertThat(api.get("/shop-outbox").text("unchecked/from")).startsWith("2026-01-01");
+    assertThat(api.post("/shop-outbox/accept-restore", "").status()).isEqualTo(401);
+    api.post("/shop-outbox/accept-restore", "", Shop.operator());
+    assertThat(recovery.unchecked()).isEmpty();
+  }
+
+  @Test
+  void markIsCommittedBeforeTheFirstAttemptAndOutlastsAFailure() {
+    insert("payment", "A", PAID);
+    List<String> committed = new CopyOnWriteArrayList<>();
+    interceptor =
+        _ -> {
+          committed.addAll(column("warnings"));
+          return committed.size() == 1 ? new Outcome.Rejected("failed") : null;
+        };
+    drain();
+    outbox.retryAll();
+
+    assertThat(drain()).containsExactly("done");
+    assertThat(headers("A").getFirst())
+        .contains(
+            Instant.ofEpochMilli(requireNonNull(Taken.parse(committed.getFirst())).at())
+                .toString());
+    assertThat(column("warnings")).containsOnlyNulls();
+  }
+
+  /** The waiting rows become done, and the running reader finds a database that lacks them. */
+  private void drainOnAServerThatIsLost() {
+    api.sql().execute("create table applied_backup as table applied_row");
+    acceptWithoutApplying();
+    drain();
+    interceptor = _ -> null;
+    accepted.clear();
+    api.sql()
+        .execute(
+            """
+        truncate applied_row;
+        insert into applied_row table applied_backup;
+        drop table applied_backup;
+        update row_comparison set untraced_at = null, compared_ms = compared_ms - 1;
+        insert into outbox_audit (operator, action, selected, count) values ('test', 'restore', '2026-01-01T00:00Z', 0)
+        """);
+    closing(() -> api.sql().execute("delete from outbox_audit where action like '%restore'"));
+  }
+
+  private List<String> headers(String order) {
+    return api.sql()
+        .queryForList(
+            "select headers::text from outbox_event where payload ->> 'orderNumber' = ? order by position",
+            String.class,
+            prefix + order);
+  }
+
+  @Test
   void prunesOldDoneRowsAndThePayloadsOfOldFailedRows() {
     insertMany(600, "payment", "A", PAID);
     shop.execute("update kabar_outbox set status = 'done', due_ms = 1");
@@ -658,6 +762,10 @@ abstract class ShopOutboxContract {
     assertThat(Pruner.prune(connection, Duration.ofMinutes(30))).isFalse();
 
     assertThat(column("status")).containsExactly("done", "failed", "failed");
+    var cursor = new DoneRows(0);
+    Pruner.erasePayloads(connection, cursor, Duration.ofDays(2));
+    assertThat(column("payload").getFirst()).isNotNull();
+    Pruner.erasePayloads(connection, cursor, Duration.ZERO);
     assertThat(column("payload")).containsExactly(null, null, json("C", PAID));
     assertThat(outbox.retryAll()).isEqualTo(1);
   }
@@ -893,6 +1001,10 @@ abstract class ShopOutboxContract {
   }
 
   static ShopOutboxSettings settings(Database database) {
+    return settings(database, Duration.ofDays(2));
+  }
+
+  private static ShopOutboxSettings settings(Database database, Duration payloadRetention) {
     return new ShopOutboxSettings(
         database
             .jdbcUrl()
@@ -901,12 +1013,17 @@ abstract class ShopOutboxContract {
         database.user(),
         database.password(),
         MAX_WAIT,
-        Duration.ofDays(7));
+        Duration.ofDays(7),
+        payloadRetention);
   }
 
   ShopOutboxReader reader(Database database) {
+    return reader(settings(database));
+  }
+
+  private ShopOutboxReader reader(ShopOutboxSettings settings) {
     ShopOutboxReader replica =
-        new ShopOutboxReader(settings(database), reports, erasures(database), 10);
+        new ShopOutboxReader(settings, recovery, reports, erasures(kabar), 10);
     closing(replica::stop);
     return replica;
   }

@@ -48,6 +48,7 @@ class ShopOutboxSettingsTest {
   }
 
   private static ShopOutboxSettings settings(String url) {
-    return new ShopOutboxSettings(url, "kabar", "secret", Duration.ZERO, Duration.ZERO);
+    return new ShopOutboxSettings(
+        url, "kabar", "secret", Duration.ZERO, Duration.ZERO, Duration.ZERO);
   }
 }

@@ -10,7 +10,8 @@ class WaitClockTest {
   private static final long START = 1_000_000;
 
   private final WaitClock clock = new WaitClock(Duration.ofSeconds(10));
-  private final Row row = new Row(1, 0, "refund", "A", START + 1000, START, 4000, false, null);
+  private final Row row =
+      new Row(1, 0, "refund", "A", START + 1000, START, 4000, null, false, null);
 
   @Test
   void rowExpiresWhileTheReaderKeepsUp() {

@@ -93,6 +93,10 @@ class BackupRunbookIT {
     kabar.stop(Kabar.ORDER_SERVICE);
     restore(kabar, "orders");
     kabar.heal();
+    Script.Run unchecked = Script.run(kabar, "./kabar", "reconcile");
+    Script.Run accepted = Script.run(kabar, "./kabar", "reconcile", "--accept-restore");
+    assertThat(unchecked.output()).contains("cannot check");
+    assertThat(accepted.output()).contains("expected").doesNotContain("cannot check");
     orders.addAll(emails.buy(2));
 
     emails.awaitBalance(from, 4);

@@ -117,6 +117,13 @@ public class RepeatPolicy {
                 + " may have been accepted";
     String name = SelectedProvider.nameOf(provider);
     return new Failed(
-        email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, when + "; " + obstacle, name, null, true));
+        email,
+        new FailedAttempt(
+            Cause.OUTCOME_UNKNOWN,
+            when + "; " + obstacle,
+            name,
+            null,
+            true,
+            unknown.count() == 0 ? FailureReason.RECORD_LOST : null));
   }
 }

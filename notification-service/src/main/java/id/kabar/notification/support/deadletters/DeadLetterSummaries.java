@@ -9,10 +9,15 @@ import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RequestedEmail;
+import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.settings.Mailbox;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -32,11 +37,14 @@ class DeadLetterSummaries {
   private final DeadLetterQueries queries;
   private final EmailKinds kinds;
   private final OrderService orders;
+  private final String senderDomain;
 
-  DeadLetterSummaries(DeadLetterQueries queries, EmailKinds kinds, OrderService orders) {
+  DeadLetterSummaries(
+      DeadLetterQueries queries, EmailKinds kinds, OrderService orders, EmailSettings email) {
     this.queries = queries;
     this.kinds = kinds;
     this.orders = orders;
+    this.senderDomain = Mailbox.parse(email.from()).domain();
   }
 
   DeadLetterSummary of(DeadLetter deadLetter) {
@@ -79,7 +87,8 @@ class DeadLetterSummaries {
           email.key(),
           email.orderId() == null,
           email.orderNumber(),
-          MaskedAddress.of(email.to()));
+          MaskedAddress.of(email.to()),
+          known.messageId());
     }
     Order order = orders.order(aggregate);
     return new DeadLetterSummary(
@@ -88,7 +97,8 @@ class DeadLetterSummaries {
         known.key(),
         false,
         order.orderNumber(),
-        requested ? null : MaskedAddress.of(order.customerEmail()));
+        requested ? null : MaskedAddress.of(order.customerEmail()),
+        known.messageId());
   }
 
   private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
@@ -105,8 +115,15 @@ class DeadLetterSummaries {
         requested ? event.text("key") : null,
         event.isStandalone(),
         event.text("orderNumber"),
-        address == null || address.equals(OrderService.WITHHELD)
-            ? null
-            : MaskedAddress.of(address));
+        address == null || address.equals(OrderService.WITHHELD) ? null : MaskedAddress.of(address),
+        messageId(deadLetter));
+  }
+
+  /** A repeated report was mailed under the id of the other event, if at all. */
+  private @Nullable String messageId(DeadLetter deadLetter) {
+    return deadLetter.cause() == Cause.OUTCOME_UNKNOWN
+            && deadLetter.reason() != FailureReason.REPORTED_AGAIN
+        ? "<" + deadLetter.eventId() + "@" + senderDomain + ">"
+        : null;
   }
 }

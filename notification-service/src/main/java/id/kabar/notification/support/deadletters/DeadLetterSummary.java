@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param key the shop's key of a requested email
  * @param standalone whether the email is known to have no order; {@code orderId} is then its own id
  * @param customer the recipient, masked
+ * @param messageId what to search a mail server's log for; only for an unknown outcome of this
+ *     event
  */
 record DeadLetterSummary(
     @JsonUnwrapped DeadLetter letter,
@@ -18,4 +20,5 @@ record DeadLetterSummary(
     @Nullable String key,
     boolean standalone,
     @Nullable String orderNumber,
-    @Nullable String customer) {}
+    @Nullable String customer,
+    @Nullable String messageId) {}

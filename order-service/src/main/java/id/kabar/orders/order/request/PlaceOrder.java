@@ -16,6 +16,7 @@ import id.kabar.orders.order.Payment;
 import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.recovery.RowOrigin;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -98,7 +99,7 @@ public record PlaceOrder(
   }
 
   Payment payment() {
-    return new PayOrder(paidAt, notifies, null).toPayment();
+    return new PayOrder(RowOrigin.timeOf(paidAt), notifies, null).toPayment();
   }
 
   private Receipt receipt(Fields fields) {

@@ -10,6 +10,7 @@ import id.kabar.orders.order.NewRefund;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.recovery.RowOrigin;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -56,7 +57,11 @@ public record RefundOrder(
 
   NewRefund toNewRefund() {
     return new NewRefund(
-        reference, amount, reason, refundedAt, Details.of(items, data, new Fields()));
+        reference,
+        amount,
+        reason,
+        RowOrigin.timeOf(refundedAt),
+        Details.of(items, data, new Fields()));
   }
 
   @Override

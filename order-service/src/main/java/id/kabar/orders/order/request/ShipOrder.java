@@ -10,6 +10,7 @@ import id.kabar.orders.event.Parcel;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.recovery.RowOrigin;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -55,7 +56,7 @@ public record ShipOrder(
         carrier,
         trackingNumber,
         trackingUrl,
-        shippedAt,
+        RowOrigin.timeOf(shippedAt),
         Details.of(items, data, new Fields()));
   }
 

@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.web;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.orders.recovery.RecoveryState.UncheckedPeriod;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
@@ -22,7 +23,9 @@ record BacklogView(
     long failed,
     @Nullable Long oldestFailedSeconds,
     @Schema(description = "The oldest 100 failed rows, then the oldest 100 waiting rows")
-        List<Row> rows) {
+        List<Row> rows,
+    @Schema(description = "A restore may have lost reports of this period; also without a table")
+        @Nullable UncheckedPeriod unchecked) {
 
   @Schema(name = "ShopOutboxRow")
   record Row(
@@ -48,7 +51,11 @@ record BacklogView(
     }
   }
 
-  static BacklogView of(boolean enabled, ShopOutbox.Backlog backlog, List<ShopOutbox.Entry> rows) {
+  static BacklogView of(
+      boolean enabled,
+      ShopOutbox.Backlog backlog,
+      List<ShopOutbox.Entry> rows,
+      @Nullable UncheckedPeriod unchecked) {
     return new BacklogView(
         enabled,
         backlog.problem(),
@@ -57,7 +64,8 @@ record BacklogView(
         backlog.late(),
         backlog.failed(),
         seconds(backlog.oldestFailed()),
-        rows.stream().map(Row::of).toList());
+        rows.stream().map(Row::of).toList(),
+        unchecked);
   }
 
   private static @Nullable Long seconds(@Nullable Duration age) {

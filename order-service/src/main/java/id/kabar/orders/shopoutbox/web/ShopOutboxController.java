@@ -1,6 +1,7 @@
 package id.kabar.orders.shopoutbox.web;
 
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -33,9 +34,11 @@ class ShopOutboxController {
   record Changed(@Schema(description = "The number of rows") int rows) {}
 
   private final ShopOutbox outbox;
+  private final RecoveryState recovery;
 
-  ShopOutboxController(ShopOutbox outbox) {
+  ShopOutboxController(ShopOutbox outbox, RecoveryState recovery) {
     this.outbox = outbox;
+    this.recovery = recovery;
   }
 
   @Tag(name = "orders")
@@ -46,7 +49,10 @@ class ShopOutboxController {
     ShopOutbox.Backlog backlog = outbox.backlog();
     boolean empty = backlog.waiting() + backlog.failed() == 0;
     return BacklogView.of(
-        outbox.isEnabled(), backlog, empty ? List.of() : outbox.oldest(MAX_LISTED));
+        outbox.isEnabled(),
+        backlog,
+        empty ? List.of() : outbox.oldest(MAX_LISTED),
+        recovery.unchecked().orElse(null));
   }
 
   @Tag(name = "operators")
@@ -95,6 +101,17 @@ class ShopOutboxController {
     requireFound(outbox.dismiss(id), id);
     log.info("Operator {} dismissed row {} of the shop's outbox", operator.getName(), id);
     return new Changed(1);
+  }
+
+  @Tag(name = "operators")
+  @Operation(
+      summary = "Accept the period that a restore has left unchecked",
+      description = "Requires operator credentials.")
+  @ApiResponse(responseCode = "200", description = "The backlog, now without that period")
+  @PostMapping("/accept-restore")
+  BacklogView acceptRestore(Principal operator) {
+    recovery.acceptRestore(operator.getName());
+    return getShopOutbox();
   }
 
   private void requireEnabled() {

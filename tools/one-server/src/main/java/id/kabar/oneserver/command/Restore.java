@@ -4,6 +4,7 @@ import id.kabar.oneserver.Release;
 import id.kabar.oneserver.ServerRestore;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.orders.ReconciliationWatch;
+import id.kabar.operatorcli.orders.ShopBacklog;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.Console;
@@ -76,14 +77,14 @@ public final class Restore implements Callable<Integer> {
     Terminal.title("What to do once the services are running:");
     Terminal.info(
         """
-        1. Have the shop report again what happened since %s, including rows of its outbox that are done.
+        1. Repeat support's address corrections, erasures and pauses since %s.
            If you made this backup after returning to a snapshot of the server, start at the time of the snapshot instead.
-           Send paidAt, refundedAt and shippedAt: a report dated before this restore may have been mailed, and becomes a dead letter.
+        2. Kabar recovers the rows of the shop's outbox automatically. If `./kabar reconcile` names a period that it cannot check, have the shop report again what happened then.
+           Send current addresses, paidAt, refundedAt and shippedAt: a report dated before this restore may have been mailed, and becomes a dead letter.
            Kabar cannot recognize other reports that it has lost, and may mail them a second time: those without such a time,
            confirmations, cancellations, tracking numbers and requested emails. "notify": false records a payment or an order without its email.
-        2. Resolve the emails that may have been sent: ./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN
-           Discard those that are in the provider's log, and replay the others with --force.
-        3. Repeat the erasures, address corrections and other operator actions since the backup.
+        3. Resolve the emails that may have been sent: ./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN
+           Discard those whose Message-ID is in the mail server's log, and replay the others with --force.
         4. Run `./kabar backup` and `./kabar doctor --strict`. On a new server, set up the reverse proxy and the scheduled backup.
         """,
         backedUpAt);
@@ -99,10 +100,18 @@ public final class Restore implements Callable<Integer> {
         report.at("/balance/waiting").asLong(0));
     if (service.get("/provider").path("reason").asString("").equals("MANUAL")) {
       Terminal.caution(
-          "Sending is paused, as it was in the backup. Run `./kabar notifications resume --reason TEXT` before step 2: waiting emails that may have been sent become dead letters only then.");
+          "Sending is paused, as it was in the backup. Run `./kabar notifications resume --reason TEXT` before step 3: waiting emails that may have been sent become dead letters only then.");
+    }
+    var shop = new ShopBacklog(report.path("shopOutbox"));
+    if (!shop.faults().isEmpty()) {
+      shop.printRows();
+      shop.faults().forEach(fault -> Terminal.caution("%s", fault));
     }
     if (caughtUp) {
-      Terminal.good("The ledger is verified, and no event is missing.");
+      Terminal.good(
+          report.hasNonNull("shopOutbox") && shop.faults().isEmpty()
+              ? "The ledger is verified, and no event is missing from the backup or the shop's outbox."
+              : "The ledger is verified, and has every event of the backup. Later reports may be missing.");
     } else {
       Terminal.error(
           "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");

@@ -1,5 +1,7 @@
 package id.kabar.operatorcli.orders;
 
+import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
@@ -31,6 +33,12 @@ public final class Reconcile implements Callable<Integer> {
       description = "Wait up to this long for a new run that finds no unread or missing event.")
   private int waitSeconds;
 
+  @Option(
+      names = "--accept-restore",
+      description =
+          "Record that the shop has repeated the reports of the period that a restore left unchecked.")
+  private boolean acceptRestore;
+
   private boolean balanced;
   private List<String> shopFaults = List.of();
 
@@ -54,6 +62,11 @@ public final class Reconcile implements Callable<Integer> {
   public Integer call() {
     if (waitSeconds < 0) {
       throw new IllegalArgumentException("--wait must not be negative.");
+    }
+    if (acceptRestore) {
+      try (Deployment deployment = call.deployment()) {
+        deployment.operator(OperatorApi.ORDER_SERVICE).post("/shop-outbox/accept-restore", null);
+      }
     }
     call.execute("/reconciliation", this::fetch, this::print);
     return balanced && shopFaults.isEmpty() ? 0 : 1;
@@ -121,6 +134,9 @@ public final class Reconcile implements Callable<Integer> {
       Terminal.error(
           "Events from %s to %s expired before they were reconciled, so emails of that period may be missing. Compare its orders with the provider's log, and check later events with --from.",
           report.at("/gap/from").asString(), report.at("/gap/to").asString());
+    }
+    if (report.at("/shopOutbox/failed").asLong(0) > 0) {
+      new ShopBacklog(report.path("shopOutbox")).printRows();
     }
     shopFaults.forEach(fault -> Terminal.error("%s", fault));
     if (!shopFaults.isEmpty() && ReconciliationWatch.isBalanced(report)) {

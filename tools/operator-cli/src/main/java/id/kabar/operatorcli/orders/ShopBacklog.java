@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** The field {@code shopOutbox} of the reconciliation report; version 0.2.0 has none. */
-record ShopBacklog(JsonNode json) {
+public record ShopBacklog(JsonNode json) {
 
   boolean isEnabled() {
     return json.path("enabled").asBoolean(false);
@@ -20,17 +20,23 @@ record ShopBacklog(JsonNode json) {
   }
 
   /** A sentence for each reason why a committed report has caused no email. */
-  List<String> faults() {
-    if (json.hasNonNull("problem")) {
-      return List.of("The shop's outbox cannot be checked: " + json.get("problem").asString());
-    }
+  public List<String> faults() {
     List<String> faults = new ArrayList<>();
+    if (json.hasNonNull("unchecked")) {
+      faults.add(
+          "A restore may have lost reports from %s to %s that Kabar cannot check, such as those over HTTP. Have the shop report that period again, then run `kabar reconcile --accept-restore`."
+              .formatted(
+                  json.at("/unchecked/from").asString(), json.at("/unchecked/to").asString()));
+    }
+    if (json.hasNonNull("problem")) {
+      faults.add("The shop's outbox cannot be checked: " + json.get("problem").asString());
+    }
     if (isStalled()) {
       faults.add("Rows of the shop's outbox are late; run `kabar doctor`.");
     }
     if (json.path("failed").asLong(0) > 0) {
       faults.add(
-          "Rows of the shop's outbox have failed, so their customers got no email; retry or dismiss them with `kabar shop-outbox`.");
+          "Rows of the shop's outbox have failed, so their customers may have no email; retry or dismiss them with `kabar shop-outbox`.");
     }
     return faults;
   }
@@ -50,7 +56,7 @@ record ShopBacklog(JsonNode json) {
         json.hasNonNull(oldest) ? " (oldest: " + age(json.get(oldest).asLong()) + ")" : "");
   }
 
-  void printRows() {
+  public void printRows() {
     JsonNode rows = json.path("rows");
     if (rows.isEmpty()) {
       return;

@@ -47,6 +47,7 @@ class ReconcileTest {
           null                                                      | 0 | No event is missing
           {"enabled":false}                                         | 0 | No event is missing
           {"enabled":true,"waiting":3,"oldestWaitingSeconds":180}   | 0 | (oldest: 3 min)
+          {"unchecked":{"from":"Monday","to":"Friday"}}             | 1 | from Monday to Friday
           {"enabled":true,"waiting":3,"late":true}                  | 1 | are late
           {"enabled":true,"failed":1,"oldestFailedSeconds":5}       | 1 | have failed
           {"enabled":true,"problem":"Connection refused","failed":0}| 1 | Connection refused

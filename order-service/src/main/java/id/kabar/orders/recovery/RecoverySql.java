@@ -1,0 +1,60 @@
+package id.kabar.orders.recovery;
+
+/** The statements of {@link RecoveryState}. databases/restore.sh audits each restore. */
+final class RecoverySql {
+
+  /** A restore by other means leaves no record, so a recent one is assumed. */
+  static final String SERVER =
+      """
+      select orders_server() as id, compared_ms, table_has_all_reports(greatest(
+               (select max(at) from outbox_audit where action = 'restore'), now() - interval '30 days')) as table_has_all_reports
+      from row_comparison
+      """;
+
+  static final String UNTRACED = "update row_comparison set untraced_at = now()";
+
+  static final String COMPARED =
+      """
+      update row_comparison
+      set compared_ms = :shopTime, compared_at = now(),
+          older_version_at = case when :olderVersion or (compared_ms is null and exists (select from orders))
+                                  then now() else older_version_at end
+      where orders_server() = :server
+      """;
+
+  static final String APPLIED =
+      """
+      insert into applied_row (row_key, done_ms)
+      select unnest(cast(:keys as text[])), :shopTime
+      where orders_server() = :server
+      on conflict (row_key) do update set done_ms = excluded.done_ms
+      """;
+
+  static final String KNOWN =
+      "select row_key from applied_row where row_key = any(cast(:keys as text[]))";
+
+  static final String PRUNE =
+      """
+      delete from applied_row
+      where row_key = any(array(select row_key from applied_row where done_ms < :before order by done_ms limit 100000))
+      """;
+
+  static final String ADD_RECOVERED =
+      "insert into recovered_event (event_id, earliest) values (?, ?) on conflict do nothing";
+
+  static final String RECOVERED = "select earliest from recovered_event where event_id = ?";
+
+  static final String UNCHECKED =
+      """
+      select min(cast(selected as timestamptz)) as "from", max(at) as "to"
+      from outbox_audit
+      where action = 'restore' and not table_has_all_reports(at) and at > now() - interval '45 days'
+        and at > all (select at from outbox_audit where action = 'accept-restore')
+      having count(*) > 0
+      """;
+
+  static final String ACCEPT =
+      "insert into outbox_audit (operator, action, selected, count) values (?, 'accept-restore', '', 0)";
+
+  private RecoverySql() {}
+}

@@ -1,0 +1,31 @@
+package id.kabar.orders.recovery;
+
+import id.kabar.operators.diagnostics.Diagnostic;
+import id.kabar.operators.diagnostics.Finding;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Names the period that a restore has left unchecked, until an operator accepts it. */
+@Component
+record RestoreDiagnostic(RecoveryState state) implements Diagnostic {
+
+  @Override
+  public String name() {
+    return "restore";
+  }
+
+  @Override
+  public List<Finding> run() {
+    return state.unchecked().stream()
+        .map(
+            period ->
+                Finding.warning(
+                    "A restore may have lost reports from "
+                        + period.from()
+                        + " to "
+                        + period.to()
+                        + " that Kabar cannot check, such as those over HTTP.",
+                    "Have the shop report that period again, then run `kabar reconcile --accept-restore`."))
+        .toList();
+  }
+}

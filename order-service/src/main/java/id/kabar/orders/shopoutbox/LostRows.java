@@ -1,0 +1,168 @@
+package id.kabar.orders.shopoutbox;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.DoneRows.Done;
+import java.sql.Types;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Lets the done rows that Kabar's database has lost wait again, ahead of all others. It compares at
+ * the start and whenever that database's server has changed. Only the reader's thread uses it.
+ */
+final class LostRows {
+
+  private static final Logger log = LoggerFactory.getLogger(LostRows.class);
+
+  /** The due time of a reopened row. */
+  private static final long FIRST = -1;
+
+  /** Covers the batches that were in flight at the last comparison. */
+  private static final long OVERLAP = Duration.ofMinutes(5).toMillis();
+
+  /** Covers a shop whose clock was set back. */
+  private static final long DAY = Duration.ofDays(1).toMillis();
+
+  /** Distinguishes a failure of Kabar's database from one of the shop's. */
+  static final class KabarUnavailable extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    KabarUnavailable(String detail) {
+      super(detail);
+    }
+  }
+
+  private final RecoveryState state;
+  private final Reports reports;
+  private final long retention;
+  private String comparedServer = "";
+  private boolean recovering;
+
+  LostRows(RecoveryState state, Reports reports, Duration retention) {
+    this.state = state;
+    this.reports = reports;
+    this.retention = retention.toMillis();
+  }
+
+  /** Precedes every batch. Returns whether the table has every report that Kabar may have lost. */
+  boolean reopen(ShopConnection shop) {
+    while (true) {
+      RecoveryState.Server server = inKabar(state::server);
+      if (server.id().equals(comparedServer)) {
+        return server.tableHasAllReports();
+      }
+      compare(shop, server);
+      comparedServer = server.id();
+      recovering = true; // another instance may have reopened them
+    }
+  }
+
+  private void compare(ShopConnection shop, RecoveryState.Server server) {
+    long now = shop.inTransaction(time -> time);
+    long since = requireNonNullElse(server.comparedMs(), 0L);
+    if (since > 0 && since < now - retention) {
+      runInKabar(state::recordUntracedReport); // a lost server may have deleted done rows
+    }
+    var rows = new DoneRows(Math.min(since, now) - OVERLAP);
+    boolean olderVersion = false;
+    List<Done> page;
+    do {
+      page = shop.inTransaction(_ -> rows.page(shop, now + DAY));
+      olderVersion |= page.stream().anyMatch(row -> !row.recorded() && row.dueMs() > since);
+      reopenLost(shop, page.stream().filter(Done::recorded).toList());
+    } while (rows.advancePast(page));
+    recordComparison(server.id(), now, olderVersion);
+  }
+
+  private void reopenLost(ShopConnection shop, List<Done> rows) {
+    Set<String> known = inKabar(() -> state.appliedAmong(rows.stream().map(Done::key).toList()));
+    var lost =
+        inKabar(
+            () ->
+                rows.stream()
+                    .filter(row -> !known.contains(row.key()))
+                    .map(this::reopened)
+                    .toList());
+    if (!lost.isEmpty()) {
+      shop.inTransaction(_ -> shop.batch(ShopOutboxSql.REOPEN, lost));
+      log.warn("Recovering {} done rows of the shop's outbox that Kabar has lost", lost.size());
+    }
+  }
+
+  private MapSqlParameterSource reopened(Done row) {
+    String error = null;
+    if (!row.hasPayload()) {
+      state.recordUntracedReport();
+      String number = row.orderNumber() == null ? null : Ascii.unescape(row.orderNumber());
+      error = reports.rejectLost(row.type(), number, row.key());
+    }
+    return new MapSqlParameterSource("id", row.id())
+        .addValue("status", error == null ? "waiting" : "failed")
+        .addValue("error", error, Types.VARCHAR)
+        .addValue("due", error == null ? FIRST : 0)
+        .addValue(
+            "warnings", new Taken(Math.clamp(row.createdMs(), 0, row.dueMs()), true).stored());
+  }
+
+  /** The time up to which rows are due. New rows wait, because they may repeat a lost one. */
+  long dueUntil(ShopConnection shop, long now, Set<Long> skipped) {
+    recovering =
+        recovering
+            && !skipped.containsAll(
+                ShopConnection.ids(
+                    shop.sql(ShopOutboxSql.DUE)
+                        .param("now", FIRST)
+                        .param("limit", skipped.size() + 1)));
+    return recovering ? FIRST : now;
+  }
+
+  /** Precedes the marks, so that a done row without a record is a lost one. */
+  void recordDone(List<Mark> marks, long now) {
+    List<String> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
+    if (!keys.isEmpty()) {
+      requireSameServer(() -> state.recordApplied(comparedServer, keys, now));
+    }
+  }
+
+  /** Precedes the pruning: throws unless Kabar's database still has every done row. */
+  void confirm(ShopConnection shop) {
+    long now = shop.inTransaction(time -> time);
+    recordComparison(comparedServer, now, false);
+    runInKabar(() -> state.pruneApplied(now - retention - DAY));
+  }
+
+  private void recordComparison(String server, long now, boolean olderVersion) {
+    requireSameServer(() -> state.recordComparison(server, now, olderVersion));
+  }
+
+  private static void requireSameServer(Supplier<Boolean> statement) {
+    if (!inKabar(statement)) {
+      throw new KabarUnavailable("it was restarted or has failed over");
+    }
+  }
+
+  private static void runInKabar(Runnable statement) {
+    inKabar(
+        () -> {
+          statement.run();
+          return true;
+        });
+  }
+
+  private static <T> T inKabar(Supplier<T> statement) {
+    try {
+      return statement.get();
+    } catch (DataAccessException failure) {
+      throw new KabarUnavailable(Fault.of(failure).detail());
+    }
+  }
+}
