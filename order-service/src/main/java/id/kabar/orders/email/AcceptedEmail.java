@@ -1,5 +1,6 @@
 package id.kabar.orders.email;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Order;
@@ -24,7 +25,8 @@ record AcceptedEmail(
     Instant createdAt,
     @Schema(description = "The fields of the request that were repaired or ignored; absent if none")
         @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable List<InvalidField> warnings)
+        @Nullable List<InvalidField> warnings,
+    @JsonIgnore boolean erased)
     implements ReportType.WithWarnings {
 
   static AcceptedEmail of(EmailRequest email, @Nullable Order order, List<InvalidField> warnings) {
@@ -36,6 +38,7 @@ record AcceptedEmail(
         email.orderId,
         order == null ? null : order.orderNumber(),
         email.createdAt,
-        warnings.isEmpty() ? null : warnings);
+        warnings.isEmpty() ? null : warnings,
+        email.isErased(order));
   }
 }

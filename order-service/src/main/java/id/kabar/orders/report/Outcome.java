@@ -9,8 +9,14 @@ public sealed interface Outcome {
    * The report is committed, by this call or by an earlier one.
    *
    * @param warnings the fields that were repaired or dropped, a sentence each
+   * @param erased whether its order or email was erased
    */
-  record Accepted(List<String> warnings) implements Outcome {}
+  record Accepted(List<String> warnings, boolean erased) implements Outcome {
+
+    public Accepted(List<String> warnings) {
+      this(warnings, false);
+    }
+  }
 
   /** The order is unknown or not yet paid. Nothing was recorded. */
   record Early(String reason) implements Outcome {}

@@ -21,6 +21,8 @@ public record ReportType<T>(String name, Class<T> body, boolean needsOrder, UseC
   /** A result of a use case that has warnings of its own, which are written to the row. */
   public interface WithWarnings {
     @Nullable List<InvalidField> warnings();
+
+    boolean erased();
   }
 
   /** What the type's route does with a valid body. It must be idempotent. */

@@ -141,7 +141,7 @@ public class Reports {
     List<InvalidField> warnings = new ArrayList<>();
     String[] alsoRequired = type.needsOrder() ? new String[] {"orderNumber"} : new String[0];
     T request = bodies.read(body, type.body(), warnings::addAll, alsoRequired);
-    transaction.executeWithoutResult(
+    return transaction.execute(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
           Recorded<?> result =
@@ -150,8 +150,9 @@ public class Reports {
           rejected.resolve(Report.ofRow(type.name(), body), result.created(), rowKey);
           keepRejected(related); // an older correction has resolved the report that they share
           warnings.addAll(Warnings.of(result));
+          return new Outcome.Accepted(
+              warnings.stream().map(InvalidField::sentence).toList(), Warnings.isErased(result));
         });
-    return new Outcome.Accepted(warnings.stream().map(InvalidField::sentence).toList());
   }
 
   private Optional<ProblemDetail> problemOf(RuntimeException failure) {

@@ -25,11 +25,18 @@ public final class Warnings {
     if (result.attachmentWarning() != null) {
       warnings.add(new InvalidField("attachments", result.attachmentWarning()));
     }
-    if ((result.value() instanceof Order order && order.isErased())
-        || (result.value() instanceof OrderEvent event
-            && event.order().customerEmail().equals(EmailAddress.ERASED))) {
+    if (isErased(result)) {
       warnings.add(ERASED);
     }
     return warnings;
+  }
+
+  static boolean isErased(Recorded<?> result) {
+    return switch (result.value()) {
+      case Order order -> order.isErased();
+      case OrderEvent event -> event.order().customerEmail().equals(EmailAddress.ERASED);
+      case ReportType.WithWarnings own -> own.erased();
+      default -> false;
+    };
   }
 }

@@ -174,7 +174,8 @@ final class BatchRun {
 
   private Mark markFor(Row row, Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Accepted(List<String> warnings) -> Mark.done(row, warnings, clock.now());
+      case Outcome.Accepted(List<String> warnings, boolean erased) ->
+          erased ? Mark.erased(row, warnings, clock.now()) : Mark.done(row, warnings, clock.now());
       case Outcome.Rejected(String error) -> Mark.failed(row, error);
       case Outcome.Early(String reason) -> clock.postpone(row, reason);
     };

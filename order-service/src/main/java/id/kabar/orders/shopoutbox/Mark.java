@@ -22,6 +22,11 @@ record Mark(
         row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, 1);
   }
 
+  /** Done, without a payload from which a recovery could bring the person's data back. */
+  static Mark erased(Row row, List<String> warnings, long now) {
+    return new Mark(row, "done", ErasableRows.ERASED, String.join("\n", warnings), now, 0);
+  }
+
   /** Resets the schedule, so that setting the status is all that a retry needs. */
   static Mark failed(Row row, String error) {
     return new Mark(row, "failed", error, takenOf(row), 0, 0);
@@ -50,7 +55,7 @@ record Mark(
         .addValue("error", Ascii.escape(error, TEXT_LENGTH), Types.VARCHAR)
         .addValue("warnings", Ascii.escape(warnings, TEXT_LENGTH), Types.VARCHAR)
         .addValue("orderNumber", row.orderNumber(), Types.VARCHAR)
-        .addValue("keepPayload", keepPayload)
+        .addValue("keepPayload", keepPayload && error == null)
         .addValue("due", dueAt)
         .addValue("waited", waited);
   }

@@ -45,7 +45,8 @@ final class RowErasureSql {
   static final String BLANK =
       """
       update kabar_outbox
-      set payload = null, status = :newStatus, error = :error, warnings = null, order_number = :number,
+      set payload = null, status = :newStatus, error = :error, order_number = :number,
+          warnings = case when :newStatus = 'failed' then warnings end,
           due_ms = :due, waited_ms = 0, processed_at = coalesce(processed_at, NOW)
       where id = :id and lower(status) = :status
       """;

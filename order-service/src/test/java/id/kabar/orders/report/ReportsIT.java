@@ -54,7 +54,8 @@ class ReportsIT {
     assertThat(shop.post("/erasures", erasure, Shop.operator()).status()).isEqualTo(200);
     rows.accept(
         new Outcome.Accepted(
-            List.of("customerEmail was erased at the customer's request, so no email is sent")));
+            List.of("customerEmail was erased at the customer's request, so no email is sent"),
+            true));
 
     assertThat(shop.eventsOf(order().get("id").asString())).isEqualTo(3);
     for (String personal : List.of("#@", "Name #", "Reason #", "Tracking #")) {

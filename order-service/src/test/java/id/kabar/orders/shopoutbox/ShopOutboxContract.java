@@ -902,6 +902,19 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void erasureAlsoBlanksLaterRowsOfTheOrder() {
+    insertDone("payment", "A", PAID.replace("ani", prefix + "x"));
+    erase(kabar, false);
+
+    insertDone("refund", "A", REFUND);
+    insertDone("email", "A", ORDER_EMAIL);
+
+    assertThat(column("payload")).containsOnlyNulls();
+    assertThat(column("error")).containsOnly("erased");
+    assertThat(column("warnings").subList(1, 3)).allMatch(it -> it.contains("was erased"));
+  }
+
+  @Test
   void erasureOfAFormerAddressLeavesTheOrdersRowsUsable() {
     String paid = PAID.replace("ani", prefix + "x");
     String correction = "{\"orderNumber\": \"#\", \"customerEmail\": \"right@example.com\"}";
@@ -957,9 +970,6 @@ abstract class ShopOutboxContract {
   private void insertDone(String type, String order, String template) {
     insert(type, order, template);
     drain();
-    shop.execute(
-        "update kabar_outbox set payload = '%s' where payload is null"
-            .formatted(json(order, template)));
   }
 
   RowErasures.Result erase(Database database, boolean formerOnly) {
