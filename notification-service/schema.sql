@@ -221,10 +221,15 @@ CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives inte
     from dead_letter d
     left join lateral (select * from processed_event where event_id = d.event_id offset 0) p on true
     cross join lateral (
-        select case when d.state = 'OPEN' and is_resent(d.event_id) then 'ALREADY_RESENT'
+        select case when p.state = 'SENT' and (d.state = 'REPLAYED' or d.state = 'OPEN' and not is_reported_failure(d.cause))
+                        then 'ALREADY_SENT'
+                    when d.state = 'OPEN' and (
+                            select is_resent(d.event_id) -- not inlined, so it is called only if a resend can match
+                            where exists (select from resend where order_id = d.order_id)
+                               or exists (select from resend where original_id = d.event_id))
+                        then 'ALREADY_RESENT'
                     when d.state = 'OPEN' and is_reported_failure(d.cause) then
                         case when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED' end
-                    when p.state = 'SENT' and d.state in ('OPEN', 'REPLAYED') then 'ALREADY_SENT'
                     when d.state = 'REPLAYED' then 'ON_ITS_WAY'
                     when d.state <> 'OPEN' then 'NOT_OPEN'
                     when p.unknown_since is not null

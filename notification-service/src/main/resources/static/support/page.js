@@ -3,7 +3,7 @@ import { byId, notify } from '../dom.js';
 import { keepUpdated, refresh } from '../live.js';
 import { closeOrder, loadOrder, openOrder } from './order.js';
 import { loadOverview } from './overview.js';
-import { loadRecent, openRecent } from './recent.js';
+import { loadAttentionCount, loadRecent, openRecent } from './recent.js';
 import { currentRoute, listUrl } from './route.js';
 import { lookUp, showSearch } from './search.js';
 
@@ -53,5 +53,5 @@ followUrl();
 keepUpdated(async (get, background) => {
   if (route.view === 'order') return loadOrder(get);
   if (route.view === 'overview') return loadOverview(get);
-  return route.view === 'list' && !route.filter.q && loadRecent(get, background);
+  return route.view === 'list' && !route.filter.q && Promise.all([loadRecent(get, background), loadAttentionCount(get)]);
 });

@@ -49,10 +49,13 @@ export function openRecent(wanted) {
   byId('tab-attention').ariaCurrent = filter.attention ? 'page' : null;
 }
 
-/** A failed email that Kabar will retry is shown as "Waiting", and is selected as such. */
+/**
+ * A failed email that Kabar will retry is shown as "Waiting", and is selected as such.
+ * @returns {Record<string, string>}
+ */
 function stateParameters() {
-  if (filter.attention || filter.state === 'DEAD_LETTER') return { state: filter.state, nextActor: 'PERSON' };
-  return filter.state === 'WAITING' ? { state: '', nextActor: 'KABAR' } : { state: filter.state, nextActor: '' };
+  if (filter.attention || filter.state === 'DEAD_LETTER') return { state: filter.state, attention: 'true' };
+  return filter.state === 'WAITING' ? { nextActor: 'KABAR' } : { state: filter.state };
 }
 
 function query() {
@@ -113,11 +116,9 @@ function offerPage({ emails, rejectedReports = [] }) {
 export async function loadRecent(get, background) {
   const request = ++latestRequest;
   try {
-    /** @type {[EmailPage, { emails: number, rejectedReports: number | null }]} */
-    const [page, attention] = await Promise.all([get('/emails?' + query()), get('/emails/attention')]);
+    /** @type {EmailPage} */
+    const page = await get('/emails?' + query());
     if (request !== latestRequest) return;
-    const count = attention.emails + (attention.rejectedReports ?? 0);
-    byId('attention-count').textContent = count > 0 ? ` (${count.toLocaleString()})` : '';
     offerKinds(page.kinds);
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
     if (background && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
@@ -132,6 +133,14 @@ export async function loadRecent(get, background) {
     if (!background) byId('list-status').textContent = byId('empty-text').textContent;
   }
   byId('recent').removeAttribute('aria-busy');
+}
+
+/** @param {Get} get */
+export async function loadAttentionCount(get) {
+  /** @type {{ emails: number, rejectedReports: number | null }} */
+  const { emails, rejectedReports } = await get('/emails/attention');
+  const count = emails + (rejectedReports ?? 0);
+  byId('attention-count').textContent = count > 0 ? ` (${count.toLocaleString()})` : '';
 }
 
 byId('filter').addEventListener('change', () => goToList({ ...filter, state: state.value, kind: kind.value, period: period.value, after: '' }));

@@ -12,10 +12,14 @@ import id.kabar.notification.reconciliation.OverdueEvents;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
+import id.kabar.notification.store.DatabaseErrors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
 /**
@@ -27,6 +31,8 @@ class Conditions {
 
   /** As in the Prometheus rule OutboxNotPublishing. */
   static final Duration OUTBOX_LATE_AFTER = Duration.ofSeconds(60);
+
+  private static final Logger log = LoggerFactory.getLogger(Conditions.class);
 
   private final DeadLetterQueries deadLetters;
   private final SendingState sending;
@@ -66,11 +72,15 @@ class Conditions {
         new Observation(
             Alert.LEDGER_NOT_VERIFIED, ledger.state() == LedgerState.UNVERIFIED, waiting));
     found.add(counted(Alert.EVENTS_MISSING, "Missing events", events.missing()));
-    found.add(
-        counted(
-            Alert.DEAD_LETTERS_OPEN,
-            "Emails that need attention",
-            deadLetters.countNeedingPerson()));
+    try {
+      found.add(
+          counted(
+              Alert.DEAD_LETTERS_OPEN,
+              "Emails that need attention",
+              deadLetters.countNeedingPerson()));
+    } catch (DataAccessException e) {
+      log.warn("Failed to count the emails that need attention: {}", DatabaseErrors.describe(e));
+    }
     return found;
   }
 

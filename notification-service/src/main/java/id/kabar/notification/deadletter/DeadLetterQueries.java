@@ -2,6 +2,7 @@ package id.kabar.notification.deadletter;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,11 +39,14 @@ public class DeadLetterQueries {
       "select cause, state, count(*) from dead_letter group by cause, state order by cause, state";
 
   private final JdbcClient jdbc;
+  private final QueueStatements statements;
   private final EmailKinds kinds;
   private final Map<String, Object> rules;
 
-  DeadLetterQueries(JdbcClient jdbc, DeadLetterRules rules, EmailKinds kinds) {
+  DeadLetterQueries(
+      JdbcClient jdbc, QueueStatements statements, DeadLetterRules rules, EmailKinds kinds) {
     this.jdbc = jdbc;
+    this.statements = statements;
     this.kinds = kinds;
     this.rules = rules.parameters();
   }
@@ -85,7 +89,7 @@ public class DeadLetterQueries {
 
   /** Counts the emails and unreadable records on which a person must act. */
   public long countNeedingPerson() {
-    return jdbc.sql(NEEDING_PERSON).params(rules).query(Long.class).single();
+    return statements.query(NEEDING_PERSON, rules, (row, _) -> row.getLong(1)).getFirst();
   }
 
   public Optional<DeadLetter> find(long id) {

@@ -16,7 +16,7 @@ public enum Refusal {
 
   RECIPIENT_UNKNOWN(
       "The recipient or the content is no longer known: the customer was erased, the data has expired, or this was the shop's copy or went"
-          + " to a one-off address. Use \"Send again\" on the support page, or discard the dead letter."),
+          + " to a one-off address. The support page shows what can be done; otherwise discard the dead letter."),
   ALREADY_SENT("The email has been sent in the meantime; the dead letter is now resolved."),
   TOO_MANY_REPLAYS(
       "The dead letter has reached notification.dead-letters.max-replays. Fix the cause, then"

@@ -1,16 +1,16 @@
 package id.kabar.notification.deadletter;
 
+import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Resolves dead letters that arrived through the topic after their emails were sent, and bounces
- * that a resend has replaced.
+ * Closes the dead letters on which nobody has to act: their emails were sent, erased or replaced by
+ * a resend.
  */
 @Component
 public class SentDeadLetters {
@@ -19,16 +19,16 @@ public class SentDeadLetters {
 
   private static final String RESOLVE = SqlFile.read(SentDeadLetters.class, "resolve-sent.sql");
 
-  private final JdbcClient jdbc;
+  private final QueueStatements statements;
   private final DeadLetterRules rules;
 
-  SentDeadLetters(JdbcClient jdbc, DeadLetterRules rules) {
-    this.jdbc = jdbc;
+  SentDeadLetters(QueueStatements statements, DeadLetterRules rules) {
+    this.statements = statements;
     this.rules = rules;
   }
 
   public void resolve() {
-    jdbc.sql(RESOLVE).params(rules.parameters()).query().singleRow();
+    statements.update(RESOLVE, rules.parameters());
   }
 
   /** As often as the metrics are sampled, so that they count such a dead letter at most once. */

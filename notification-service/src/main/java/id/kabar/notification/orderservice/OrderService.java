@@ -34,6 +34,9 @@ public class OrderService {
   /** Short, because a request is made while an email is claimed. */
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
 
+  /** Short, because other resends wait meanwhile. */
+  private static final Duration RESEND_TIMEOUT = Duration.ofSeconds(3);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final String INVALID_ADDRESS =
@@ -202,10 +205,13 @@ public class OrderService {
    */
   public void addRecipient(UUID email, String address) {
     try {
-      client.post(Map.of("to", address), TIMEOUT, "/emails/{email}/recipients", email);
+      client.post(Map.of("to", address), RESEND_TIMEOUT, "/emails/{email}/recipients", email);
     } catch (OrderServiceException e) {
       switch (e.status()) {
         case 400 -> throw Problems.badRequest(INVALID_ADDRESS);
+        case 409 ->
+            throw Problems.of(
+                HttpStatus.CONFLICT, "customer-erased", "The recipient has just been erased.");
         case 403, 404 ->
             log.warn(
                 "Search and erasure will not find email {} by the address of its resend: that requires order-service 0.4.0 and the scope orders:correct",

@@ -10,8 +10,8 @@ public enum Obstacle {
   ATTACHMENTS_EXPIRED,
   /** The shop's copy can only be replayed, to its own address. */
   COPY_NOT_RESENDABLE,
-  /** The shop's copy has no dead letter that could be replayed. */
-  COPY_NOT_STORED,
+  /** The shop's copy is no longer stored, or its address does not exist. */
+  COPY_NOT_REPLAYABLE,
   /** Reconciliation will recover and send it. */
   EVENT_MISSING,
   /** Kabar may still send it, or another email of its event. */

@@ -76,7 +76,10 @@ public final class RedeliveryPolicy {
         : null;
   }
 
-  /** What an operator's replay is rejected for; null if nothing. */
+  /**
+   * What an operator's replay is rejected for; null if nothing. It needs no event, so it also works
+   * while order-service is unavailable.
+   */
   public static @Nullable Refusal refusalOfReplay(DeadLetter deadLetter, boolean force) {
     Refusal refusal = deadLetter.refusal();
     return force && refusal != null && refusal.yieldsToForce() ? null : refusal;
@@ -117,8 +120,11 @@ public final class RedeliveryPolicy {
         || (situation == Situation.DISCARDED && email.mayHaveArrived())) {
       return Obstacle.UNWANTED;
     }
+    if (email.isCopy() && situation == Situation.ADDRESS_UNKNOWN) {
+      return Obstacle.COPY_NOT_REPLAYABLE;
+    }
     if (to == null && hasOwnAddress(email) && (storedRecord(email) == null || !mayReplay(intent))) {
-      return email.isCopy() ? Obstacle.COPY_NOT_STORED : Obstacle.RECIPIENT_UNKNOWN;
+      return email.isCopy() ? Obstacle.COPY_NOT_REPLAYABLE : Obstacle.RECIPIENT_UNKNOWN;
     }
     return email.mayHaveArrived() && intent != Intent.SEND_AGAIN_DESPITE_DOUBT
         ? Obstacle.MAY_HAVE_ARRIVED
@@ -129,19 +135,17 @@ public final class RedeliveryPolicy {
   private static @Nullable Obstacle obstacleInEvent(EmailFacts email, OrderEvent event) {
     OrderRecords records = email.records();
     List<StoredEmail> earlier = records.emailsAbout(event);
-    if (earlier.isEmpty() && records.isMissing(event)) {
+    if (!earlier.isEmpty()) {
+      return earlier.stream().anyMatch(each -> each.dueAt() != null) ? Obstacle.PENDING : null;
+    }
+    if (records.isMissing(event)) {
       return Obstacle.EVENT_MISSING;
     }
     boolean expected =
-        earlier.isEmpty()
-            && records.unreadable(event).findAny().isEmpty()
+        records.unreadable(event).findAny().isEmpty()
             && !event.state().equals("DISCARDED")
             && event.occurredAt().plus(LATEST_ARRIVAL).isAfter(email.readAt());
-    return expected
-            || event.waitsFor() != null
-            || earlier.stream().anyMatch(each -> each.dueAt() != null)
-        ? Obstacle.PENDING
-        : null;
+    return expected || event.waitsFor() != null ? Obstacle.PENDING : null;
   }
 
   /**

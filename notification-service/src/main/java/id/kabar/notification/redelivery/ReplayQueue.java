@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /** Returns dead letters to the inbox. Due times set the pace, so a replay needs no worker. */
 @Component
@@ -72,8 +73,13 @@ class ReplayQueue {
   boolean replayOne(DeadLetter deadLetter, String operator, @Nullable String forceReason) {
     clearUnknownOutcomes(List.of(deadLetter));
     var request = new ReplayRequest(operator, forceReason, "", 1);
-    return replay(List.of(deadLetter.id()), request, ReplayKind.REPLAY, null, forceReason != null)
-        == 1;
+    if (replay(List.of(deadLetter.id()), request, ReplayKind.REPLAY, null, forceReason != null)
+        == 0) {
+      TransactionAspectSupport.currentTransactionStatus()
+          .setRollbackOnly(); // the outcome stays unknown
+      return false;
+    }
+    return true;
   }
 
   /** A replay that was forced for another reason leaves its outcome unknown. */

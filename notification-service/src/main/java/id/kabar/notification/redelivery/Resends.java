@@ -60,7 +60,8 @@ class Resends {
             request.order(),
             type,
             JsonMapper.shared().writeValueAsBytes(event.data()));
-    if (!event.isForCustomer()) {
+    if (!event.isForCustomer()
+        && (redirected || records.emailsAbout(event).stream().anyMatch(records::isRedirected))) {
       // First, so that no email goes to an address by which it cannot be erased.
       orders.addRecipient(requireNonNull(event.emailId()), recipient);
     }

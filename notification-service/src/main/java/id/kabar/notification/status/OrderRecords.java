@@ -129,7 +129,7 @@ public record OrderRecords(
    * Whether it is a resend to another address than its event had; that address is stored only
    * masked. Of an older version's resends, only replays are known not to be redirected.
    */
-  boolean isRedirected(StoredEmail email) {
+  public boolean isRedirected(StoredEmail email) {
     if (email.redirected() != null) {
       return email.redirected();
     }

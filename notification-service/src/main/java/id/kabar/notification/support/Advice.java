@@ -161,7 +161,7 @@ record Advice(String summary, List<EmailAction> actions) {
       case ERASED -> "the customer's data was erased";
       case DATA_EXPIRED -> "its data has expired; the shop must request a new email";
       case ATTACHMENTS_EXPIRED -> "its attachments have expired; the shop must request a new email";
-      case COPY_NOT_STORED -> "it is only the shop's copy";
+      case COPY_NOT_REPLAYABLE -> "it is only the shop's copy";
       case null, default -> null;
     };
   }

@@ -61,7 +61,7 @@ class SupportProblems {
       case COPY_NOT_RESENDABLE ->
           Problems.badRequest(
               "email: the shop's copy cannot be resent or sent to another address; replay its dead letter if it failed");
-      case COPY_NOT_STORED, UNWANTED ->
+      case COPY_NOT_REPLAYABLE, UNWANTED ->
           conflict("cannot-send-again", "This email cannot be sent again." + summary);
       case EVENT_MISSING ->
           conflict(

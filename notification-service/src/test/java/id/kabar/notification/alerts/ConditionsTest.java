@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.QueryTimeoutException;
 
 class ConditionsTest {
 
@@ -75,6 +76,9 @@ class ConditionsTest {
             holds(Alert.LEDGER_NOT_VERIFIED, "Waiting emails: 7."),
             holds(Alert.EVENTS_MISSING, "Missing events: 2."),
             holds(Alert.DEAD_LETTERS_OPEN, "Emails that need attention: 3."));
+
+    when(deadLetters.countNeedingPerson()).thenThrow(new QueryTimeoutException("too many"));
+    assertThat(conditions.ofEmails()).hasSize(3);
   }
 
   @Test

@@ -16,11 +16,12 @@ class MessagesTest {
 
     assertThat(
             messages.about(
-                new Observation(Alert.DEAD_LETTERS_OPEN, true, "Open dead letters: 3."), SINCE))
+                new Observation(Alert.DEAD_LETTERS_OPEN, true, "Emails that need attention: 3."),
+                SINCE))
         .isEqualTo(
             """
             [Kabar, Toko Ani] Problem: Emails need an operator (since 2026-12-24 10:00 UTC).
-            Open dead letters: 3.
+            Emails that need attention: 3.
             Open the dead letters, and replay or discard each one.
             https://shop.example/kabar/dead-letters/\
             """);

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.erasure.GivenErasures;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
@@ -93,6 +94,16 @@ class QueuePlansIT {
         "insert into reported_email select gen_random_uuid(), gen_random_uuid() from generate_series(1, 20000)");
 
     assertReadsAtMost(MAX_BUFFERS_PER_EMAIL, enqueue);
+  }
+
+  @Test
+  void countOfWhatNeedsAttentionReadsFewBuffersPerDeadLetter() {
+    DeadLetterQueries queries = store.create(DeadLetterQueries.class);
+    planOnEmptyTables(queries::countNeedingPerson);
+    fill(2_000);
+
+    assertReadsAtMost(
+        20_000 * 10, () -> assertThat(queries.countNeedingPerson()).isEqualTo(20_000));
   }
 
   @Test

@@ -34,7 +34,7 @@ with in_ledger as (
           and coalesce(type, 'id.kabar.OrderPaid.v1') = wanted.type
           and since between :since and :before
           and (since < :before or event_id < :beforeId)
-          and case :state
+          and case case when :state = 'ANY' and :actor = 'KABAR' then 'WAITING' else :state end
                   when 'SENDING' then due_at > since and exists (
                       select from processed_event where event_id = i.event_id and state = 'SENDING' offset 0)
                   when 'WAITING' then not exists (
