@@ -23,16 +23,27 @@ public class UnrecordedEvents {
   private final JdbcClient jdbc;
   private final PublishedEmails published;
   private final PossiblySentEmails possiblySent;
+  private final LostEvents lost;
 
-  UnrecordedEvents(JdbcClient jdbc, PublishedEmails published, PossiblySentEmails possiblySent) {
+  UnrecordedEvents(
+      JdbcClient jdbc,
+      PublishedEmails published,
+      PossiblySentEmails possiblySent,
+      LostEvents lost) {
     this.jdbc = jdbc;
     this.published = published;
     this.possiblySent = possiblySent;
+    this.lost = lost;
   }
 
   /** Must complete before claims are permitted again. Safe to repeat. */
   void collect(Checkpoint restored) {
-    published.readFrom(intactUntil(restored).minus(MARGIN), possiblySent::remember);
+    published.readFrom(
+        intactUntil(restored).minus(MARGIN),
+        emails -> {
+          possiblySent.remember(emails);
+          lost.expect(emails);
+        });
   }
 
   /** Reads the latest events of versions up to 0.3.0 once. Safe to repeat. */

@@ -1,6 +1,9 @@
 package id.kabar.notification.reconciliation;
 
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.Rows;
+import id.kabar.notification.ledger.LostEvents;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -17,11 +20,12 @@ import org.springframework.stereotype.Component;
 
 /** The events that should cause an email, each with its last known status in the ledger. */
 @Component
-class ExpectedEvents {
+class ExpectedEvents implements LostEvents {
 
   static final int BATCH = 500;
 
   private static final String ADD = SqlFile.read(ExpectedEvents.class, "add-expected-events.sql");
+  private static final String ADD_LOST = SqlFile.read(ExpectedEvents.class, "add-lost-events.sql");
   private static final String UPDATE = SqlFile.read(ExpectedEvents.class, "update-statuses.sql");
   private static final String REOPEN = SqlFile.read(ExpectedEvents.class, "reopen-unsent.sql");
   private static final String MARK_RECOVERED =
@@ -67,6 +71,23 @@ class ExpectedEvents {
     statements.update(
         ADD,
         Map.of("cursor", cursor, "next", next, "retention", retention, "events", Rows.of(rows)));
+  }
+
+  @Override
+  public void expect(List<NewEmail> published) {
+    List<NewRow> rows =
+        published.stream()
+            .filter(each -> each.position().copyOf() == null)
+            .map(
+                each ->
+                    new NewRow(
+                        each.envelope().eventId(),
+                        each.envelope().orderId(),
+                        EmailKinds.plainType(each.envelope().type()),
+                        each.occurredAt(),
+                        EventStatus.UNREAD))
+            .toList();
+    statements.update(ADD_LOST, Map.of("retention", retention, "events", Rows.of(rows)));
   }
 
   /**

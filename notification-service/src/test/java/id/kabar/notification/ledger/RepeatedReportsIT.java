@@ -131,7 +131,7 @@ class RepeatedReportsIT {
           reads.add(from);
           batches.accept(List.of(first));
         };
-    var unrecorded = new UnrecordedEvents(store.jdbc, kafka, store.possiblySent);
+    var unrecorded = new UnrecordedEvents(store.jdbc, kafka, store.possiblySent, _ -> {});
 
     unrecorded.collectOlderReports();
     unrecorded.collectOlderReports();
