@@ -565,6 +565,7 @@
 				</property>
 			</activation>
 			<modules> <!-- all their tests are tagged slow -->
+				<module>tests/model</module>
 				<module>tests/container-tests</module>
 				<module>tools/outgrow</module>
 				<module>tools/benchmarks/namastack</module>

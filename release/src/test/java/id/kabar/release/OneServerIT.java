@@ -227,7 +227,9 @@ class OneServerIT {
   /** Follows the steps that the restore prints, and returns its output. */
   private String restoreAndAccountForEveryEmail(Path backup, String newOrder) {
     String output = kabar("restore --yes '%s'".formatted(backup));
-    assertThat(output).contains("report again", "Sending is paused", "has every event of the backup", "cannot check");
+    assertThat(output)
+        .contains(
+            "report again", "Sending is paused", "has every event of the backup", "cannot check");
     kabar("notifications resume --reason test");
 
     List.of("before", "waiting", "between", "after", "unsent").forEach(this::pay);

@@ -81,7 +81,8 @@ class ReleasedServerIT {
   @Test
   void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
     assertThat(sh("kabar restore --yes \"$FIXTURE-backup.zip\""))
-        .contains("(Kabar 0.3.0)", "Sending is paused", "has every event of the backup", "cannot check");
+        .contains(
+            "(Kabar 0.3.0)", "Sending is paused", "has every event of the backup", "cannot check");
 
     assertRunsThisReleaseWithTheOwnersFiles();
     resumeAndRepeatPayments();

@@ -1,0 +1,117 @@
+package id.kabar.model;
+
+import id.kabar.model.Report.State;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+
+/** Checks, once the faults have ended, that each email is sent or that Kabar names it. */
+final class Accounts {
+
+  private final World world;
+  private final Shop shop;
+  private final Ledger ledger;
+  private final Views views;
+  private final Set<EmailName> discarded = new HashSet<>();
+  private final Set<UUID> notReadAgain = new HashSet<>();
+
+  Accounts(World world, Shop shop, Ledger ledger, Views views) {
+    this.world = world;
+    this.shop = shop;
+    this.ledger = ledger;
+    this.views = views;
+  }
+
+  void noteDiscarded(UUID email) {
+    discarded.add(ledger.nameOf(email));
+  }
+
+  /** Limit: Kafka is read again only after a restore that was declared or has lost a send. */
+  void noteUndetectableRestore() {
+    notReadAgain.addAll(world.relay.emails().keySet());
+  }
+
+  void check() {
+    List<Object> waiting = new ArrayList<>(shop.reports(State.WAITING_ROW));
+    ledger.waiting().forEach(id -> waiting.add(ledger.nameOf(id)));
+    Guarantee.NOTHING_WAITS_FOREVER.require(waiting.isEmpty(), waiting::toString);
+
+    JsonNode reconciliation = world.notificationService.get("/reconciliation");
+    List<Report> missing = shop.reports().stream().filter(this::isMissing).toList();
+    if (!missing.isEmpty()) {
+      List<EmailName> listed =
+          views.list("attention=true").stream().map(Views::idOf).map(ledger::nameOf).toList();
+      for (Report report : missing) {
+        Guarantee.MISSING_EMAIL_IS_NAMED.require(
+            listed.contains(report.email) || isRejected(report, reconciliation), report::toString);
+        Guarantee.NO_DOUBT_WITHOUT_FAULT.require(
+            report.customer.inDoubt || report.customer.hadFailure,
+            () -> report + " waits for a person");
+      }
+    }
+    checkBalance(reconciliation);
+  }
+
+  private boolean isMissing(Report report) {
+    return report.email != null
+        && world.provider.accepted(report.email).isEmpty()
+        && !discarded.contains(report.email)
+        && !report.customer.has(Report.Type.ERASURE)
+        && hasTrace(report);
+  }
+
+  /** A report whose done row survives counts as recorded, or as a failed row. */
+  private boolean hasTrace(Report report) {
+    return report.state == State.FAILED_ROW
+        || hasEvent(report)
+        || world.relay.eventsOf(report.email).stream()
+            .anyMatch(
+                id ->
+                    !(world.kafka.hasDropped(id) || notReadAgain.contains(id))
+                        || !world.notifications.tablesWith(id.toString()).isEmpty());
+  }
+
+  /** An erasure can blank a waiting row, which is then done without an event. */
+  private static boolean hasEvent(Report report) {
+    return report.email != null
+        && report.state == State.RECORDED
+        && !report.overtaken
+        && !(report.customer.usesTable && report.customer.has(Report.Type.ERASURE));
+  }
+
+  /** The balance counts a failed row even if a restore has lost its rejected report. */
+  private static boolean isRejected(Report report, JsonNode reconciliation) {
+    return report.state == State.FAILED_ROW
+        ? report.lost || isListedAsRejected(report, reconciliation)
+        : report.state == State.OWED && isListedAsRejected(report, reconciliation);
+  }
+
+  private static boolean isListedAsRejected(Report report, JsonNode reconciliation) {
+    return reconciliation
+        .requiredAt("/rejectedReports/reports")
+        .valueStream()
+        .anyMatch(each -> each.path("orderNumber").asString("").equals(report.customer.number));
+  }
+
+  /** The bounds differ only by the events that were lost or erased. */
+  private void checkBalance(JsonNode reconciliation) {
+    JsonNode balance = reconciliation.required("balance");
+    int expected = balance.required("expected").asInt();
+    long events = shop.reports().stream().filter(Accounts::hasEvent).count();
+    Guarantee.BALANCE_IS_COMPLETE.require(
+        expected >= events
+            && expected <= world.relay.emails().size()
+            && balance.required("missing").asInt() + balance.required("waiting").asInt() == 0
+            && reconciliation.requiredAt("/shopOutbox/failed").asInt()
+                == world
+                    .shopDatabase
+                    .jdbc()
+                    .sql("select count(*) from kabar_outbox where status = 'failed'")
+                    .query(Integer.class)
+                    .single(),
+        () -> shop.reports() + " against " + balance + reconciliation.path("shopOutbox"));
+  }
+}

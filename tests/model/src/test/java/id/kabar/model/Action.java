@@ -1,0 +1,141 @@
+package id.kabar.model;
+
+/** What can happen in one step, and how often. {@link Run} defines each. */
+enum Action {
+  PAY(Theme.ALWAYS, 2),
+  /** A payment whose email waits in the inbox. */
+  QUEUE(Theme.ALWAYS, 3),
+  /** Over HTTP, or with the target 2 through the table. An order keeps its entrance. */
+  ORDER_CASH_ON_DELIVERY(Theme.ALWAYS, 2),
+  PAY_ON_DELIVERY(Theme.ALWAYS, 2),
+  CANCEL(Theme.ALWAYS, 1),
+  SHIP_OR_TRACK(Theme.ALWAYS, 2),
+  CORRECT(Theme.ALWAYS, 2),
+  /** The shop repeats reports that Kabar has. */
+  REPEAT_REPORTS(Theme.ALWAYS, 1),
+  READ_TABLE(Theme.ALWAYS, 1),
+  REFUND(Theme.ALWAYS, 1),
+  /** The consumer stores the unread events while it has no capacity to claim them. */
+  RECEIVE(Theme.ALWAYS, 1),
+  /** The consumer stores the unread events, and due emails are claimed but not yet sent. */
+  CLAIM(Theme.ALWAYS, 2),
+  SEND(Theme.ALWAYS, 5),
+  VERIFY(Theme.ALWAYS, 2),
+  RECONCILE(Theme.ALWAYS, 1),
+  /** The services work off everything, before a later fault can hide what an earlier one did. */
+  RECOVER(Theme.ALWAYS, 2),
+  /** Claims expire. */
+  WAIT_AN_HOUR(Theme.ALWAYS, 1),
+  /** Idempotency keys expire. */
+  WAIT_A_DAY(Theme.ALWAYS, 1),
+
+  BACK_UP(Theme.RESTORES, 1),
+  BACK_UP_ORDERS(Theme.RESTORES, 1),
+  BACK_UP_NOTIFICATIONS(Theme.RESTORES, 1),
+  /** A backup with a new waiting email. */
+  QUEUE_AND_BACK_UP(Theme.RESTORES, 4),
+  /** The latest backup of {@code notifications}, on a new server and with a new instance. */
+  RESTORE(Theme.RESTORES, 2),
+  /** The same while the instance keeps running, as after a failover to a standby that lags. */
+  FAIL_OVER(Theme.RESTORES, 1),
+  /**
+   * The latest backup of {@code orders}. Here and below, the target selects a {@link
+   * Runbook.Source}.
+   */
+  LOSE_ORDERS(Theme.RESTORES, 3),
+  FAIL_OVER_BOTH(Theme.RESTORES, 2),
+  /** With a declaration, as by {@code kabar restore}. */
+  RESTORE_BOTH(Theme.RESTORES, 1),
+  /** The same with an empty Kafka. */
+  LOSE_SERVER(Theme.RESTORES, 1),
+  /** The service has run on a copy, and returns to the original, which has not restarted. */
+  RETURN_TO_ORIGINAL(Theme.RESTORES, 1),
+  /** The same with a new instance. */
+  RESTART_ON_ORIGINAL(Theme.RESTORES, 2),
+  BEGIN_TO_VERIFY(Theme.RESTORES, 1),
+  REPEAT_LOST_ORDERS(Theme.RESTORES, 2),
+  /** And the erasures. */
+  REPEAT_CORRECTIONS(Theme.RESTORES, 1),
+  ABANDON_LOST_ORDERS(Theme.RESTORES, 1),
+
+  /** The documented move to a new database server and an empty Kafka. */
+  MOVE(Theme.INFRASTRUCTURE, 3),
+  RESTART_DATABASE(Theme.INFRASTRUCTURE, 1),
+  REDELIVER(Theme.INFRASTRUCTURE, 2),
+  LOSE_KAFKA_RECORDS(Theme.INFRASTRUCTURE, 2),
+  STOP_ORDER_SERVICE(Theme.INFRASTRUCTURE, 1),
+  SEND_WITHOUT_ORDER_SERVICE(Theme.INFRASTRUCTURE, 1),
+  STOP_RELAY(Theme.INFRASTRUCTURE, 1),
+  START_SERVICES(Theme.INFRASTRUCTURE, 3),
+  PAUSE(Theme.INFRASTRUCTURE, 1),
+  RESUME(Theme.INFRASTRUCTURE, 2),
+
+  SEND_AND_BE_REJECTED(Theme.FAILURES, 3),
+  SEND_AND_LOSE_RESPONSE(Theme.FAILURES, 3),
+  /** The instance is killed after the provider has accepted an email. */
+  SEND_AND_CRASH(Theme.FAILURES, 2),
+  CRASH(Theme.FAILURES, 2),
+  FORCE_REPLAY(Theme.FAILURES, 2),
+  DISCARD(Theme.FAILURES, 1),
+  DISCARD_WAITING(Theme.FAILURES, 1),
+  SEND_AGAIN(Theme.FAILURES, 3),
+  CONFIRM_ARRIVAL(Theme.FAILURES, 2),
+  COMPARE_VIEWS(Theme.FAILURES, 1),
+
+  REPORT_DELIVERY(Theme.REPORTS, 2),
+  REPORT_FAILURE(Theme.REPORTS, 4),
+  REPORT_BOUNCE(Theme.REPORTS, 1),
+  /** A staging copy has sent its own email about one of the events. */
+  REPORT_OF_ANOTHER_INSTALLATION(Theme.REPORTS, 2),
+  REPLAY(Theme.REPORTS, 4),
+  RESEND(Theme.REPORTS, 1),
+  CORRECT_AND_SEND_FAILED(Theme.REPORTS, 2),
+  RUN_SCHEDULED_TASKS(Theme.REPORTS, 1),
+
+  /** From A to B and back to A. */
+  CORRECT_BACK(Theme.CUSTOMERS, 3),
+  CORRECT_AND_RESEND(Theme.CUSTOMERS, 2),
+  ERASE(Theme.CUSTOMERS, 4),
+  ERASE_FORMER_ADDRESS(Theme.CUSTOMERS, 4),
+
+  PAY_BY_ROW(Theme.TABLE, 3),
+  PAY_BY_INVALID_ROW(Theme.TABLE, 2),
+  REFUND_BY_INVALID_ROW(Theme.TABLE, 1),
+  CORRECT_BY_ROW(Theme.TABLE, 4),
+  CORRECT_BY_INVALID_ROW(Theme.TABLE, 1),
+  READ_TABLE_WHILE_SENDING(Theme.TABLE, 3),
+  READ_TABLE_AND_CRASH(Theme.TABLE, 1),
+  /** The reader polls until the rows that wait for their order have failed. */
+  EXPIRE_ROWS(Theme.TABLE, 3),
+  RETRY_ROW(Theme.TABLE, 2),
+  RETRY_ALL_ROWS(Theme.TABLE, 3),
+  DISMISS_ROW(Theme.TABLE, 1),
+
+  REQUEST(Theme.REQUESTS, 2),
+  REQUEST_FOR_ANOTHER_RECIPIENT(Theme.REQUESTS, 1),
+  REQUEST_STANDALONE(Theme.REQUESTS, 4),
+  REQUEST_MISSPELT_KIND(Theme.REQUESTS, 1),
+  SEND_AGAIN_ELSEWHERE(Theme.REQUESTS, 5),
+  SEARCH(Theme.REQUESTS, 2),
+  ERASE_STANDALONE(Theme.REQUESTS, 2);
+
+  /** A group of related actions. */
+  enum Theme {
+    RESTORES,
+    INFRASTRUCTURE,
+    FAILURES,
+    REPORTS,
+    CUSTOMERS,
+    TABLE,
+    REQUESTS,
+    ALWAYS
+  }
+
+  final Theme theme;
+  final int weight;
+
+  Action(Theme theme, int weight) {
+    this.theme = theme;
+    this.weight = weight;
+  }
+}

@@ -1,0 +1,96 @@
+package id.kabar.model;
+
+import id.kabar.model.SimulatedProvider.Message;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** Checks that no email is accepted twice, unless a person has decided so. */
+final class Duplicates {
+
+  private final World world;
+  private final Ledger ledger;
+
+  /** One entry for each permitted repeat under the same id. */
+  private final List<UUID> repeats = new ArrayList<>();
+
+  /** One entry for each permitted repeat under another id. */
+  private final List<EmailName> resends = new ArrayList<>();
+
+  private final Set<Message> notArrived = new HashSet<>();
+  private final Set<Message> lostByLedger = new HashSet<>();
+  private final Set<UUID> notCopied = new HashSet<>();
+
+  private boolean restoreDeclared;
+
+  Duplicates(World world, Ledger ledger) {
+    this.world = world;
+    this.ledger = ledger;
+  }
+
+  /** After a restore, the first email may have had another id. */
+  void permitForcedReplay(UUID id) {
+    repeats.add(id);
+    if (world.relay.eventsOf(ledger.nameOf(id)).size() > 1) {
+      permitResend(ledger.nameOf(id));
+    }
+  }
+
+  void permitResend(EmailName email) {
+    resends.add(email);
+  }
+
+  void noteNotArrived(Message message) {
+    notArrived.add(message);
+  }
+
+  /** Limit: a restore is not detected if the checkpoint was never copied to Kafka. */
+  void noteCheckpointNotCopied(UUID id) {
+    notCopied.add(id);
+  }
+
+  void noteLedgerLost() {
+    lostByLedger.addAll(world.provider.accepted());
+    restoreDeclared = false;
+  }
+
+  void noteRestoreDeclared() {
+    restoreDeclared = true;
+  }
+
+  void check(Message message, Report report) {
+    List<Message> known =
+        world.provider.accepted(report.email).stream()
+            .filter(each -> hasLeftATrace(each, report))
+            .toList();
+    long underItsId = known.stream().filter(each -> each.key().equals(message.key())).count();
+    Guarantee.NO_DUPLICATE.require(
+        underItsId <= 1 + Collections.frequency(repeats, message.key()),
+        () -> report.email + " was accepted " + underItsId + " times under one id");
+    long ids =
+        known.stream()
+            .filter(each -> !notArrived.contains(each))
+            .map(Message::key)
+            .distinct()
+            .count();
+    Guarantee.NO_DUPLICATE.require(
+        ids <= 1 + Collections.frequency(resends, report.email),
+        () -> report.email + " was accepted under " + ids + " ids");
+  }
+
+  /**
+   * Limit: nothing shows that an email was sent if both databases and Kafka have lost its event,
+   * unless Kabar recovers its row, or the shop dates its report before a declared restore.
+   */
+  private boolean hasLeftATrace(Message message, Report report) {
+    boolean lostElsewhere =
+        report.repeated
+            && world.relay.eventsOf(report.email).stream().anyMatch(world.kafka::hasDropped);
+    return !lostByLedger.contains(message)
+        || (restoreDeclared && report.isDated())
+        || !(lostElsewhere || notCopied.contains(message.key()));
+  }
+}

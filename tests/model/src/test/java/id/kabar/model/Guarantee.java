@@ -1,0 +1,38 @@
+package id.kabar.model;
+
+import java.util.function.Supplier;
+
+/** What a run can violate. */
+enum Guarantee {
+  NO_ERROR,
+  VALID_REPORT_IS_ACCEPTED,
+  NO_EMAIL_WITHOUT_COMMIT,
+  NO_DUPLICATE,
+  RIGHT_RECIPIENT,
+  NO_EMAIL_AFTER_ERASURE,
+  ERASED_DATA_IS_GONE,
+  LEDGER_IS_TRUE,
+  NO_DOUBT_WITHOUT_FAULT,
+  SENDS_WITHOUT_ORDER_SERVICE,
+  NOTHING_WAITS_FOREVER,
+  MISSING_EMAIL_IS_NAMED,
+  BALANCE_IS_COMPLETE,
+  VIEWS_AGREE,
+  SEARCH_FINDS_CUSTOMER;
+
+  /** Ends a run. */
+  static final class Violation extends AssertionError {
+    final Guarantee guarantee;
+
+    Violation(Guarantee guarantee, String evidence, Throwable cause) {
+      super(guarantee + " is violated: " + evidence, cause);
+      this.guarantee = guarantee;
+    }
+  }
+
+  void require(boolean holds, Supplier<String> evidence) {
+    if (!holds) {
+      throw new Violation(this, evidence.get(), null);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package id.kabar.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.model.Guarantee.Violation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Drives both services through sequences of reports, faults and people's actions. {@code
+ * -Dkabar.model.seeds=FIRST-LAST} selects other random sequences.
+ */
+@Tag("slow")
+class ModelIT {
+
+  /** Only the first violation of each is shortened, because that takes dozens of runs. */
+  private static final Set<Guarantee> violated = EnumSet.noneOf(Guarantee.class);
+
+  private static World world;
+
+  @BeforeAll
+  static void start() {
+    world = new World();
+  }
+
+  @AfterAll
+  static void stop() {
+    world.close();
+  }
+
+  static LongStream seeds() {
+    String[] range =
+        System.getProperty(
+                "kabar.model.seeds", Boolean.getBoolean("kabar.prove") ? "1-1000" : "1-49")
+            .split("-", 2);
+    return LongStream.rangeClosed(
+        Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
+  }
+
+  static Stream<String> knownSequences() throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/known-sequences.txt")).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"));
+  }
+
+  /** The provider has idempotency keys for even seeds. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void guaranteesHoldInARandomSequence(long seed) {
+    check(seed % 2 == 0, Sequences.random(seed));
+  }
+
+  @ParameterizedTest
+  @MethodSource("knownSequences")
+  void guaranteesHoldInAKnownSequence(String steps) {
+    check(false, Sequences.parse(steps));
+    check(true, Sequences.parse(steps));
+  }
+
+  @Test
+  void shorteningKeepsOnlyTheStepsThatTheFailureNeeds() {
+    List<Step> needed = Sequences.parse("PAY:7 CRASH:7 SEND:7");
+    List<Step> failing =
+        needed.stream()
+            .flatMap(step -> Stream.concat(Sequences.random(1).stream(), Stream.of(step)))
+            .toList();
+
+    assertThat(Sequences.shorten(failing, steps -> steps.containsAll(needed))).isEqualTo(needed);
+  }
+
+  private static void check(boolean keys, List<Step> steps) {
+    Run.failureOf(world, keys, steps)
+        .ifPresent(
+            first -> {
+              Function<List<Step>, Optional<Violation>> same =
+                  fewer ->
+                      Run.failureOf(world, keys, fewer)
+                          .filter(each -> each.guarantee == first.guarantee);
+              List<Step> shown =
+                  violated.add(first.guarantee)
+                      ? Sequences.shorten(steps, fewer -> same.apply(fewer).isPresent())
+                      : steps;
+              Violation violation = same.apply(shown).orElse(first);
+              throw new AssertionError(
+                  "%s%n%s idempotency keys: %s"
+                      .formatted(
+                          violation.getMessage(),
+                          keys ? "With" : "Without",
+                          Sequences.format(shown)),
+                  violation);
+            });
+  }
+}

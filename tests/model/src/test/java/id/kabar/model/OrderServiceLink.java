@@ -1,0 +1,65 @@
+package id.kabar.model;
+
+import static org.springframework.test.util.ReflectionTestUtils.setField;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.mock.http.client.MockClientHttpRequest;
+import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.client.RestClient;
+
+/** Passes the requests of notification-service's real client to order-service's routes. */
+final class OrderServiceLink implements ClientHttpRequestFactory {
+
+  private final SteppedService orderService;
+
+  /** Whether order-service runs, also for the shop and for operators. */
+  volatile boolean up = true;
+
+  OrderServiceLink(SteppedService orderService) {
+    this.orderService = orderService;
+  }
+
+  /** The client creates a {@link RestClient} for each timeout, and has no other seam. */
+  void connect(SteppedService notificationService) {
+    setField(
+        notificationService.beans().getBean("orderServiceClient"),
+        "clientsByTimeout",
+        new ConcurrentHashMap<Duration, RestClient>() {
+          @Override
+          public RestClient computeIfAbsent(
+              Duration timeout, Function<? super Duration, ? extends RestClient> create) {
+            return super.computeIfAbsent(
+                timeout,
+                _ -> create.apply(timeout).mutate().requestFactory(OrderServiceLink.this).build());
+          }
+        });
+  }
+
+  @Override
+  public MockClientHttpRequest createRequest(URI uri, HttpMethod method) {
+    return new MockClientHttpRequest(method, uri) {
+      @Override
+      protected ClientHttpResponse executeInternal() throws IOException {
+        if (!up) {
+          throw new ConnectException("Connection refused");
+        }
+        MockHttpServletResponse served = orderService.exchange(method, uri, getBodyAsBytes());
+        var response =
+            new MockClientHttpResponse(served.getContentAsByteArray(), served.getStatus());
+        served
+            .getHeaderNames()
+            .forEach(name -> response.getHeaders().addAll(name, served.getHeaders(name)));
+        return response;
+      }
+    };
+  }
+}

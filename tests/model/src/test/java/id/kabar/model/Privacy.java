@@ -1,0 +1,75 @@
+package id.kabar.model;
+
+import id.kabar.model.Report.State;
+import id.kabar.model.SimulatedProvider.Message;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks that emails reach only the right person, and that an erasure is complete. */
+final class Privacy {
+
+  private final World world;
+  private final Shop shop;
+
+  Privacy(World world, Shop shop) {
+    this.world = world;
+    this.shop = shop;
+  }
+
+  void checkRecipient(Message message, Report report) {
+    Customer customer = report.customer;
+    Guarantee.NO_EMAIL_AFTER_ERASURE.require(
+        customer.all(Report.Type.ERASURE).stream()
+            .noneMatch(each -> each.isBindingAt(message.at())),
+        report::toString);
+    List<String> right =
+        report.body.containsKey("to")
+            ? List.of(report.text("to"))
+            : addressesFor(report, message.at());
+    Guarantee.RIGHT_RECIPIENT.require(
+        right.contains(message.to()) || report.email.equals(customer.redirects.get(message.to())),
+        () -> report.email + " went to " + message.to() + " instead of " + right);
+  }
+
+  /**
+   * The addresses since the last correction that Kabar had received, or that was in the table when
+   * it read the report's row.
+   */
+  private static List<String> addressesFor(Report report, Instant time) {
+    List<Report> corrections = report.customer.all(Report.Type.CORRECTION);
+    int replaced = 0;
+    for (Report correction : corrections) {
+      if (correction.isBindingAt(time)
+          || (!report.polledAt.isAfter(time) && correction.insertedAt.isBefore(report.polledAt))) {
+        replaced = corrections.indexOf(correction) + 1;
+      }
+    }
+    return report.customer.addresses().subList(replaced, corrections.size() + 1);
+  }
+
+  /** Limit: a former address returns with a row or a failing event that still carries it. */
+  void checkErasures() {
+    shop.reports(State.RECORDED).stream()
+        .filter(Report::isErasure)
+        .forEach(
+            each ->
+                checkErasure(
+                    each,
+                    each.type == Report.Type.ERASURE
+                        ? Set.of()
+                        : Set.of("kabar_outbox", "dead_letter")));
+  }
+
+  void checkErasure(Report erasure, Set<String> exceptTables) {
+    String data =
+        erasure.type == Report.Type.ERASURE ? erasure.customer.marker() : erasure.text("address");
+    List<String> tables =
+        Stream.of(world.shopDatabase, world.orders, world.notifications)
+            .flatMap(each -> each.tablesWith(data).stream())
+            .toList();
+    Guarantee.ERASED_DATA_IS_GONE.require(
+        exceptTables.containsAll(tables), () -> data + " is in " + tables);
+  }
+}

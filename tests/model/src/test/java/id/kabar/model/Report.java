@@ -1,0 +1,122 @@
+package id.kabar.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Something that the shop has committed or a person has decided, and how far it has come. */
+final class Report {
+
+  static final List<String> TIMES = List.of("paidAt", "refundedAt", "shippedAt");
+
+  enum Type {
+    ORDER,
+    PAYMENT,
+    REFUND,
+    SHIPMENT,
+    CANCELLATION,
+    EMAIL,
+    CORRECTION,
+    ERASURE,
+    ERASURE_OF_FORMER_ADDRESS;
+
+    String lowerCase() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  enum State {
+    /** Kabar was down, rejected the request or lost it, so it must be reported again. */
+    OWED,
+    WAITING_ROW,
+    FAILED_ROW,
+    RECORDED,
+    /** An operator dismissed it, or nobody repeats it. */
+    ABANDONED
+  }
+
+  final Customer customer;
+  final Type type;
+  final Map<String, Object> body;
+
+  /** The email that is due for it; null if none is. */
+  final EmailName email;
+
+  State state = State.OWED;
+
+  /** Its latest row in the shop's table; 0 if it has none. */
+  long row;
+
+  /** When its first row was committed. */
+  Instant insertedAt = Instant.MAX;
+
+  /** When the reader first began a poll with that row in the table. */
+  Instant polledAt = Instant.MAX;
+
+  /** Since when Kabar must respect this correction or erasure. */
+  Instant bindingSince = Instant.MAX;
+
+  /** Whether a later report reached Kabar first, so that the two cause only one email. */
+  boolean overtaken;
+
+  /** Whether a restore of {@code orders} has ever lost it. */
+  boolean lost;
+
+  /** Whether the shop has had to report it again. */
+  boolean repeated;
+
+  Report(Customer customer, Type type, EmailName email, Map<String, ?> body) {
+    this.customer = customer;
+    this.type = type;
+    this.email = email;
+    this.body = new TreeMap<>(body);
+  }
+
+  String text(String field) {
+    return (String) body.get(field);
+  }
+
+  /** Added tracking has only the time of its shipment. */
+  boolean isDated() {
+    return TIMES.stream().anyMatch(body::containsKey) && !body.containsKey("trackingNumber");
+  }
+
+  boolean isErasure() {
+    return type == Type.ERASURE || type == Type.ERASURE_OF_FORMER_ADDRESS;
+  }
+
+  boolean isBindingAt(Instant time) {
+    return !bindingSince.isAfter(time);
+  }
+
+  void bind(Instant now) {
+    if (!isBindingAt(now)) {
+      bindingSince = now;
+    }
+  }
+
+  /** Kabar has no way to know of it any more. */
+  void unbind() {
+    bindingSince = Instant.MAX;
+    insertedAt = Instant.MAX;
+  }
+
+  void markRecorded(Instant now) {
+    state = State.RECORDED;
+    bind(now);
+    for (Report other : customer.reports) {
+      if (other.state != State.RECORDED) {
+        other.overtaken |= type == Type.PAYMENT && other.type == Type.ORDER;
+        overtaken |=
+            body.containsKey("trackingNumber") && text("reference").equals(other.text("reference"));
+      }
+    }
+  }
+
+  @Override
+  public String toString() {
+    return (email == null ? customer + "/" + type.lowerCase() : email) + " (" + state + ")";
+  }
+}

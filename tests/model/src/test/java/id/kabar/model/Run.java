@@ -1,0 +1,323 @@
+package id.kabar.model;
+
+import id.kabar.model.Guarantee.Violation;
+import id.kabar.model.Report.State;
+import id.kabar.model.SimulatedProvider.Response;
+import id.kabar.notification.provider.ReportKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Applies one sequence of steps to an empty world, and checks the guarantees after each. */
+final class Run {
+
+  /** What happens once the faults have ended, with the runbook. */
+  private static final List<Step> RECOVERY = Sequences.parse("START_SERVICES SEND VERIFY RESUME");
+
+  private static final List<Step> RUNBOOK =
+      Sequences.parse("REPEAT_LOST_ORDERS SEND REPEAT_CORRECTIONS EXPIRE_ROWS");
+
+  /** Claims and leases expire in the hour. */
+  private static final List<Step> CATCH_UP =
+      Sequences.parse("SEND WAIT_AN_HOUR RECONCILE RECONCILE RUN_SCHEDULED_TASKS");
+
+  /** Each round sends at least the next email of every order. */
+  private static final int MAX_ROUNDS = 20;
+
+  private final World world;
+  private final Shop shop;
+  private final Guarantees guarantees;
+  private final Entrances entrances;
+  private final Sender sender;
+  private final Webhooks webhooks;
+  private final Support support;
+  private final Operator operator;
+  private final Restores restores;
+  private final Runbook runbook;
+  private final Map<Customer, Instant> since = new HashMap<>();
+
+  private Run(World world) {
+    this.world = world;
+    shop = new Shop(world.time);
+    guarantees = new Guarantees(world, shop);
+    entrances = new Entrances(world, shop);
+    sender = new Sender(world, guarantees.duplicates);
+    webhooks = new Webhooks(world, shop, guarantees);
+    support = new Support(world, shop, entrances, guarantees);
+    operator = new Operator(world, shop, guarantees);
+    restores = new Restores(world, shop, entrances, sender, guarantees);
+    runbook = new Runbook(world, shop, entrances, operator);
+  }
+
+  /** Returns the first violated guarantee. */
+  static Optional<Violation> failureOf(World world, boolean idempotencyKeys, List<Step> steps) {
+    world.reset(idempotencyKeys);
+    try {
+      new Run(world).run(steps);
+      return Optional.empty();
+    } catch (Violation violation) {
+      return Optional.of(violation);
+    } catch (RuntimeException error) {
+      return Optional.of(
+          new Violation(
+              Guarantee.NO_ERROR,
+              NestedExceptionUtils.getMostSpecificCause(error).toString(),
+              error));
+    }
+  }
+
+  private void run(List<Step> steps) {
+    sender.restart();
+    apply(Action.VERIFY);
+    entrances.readTableAndKeepHouse();
+    restores.backUpBoth();
+    steps.forEach(this::apply);
+    recover();
+    apply(Action.COMPARE_VIEWS);
+  }
+
+  private void recover() {
+    RECOVERY.forEach(this::apply);
+    // Twice, because a report can need a correction, and an erasure that report.
+    for (int round = 0;
+        round < 2 && !shop.reports().equals(shop.reports(State.RECORDED));
+        round++) {
+      RUNBOOK.forEach(this::apply);
+    }
+    CATCH_UP.forEach(this::apply);
+    if (sender.hasWaitingEmails()) {
+      for (int round = 0; round < MAX_ROUNDS && sender.hasWaitingEmails(); round++) {
+        apply(Action.WAIT_AN_HOUR);
+        apply(Action.SEND);
+      }
+      apply(Action.RECONCILE);
+    }
+    guarantees.checkAfterRecovery();
+  }
+
+  private void apply(Action action) {
+    apply(new Step(action, 0));
+  }
+
+  private void apply(Step step) {
+    world.advance(Step.DURATION);
+    perform(step);
+    world.relay.publish();
+    sender.reconciliation.copyCheckpoint();
+    noteDoubts(step.action());
+    guarantees.checkAfterStep();
+  }
+
+  /** Limit: an event older than notification.reconciliation.max-age is not recovered. */
+  private void noteDoubts(Action action) {
+    Instant now = world.time.instant();
+    boolean fault =
+        action == Action.SEND_AND_LOSE_RESPONSE
+            || action == Action.SEND_AND_CRASH
+            || !sender.isVerified();
+    for (Customer customer : shop.customers()) {
+      customer.inDoubt |=
+          fault || since.computeIfAbsent(customer, _ -> now).plus(Duration.ofDays(3)).isBefore(now);
+    }
+  }
+
+  private void perform(Step step) {
+    switch (step.action()) {
+      case PAY -> pay();
+      case QUEUE -> {
+        pay();
+        sender.receive();
+      }
+      case PAY_BY_ROW -> entrances.report(shop.pay(shop.newCustomer(true)));
+      case PAY_BY_INVALID_ROW -> entrances.insertInvalid(shop.pay(shop.newCustomer(true)));
+      case ORDER_CASH_ON_DELIVERY ->
+          entrances.report(shop.placeForCashOnDelivery(shop.newCustomer(step.target() == 2)));
+      case PAY_ON_DELIVERY -> report(step, Customer::isUnpaid, shop::pay);
+      case CANCEL ->
+          report(
+              step,
+              each -> each.isUnpaid() && each.isRecorded() && !each.has(Report.Type.SHIPMENT),
+              shop::cancel);
+      case REFUND -> report(step, each -> each.has(Report.Type.PAYMENT), shop::refund);
+      case REFUND_BY_INVALID_ROW ->
+          pick(step, each -> each.usesTable && each.has(Report.Type.PAYMENT))
+              .map(shop::refund)
+              .ifPresent(entrances::insertInvalid);
+      case SHIP_OR_TRACK ->
+          report(
+              step,
+              each -> each.hasOrder() && !each.has(Report.Type.CANCELLATION),
+              shop::shipOrTrack);
+      case CORRECT ->
+          report(step, Customer::isCorrectable, each -> shop.correct(each, Shop.newAddress(each)));
+      case CORRECT_BY_ROW -> correctionRow(step).ifPresent(entrances::report);
+      case CORRECT_BY_INVALID_ROW -> correctionRow(step).ifPresent(entrances::insertInvalid);
+      case CORRECT_BACK ->
+          report(
+              step,
+              each -> each.isCorrectable() && each.formerAddress().isPresent(),
+              each -> shop.correct(each, each.formerAddress().orElseThrow()));
+      case REQUEST -> report(step, Customer::hasOrder, each -> shop.request(each, "note"));
+      case REQUEST_FOR_ANOTHER_RECIPIENT ->
+          report(step, Customer::hasOrder, shop::requestForAnotherRecipient);
+      case REQUEST_STANDALONE ->
+          entrances.report(shop.request(shop.newCustomer(step.target() == 2), "note"));
+      case REQUEST_MISSPELT_KIND ->
+          entrances.report(
+              shop.requestMisspeltKind(
+                  pick(step, each -> each.hasOrder() && step.target() > 0)
+                      .orElseGet(() -> shop.newCustomer(false))));
+      case REPEAT_REPORTS ->
+          pick(step, each -> each.isRecorded() && !each.has(Report.Type.CANCELLATION))
+              .ifPresent(
+                  customer ->
+                      customer.reports.stream()
+                          .filter(each -> each.email != null)
+                          .forEach(entrances::report));
+
+      case READ_TABLE -> entrances.readTable();
+      case READ_TABLE_WHILE_SENDING -> entrances.readTableWhile(() -> sender.send(Response.ACCEPT));
+      case READ_TABLE_AND_CRASH -> entrances.readTableAndCrash();
+      case EXPIRE_ROWS -> expireRows();
+      case RECEIVE -> sender.receive();
+      case CLAIM -> sender.claim();
+      case SEND -> sender.send(Response.ACCEPT);
+      case SEND_AND_BE_REJECTED -> sender.send(Response.REJECT);
+      case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
+      case SEND_AND_CRASH -> sender.sendAndCrash();
+      case VERIFY -> sender.verify();
+      case BEGIN_TO_VERIFY -> sender.reconciliation.verify();
+      case RECONCILE -> sender.reconcile();
+      case RUN_SCHEDULED_TASKS -> {
+        entrances.readTableAndKeepHouse();
+        sender.runScheduledTasks();
+      }
+      case RECOVER -> recover();
+      case WAIT_AN_HOUR -> sender.pass(Duration.ofHours(1));
+      case WAIT_A_DAY -> sender.pass(Duration.ofHours(25));
+
+      case CRASH -> sender.restart();
+      case STOP_ORDER_SERVICE -> stopOrderService();
+      case SEND_WITHOUT_ORDER_SERVICE -> sendWithoutOrderService();
+      case STOP_RELAY -> world.relay.running = false;
+      case START_SERVICES -> {
+        world.link.up = true;
+        world.relay.running = true;
+      }
+      case RESTART_DATABASE -> world.notifications.changeServer();
+      case MOVE -> restores.move();
+      case REDELIVER -> world.kafka.rewind();
+      case LOSE_KAFKA_RECORDS -> world.kafka.dropRecords();
+
+      case BACK_UP -> restores.backUpBoth();
+      case BACK_UP_ORDERS -> restores.backUpOrders();
+      case BACK_UP_NOTIFICATIONS -> restores.backUpNotifications();
+      case QUEUE_AND_BACK_UP -> Sequences.parse("QUEUE BACK_UP").forEach(this::apply);
+      case FAIL_OVER -> restores.failOver();
+      case RESTORE -> {
+        restores.failOver();
+        sender.restart();
+      }
+      case RETURN_TO_ORIGINAL -> restores.returnToOriginal();
+      case RESTART_ON_ORIGINAL -> {
+        restores.returnToOriginal();
+        sender.restart();
+      }
+      case LOSE_ORDERS -> loseOrders(step, restores::restoreOrders);
+      case FAIL_OVER_BOTH -> loseOrders(step, restores::failOverBoth);
+      case RESTORE_BOTH -> loseOrders(step, restores::restoreBoth);
+      case LOSE_SERVER -> loseOrders(step, restores::loseServer);
+      case REPEAT_LOST_ORDERS -> runbook.repeatReports();
+      case REPEAT_CORRECTIONS -> runbook.repeatCorrectionsAndErasures();
+      case ABANDON_LOST_ORDERS -> runbook.abandonLostOrders();
+
+      case REPORT_DELIVERY -> webhooks.report(step, ReportKind.DELIVERED);
+      case REPORT_FAILURE -> webhooks.report(step, ReportKind.FAILED);
+      case REPORT_BOUNCE -> webhooks.report(step, ReportKind.BOUNCED);
+      case REPORT_OF_ANOTHER_INSTALLATION -> webhooks.reportOfAnotherInstallation(step);
+
+      case RESEND -> pick(step, Customer::hasOrder).ifPresent(support::resend);
+      case CORRECT_AND_RESEND ->
+          pick(step, Customer::isCorrectable).ifPresent(support::correctAndResend);
+      case CORRECT_AND_SEND_FAILED ->
+          pick(step, Customer::isCorrectable).ifPresent(support::correct);
+      case SEND_AGAIN -> support.sendAgain(step);
+      case SEND_AGAIN_ELSEWHERE -> support.sendAgainElsewhere(step);
+      case CONFIRM_ARRIVAL -> support.confirmArrival(step);
+      case SEARCH -> pick(step, this::canBeFound).ifPresent(support::search);
+      case COMPARE_VIEWS -> guarantees.views.check();
+
+      case REPLAY -> operator.replay();
+      case FORCE_REPLAY -> operator.forceReplay();
+      case DISCARD -> operator.discard();
+      case DISCARD_WAITING -> operator.discardWaiting(step);
+      case PAUSE -> operator.pause();
+      case RESUME -> operator.resume();
+      case RETRY_ROW -> step.pick(operator.failedRows()).ifPresent(operator::retry);
+      case RETRY_ALL_ROWS -> operator.retryAll();
+      case DISMISS_ROW -> step.pick(operator.failedRows()).ifPresent(operator::dismiss);
+      case ERASE -> pick(step, this::canBeFound).ifPresent(operator::erase);
+      case ERASE_STANDALONE ->
+          pick(step, each -> canBeFound(each) && !each.hasOrder()).ifPresent(operator::erase);
+      case ERASE_FORMER_ADDRESS ->
+          pick(step, each -> canBeFound(each) && each.formerAddress().isPresent())
+              .ifPresent(operator::eraseFormerAddress);
+    }
+  }
+
+  /** Counts from the latest customer. */
+  private Optional<Customer> pick(Step step, Predicate<Customer> suitable) {
+    return step.pick(shop.customers().reversed().stream().filter(suitable).toList());
+  }
+
+  private boolean canBeFound(Customer customer) {
+    return world.link.up && customer.isRecorded() && !customer.has(Report.Type.ERASURE);
+  }
+
+  private void report(Step step, Predicate<Customer> suitable, Function<Customer, Report> commit) {
+    pick(step, suitable).map(commit).ifPresent(entrances::report);
+  }
+
+  private void pay() {
+    entrances.report(shop.pay(shop.newCustomer(false)));
+  }
+
+  private Optional<Report> correctionRow(Step step) {
+    return pick(step, each -> each.usesTable && each.isCorrectable())
+        .map(each -> shop.correct(each, Shop.newAddress(each)));
+  }
+
+  private void expireRows() {
+    for (int round = 0; round < MAX_ROUNDS && !shop.reports(State.WAITING_ROW).isEmpty(); round++) {
+      entrances.readTable();
+      world.advance(Duration.ofSeconds(10)); // orders.shop-outbox.max-wait
+    }
+  }
+
+  /** Limit: notification-service applies only the corrections that it has read. */
+  private void stopOrderService() {
+    world.readCorrections();
+    world.link.up = false;
+    world.orderService.crash();
+  }
+
+  private void sendWithoutOrderService() {
+    Sequences.parse("START_SERVICES VERIFY RESUME PAY STOP_ORDER_SERVICE SEND")
+        .forEach(this::apply);
+    EmailName receipt = shop.reports().getLast().email;
+    Guarantee.SENDS_WITHOUT_ORDER_SERVICE.require(
+        !world.provider.accepted(receipt).isEmpty(), receipt::toString);
+    apply(Action.START_SERVICES);
+  }
+
+  private void loseOrders(Step step, Runnable restore) {
+    restore.run();
+    runbook.source = step.pick(List.of(Runbook.Source.values())).orElseThrow();
+  }
+}

@@ -1,0 +1,93 @@
+package id.kabar.model;
+
+import id.kabar.model.Report.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** What the shop and an operator repeat after a restore of {@code orders}, or after an outage. */
+final class Runbook {
+
+  /** How the shop rebuilds its reports. */
+  enum Source {
+    /** It has kept each request. */
+    LOG,
+    /** From its orders, which have the current address. */
+    ORDERS,
+    /** The same, but it does not place an order again that has been paid since. */
+    PAYMENTS
+  }
+
+  private final World world;
+  private final Shop shop;
+  private final Entrances entrances;
+  private final Operator operator;
+
+  Source source = Source.LOG;
+
+  Runbook(World world, Shop shop, Entrances entrances, Operator operator) {
+    this.world = world;
+    this.shop = shop;
+    this.entrances = entrances;
+    this.operator = operator;
+  }
+
+  void repeatReports() {
+    List<Report> owed = new ArrayList<>(shop.reports(State.OWED));
+    owed.removeIf(each -> each.email == null);
+    if (source == Source.PAYMENTS) {
+      owed.sort(Comparator.comparing(each -> each.type != Report.Type.PAYMENT));
+    }
+    for (Report report : owed) {
+      world.advance(Duration.ofMillis(1));
+      if (source != Source.LOG) {
+        report.body.replace("customerEmail", report.customer.address());
+      }
+      if (source == Source.PAYMENTS
+          && report.type == Report.Type.ORDER
+          && report.customer.has(Report.Type.PAYMENT)) {
+        report.state = State.ABANDONED;
+      } else {
+        report.repeated = true;
+        entrances.report(report);
+      }
+    }
+    entrances.readTable();
+  }
+
+  /** Also repeats the corrections after a lost one, which would otherwise undo them. */
+  void repeatCorrectionsAndErasures() {
+    for (Customer customer : shop.customers()) {
+      List<Report> corrections = customer.all(Report.Type.CORRECTION);
+      if (world.link.up
+          && corrections.stream().noneMatch(each -> each.state == State.WAITING_ROW)) {
+        corrections.stream()
+            .dropWhile(each -> each.state != State.OWED)
+            .toList()
+            .forEach(this::repeatCorrection);
+      }
+      if (world.link.up && customer.isRecorded()) {
+        customer.reports.stream()
+            .filter(each -> each.isErasure() && each.state == State.OWED)
+            .forEach(operator::erase);
+      }
+    }
+  }
+
+  private void repeatCorrection(Report correction) {
+    world.advance(Duration.ofMillis(1));
+    if (correction.state == State.FAILED_ROW) {
+      operator.dismiss(correction);
+    }
+    correction.state = State.OWED;
+    entrances.post(correction);
+  }
+
+  /** The shop never repeats the orders and standalone emails that were lost entirely. */
+  void abandonLostOrders() {
+    shop.customers().stream()
+        .filter(customer -> customer.reports.stream().allMatch(each -> each.state == State.OWED))
+        .forEach(customer -> customer.reports.forEach(each -> each.state = State.ABANDONED));
+  }
+}

@@ -1,0 +1,130 @@
+package id.kabar.model;
+
+import id.kabar.model.RestorableDatabase.Backup;
+import id.kabar.model.SimulatedProvider.Response;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.reconciliation.GivenReconciliation;
+import id.kabar.notification.sending.GivenSending;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The loops of notification-service, one step at a time. */
+final class Sender {
+
+  /** These tasks need a broker or a chat channel. */
+  private static final Pattern NOT_SIMULATED =
+      Pattern.compile("\\.(kafka|alerts)\\.|DeadLetterCopies|Retention");
+
+  private final World world;
+  private final Duplicates duplicates;
+  private final GivenSending sending;
+  private final List<ClaimedEmail> claimed = new ArrayList<>();
+
+  final GivenReconciliation reconciliation;
+
+  Sender(World world, Duplicates duplicates) {
+    this.world = world;
+    this.duplicates = duplicates;
+    this.sending = new GivenSending(world.notificationService.beans());
+    this.reconciliation = new GivenReconciliation(world.notificationService.beans());
+  }
+
+  void receive() {
+    world.relay.publish();
+    NewEmails reader = world.notificationService.beans().getBean(NewEmails.class);
+    List<NewEmail> emails =
+        world.kafka.poll().stream().flatMap(record -> reader.of(record).stream()).toList();
+    if (!emails.isEmpty()) {
+      sending.enqueue(emails);
+    }
+  }
+
+  void claim() {
+    receive();
+    claimDue();
+  }
+
+  private void claimDue() {
+    if (hasWaitingEmails()) {
+      claimed.addAll(sending.claim());
+    }
+  }
+
+  boolean hasWaitingEmails() {
+    return world
+        .notifications
+        .jdbc()
+        .sql("select exists (select from inbox)")
+        .query(Boolean.class)
+        .single();
+  }
+
+  /** Sends everything that is due. The response applies to the first call. */
+  void send(Response response) {
+    world.provider.respond(response);
+    for (claim(); !claimed.isEmpty(); claimDue()) {
+      finishClaims();
+    }
+    world.provider.respond(Response.ACCEPT);
+  }
+
+  void finishClaims() {
+    claimed.forEach(sending::send);
+    claimed.clear();
+  }
+
+  /** The database keeps the state that it had during the call. */
+  void sendAndCrash() {
+    claim();
+    if (!claimed.isEmpty()) {
+      List<Backup> duringCall = new ArrayList<>();
+      world.provider.duringCalls(() -> duringCall.add(world.notifications.backup()));
+      sending.send(claimed.getFirst());
+      world.provider.duringCalls(() -> {});
+      duringCall.forEach(world.notifications::returnTo);
+      duplicates.noteCheckpointNotCopied(claimed.getFirst().eventId());
+    }
+    restart();
+  }
+
+  void restart() {
+    claimed.clear();
+    world.notificationService.crash();
+    reconciliation.start();
+  }
+
+  /** On a new server, the first poll only starts a grace period. */
+  void verify() {
+    reconciliation.verify();
+    world.advance(Step.DURATION);
+    reconciliation.verify();
+  }
+
+  boolean isVerified() {
+    return world.notificationService.beans().getBean(LedgerCheckpoints.class).state()
+        != LedgerState.UNVERIFIED;
+  }
+
+  void reconcile() {
+    if (world.link.up) {
+      reconciliation.reconcile();
+    }
+  }
+
+  void runScheduledTasks() {
+    world.notificationService.runScheduled(type -> !NOT_SIMULATED.matcher(type.getName()).find());
+  }
+
+  /** An instance makes no call after its claim has expired, so it finishes its claims first. */
+  void pass(Duration time) {
+    finishClaims();
+    reconciliation.copyCheckpoint();
+    world.advance(time);
+  }
+}

@@ -1,0 +1,115 @@
+package id.kabar.model;
+
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Records every email that it accepts. With idempotency keys, it keeps each for a day. */
+final class SimulatedProvider implements EmailProvider {
+
+  private static final Duration KEY_LIFETIME = Duration.ofDays(1);
+
+  enum Response {
+    ACCEPT,
+    REJECT,
+    /** The email is accepted, and the caller does not learn of it. */
+    LOST
+  }
+
+  record Message(String id, UUID key, EmailName email, String to, Instant at) {}
+
+  private final Clock clock;
+  private final List<Message> accepted = new ArrayList<>();
+  private final List<EmailName> rejected = new ArrayList<>();
+
+  private boolean keys;
+  private Response next = Response.ACCEPT;
+  private Runnable duringCall = () -> {};
+
+  SimulatedProvider(Clock clock) {
+    this.clock = clock;
+  }
+
+  void reset(boolean supportsKeys) {
+    accepted.clear();
+    rejected.clear();
+    next = Response.ACCEPT;
+    duringCall = () -> {};
+    keys = supportsKeys;
+  }
+
+  /** Applies to the next call only. */
+  void respond(Response response) {
+    next = response;
+  }
+
+  void duringCalls(Runnable action) {
+    duringCall = action;
+  }
+
+  List<Message> accepted() {
+    return accepted;
+  }
+
+  List<Message> accepted(EmailName email) {
+    return accepted.stream().filter(each -> each.email().equals(email)).toList();
+  }
+
+  List<EmailName> rejected() {
+    return rejected;
+  }
+
+  @Override
+  public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsIdempotencyKeys() {
+    return keys;
+  }
+
+  @Override
+  public String send(UUID key, Email email) {
+    duringCall.run();
+    Response response = next;
+    next = Response.ACCEPT;
+    Message message =
+        accepted.stream()
+            .filter(each -> keys && each.key().equals(key))
+            .filter(each -> each.at().plus(KEY_LIFETIME).isAfter(clock.instant()))
+            .findFirst()
+            .orElseGet(() -> accept(key, email, response));
+    if (response == Response.LOST) {
+      throw new EmailNotSent(
+          FailureReport.noResponse(Stage.HTTP_REQUEST, "timeout").withHint(FailureKind.UNKNOWN));
+    }
+    return message.id();
+  }
+
+  private Message accept(UUID key, Email email, Response response) {
+    if (response == Response.REJECT) {
+      rejected.add(EmailName.parse(email.subject()));
+      throw new EmailNotSent(
+          FailureReport.http(422, null, "invalid content").withHint(FailureKind.REJECTED));
+    }
+    var message =
+        new Message(
+            "message-" + accepted.size(),
+            key,
+            EmailName.parse(email.subject()),
+            email.to(),
+            clock.instant());
+    accepted.add(message);
+    return message;
+  }
+}

@@ -1,0 +1,155 @@
+package id.kabar.model;
+
+import id.kabar.model.Report.State;
+import id.kabar.model.SteppedService.Reply;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+/** What support staff do on their page. Kabar may reject any of it for the current state. */
+final class Support {
+
+  private final World world;
+  private final Shop shop;
+  private final Entrances entrances;
+  private final Guarantees guarantees;
+
+  Support(World world, Shop shop, Entrances entrances, Guarantees guarantees) {
+    this.world = world;
+    this.shop = shop;
+    this.entrances = entrances;
+    this.guarantees = guarantees;
+  }
+
+  /** Repeats the receipt. */
+  void resend(Customer customer) {
+    if (postToOrder(customer, "/emails", Map.of("reason", "requested", "key", newKey()))) {
+      guarantees.duplicates.permitResend(new EmailName(customer.number, "receipt", ""));
+    }
+  }
+
+  /** Also sends again what has failed. */
+  void correct(Customer customer) {
+    correct(
+        customer,
+        address ->
+            postToOrder(customer, "/corrections", Map.of("to", address, "sendFailed", true)));
+  }
+
+  void correctAndResend(Customer customer) {
+    correct(
+        customer,
+        address -> {
+          if (postToOrder(
+              customer,
+              "/emails",
+              Map.of("reason", "typo", "to", address, "correctAddress", true, "key", newKey()))) {
+            guarantees.duplicates.permitResend(new EmailName(customer.number, "receipt", ""));
+          }
+        });
+  }
+
+  /** The correction holds even if the resend is rejected. A waiting row would replace it. */
+  private void correct(Customer customer, Consumer<String> request) {
+    if (world.link.up
+        && entrances.orderIdOf(customer).isPresent()
+        && customer.all(Report.Type.CORRECTION).stream()
+            .noneMatch(each -> each.state == State.WAITING_ROW)) {
+      String address = Shop.newAddress(customer);
+      request.accept(address);
+      shop.correct(customer, address).markRecorded(world.time.instant());
+    }
+  }
+
+  private boolean postToOrder(Customer customer, String route, Map<String, ?> body) {
+    return entrances
+        .orderIdOf(customer)
+        .map(id -> world.notificationService.post("/orders/" + id + route, body).succeeded())
+        .orElse(false);
+  }
+
+  void sendAgain(Step step) {
+    step.pick(finishedEmails()).ifPresent(email -> sendAgain(email, Map.of()));
+  }
+
+  void sendAgainElsewhere(Step step) {
+    step.pick(finishedEmails())
+        .ifPresent(
+            email -> {
+              EmailName name = nameOf(email);
+              Customer customer = shop.reportOf(name).customer;
+              String address = customer.mailbox("once" + customer.redirects.size());
+              if (sendAgain(email, Map.of("to", address))) {
+                customer.redirects.put(address, name);
+                customer.rightAddress = Optional.of(address).filter(_ -> !customer.hasOrder());
+              }
+            });
+  }
+
+  /** A second email is permitted only if the page has said that the first may have arrived. */
+  private boolean sendAgain(JsonNode email, Map<String, ?> fields) {
+    Map<String, Object> request = new HashMap<>(fields);
+    request.put("key", newKey());
+    Reply reply = post(email, "/send-again", request);
+    boolean warned = reply.body().path("type").asString("").endsWith("/may-have-arrived");
+    if (warned) {
+      request.put("acceptDuplicate", true);
+      reply = post(email, "/send-again", request);
+    }
+    if (reply.succeeded() && warned) {
+      guarantees.duplicates.permitForcedReplay(Views.idOf(email));
+    }
+    if (reply.succeeded()
+        && (warned
+            || Set.of("SENT", "DELIVERED", "ARRIVED")
+                .contains(email.required("situation").asString()))) {
+      guarantees.duplicates.permitResend(nameOf(email));
+    }
+    return reply.succeeded();
+  }
+
+  /** "It arrived", for an email that the customer does have. */
+  void confirmArrival(Step step) {
+    step.pick(
+            guarantees.views.list("attention=true").stream()
+                .filter(each -> !world.provider.accepted(nameOf(each)).isEmpty())
+                .toList())
+        .filter(email -> post(email, "/arrived", Map.of()).succeeded())
+        .ifPresent(email -> guarantees.ledger.permitAsSent(Views.idOf(email)));
+  }
+
+  void search(Customer customer) {
+    String address = customer.rightAddress.orElse(customer.address());
+    Guarantee.SEARCH_FINDS_CUSTOMER.require(
+        !world.notificationService.get("/search?q=" + address).required("matches").isEmpty(),
+        () -> address);
+  }
+
+  /** Those that need attention come first. */
+  private List<JsonNode> finishedEmails() {
+    return guarantees.views.list("").stream()
+        .filter(each -> !each.required("situation").asString().equals("WAITING"))
+        .sorted(Comparator.comparing(each -> !each.required("needsAttention").asBoolean()))
+        .toList();
+  }
+
+  private Reply post(JsonNode email, String route, Map<String, ?> body) {
+    return world.notificationService.post(
+        "/orders/" + email.required("orderId").asString() + "/emails/" + Views.idOf(email) + route,
+        body);
+  }
+
+  private EmailName nameOf(JsonNode email) {
+    return guarantees.ledger.nameOf(Views.idOf(email));
+  }
+
+  private UUID newKey() {
+    return new UUID(1, world.time.millis());
+  }
+}

@@ -1,0 +1,116 @@
+package id.kabar.model;
+
+import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks that the list, its filters, the order's page and the chat alert agree on each email. */
+final class Views {
+
+  private static final List<String> SHARED =
+      List.of("state", "situation", "label", "needsAttention", "nextActor");
+
+  private final World world;
+
+  Views(World world) {
+    this.world = world;
+  }
+
+  static UUID idOf(JsonNode email) {
+    return UUID.fromString(email.required("id").asString());
+  }
+
+  List<JsonNode> list(String filter) {
+    return world
+        .notificationService
+        .get("/emails?limit=100&" + filter)
+        .required("emails")
+        .valueStream()
+        .toList();
+  }
+
+  void check() {
+    List<JsonNode> emails = list("");
+    List<UUID> forAPerson = idsWith(emails, "nextActor", "PERSON");
+    requireSame("needsAttention", idsWith(emails, "needsAttention", "true"), forAPerson);
+    checkFilter("attention=true", forAPerson);
+    for (String field : List.of("nextActor", "state")) {
+      values(emails, field)
+          .forEach(value -> checkFilter(field + "=" + value, idsWith(emails, field, value)));
+    }
+    // Pages are slow, so of the orders with nothing but sent emails only the latest is opened.
+    List<JsonNode> opened =
+        emails.stream()
+            .filter(
+                each ->
+                    each.equals(emails.getFirst())
+                        || !each.required("situation").asString().equals("SENT"))
+            .toList();
+    values(opened, "orderId").forEach(order -> checkPage(order, emails));
+    requireSame(
+        "the count",
+        world.notificationService.get("/emails/attention").required("emails").asInt(),
+        forAPerson.size());
+    requireSame("the chat alert", alertHolds(), !forAPerson.isEmpty());
+  }
+
+  private void checkFilter(String filter, List<UUID> expected) {
+    requireSame(filter, list(filter).stream().map(Views::idOf).toList(), expected);
+  }
+
+  /** The page also shows emails that notification-service has not heard of yet. */
+  private void checkPage(String order, List<JsonNode> emails) {
+    Map<UUID, List<JsonNode>> page = new HashMap<>();
+    for (JsonNode email : world.notificationService.get("/orders/" + order).required("emails")) {
+      page.put(idOf(email), sharedFields(email));
+      Guarantee.VIEWS_AGREE.require(
+          !email.required("needsAttention").asBoolean()
+              || emails.stream().anyMatch(each -> idOf(each).equals(idOf(email))),
+          () -> "the list lacks " + email);
+    }
+    for (JsonNode email : emails) {
+      if (page.containsKey(idOf(email)) || email.required("orderId").asString().equals(order)) {
+        requireSame("the page of " + email, page.get(idOf(email)), sharedFields(email));
+      }
+    }
+  }
+
+  private boolean alertHolds() {
+    world.notificationService.runScheduled(type -> type.getSimpleName().endsWith("Metrics"));
+    List<?> observations =
+        invokeMethod(world.notificationService.beans().getBean("conditions"), "ofEmails");
+    return JsonMapper.shared()
+        .valueToTree(observations)
+        .valueStream()
+        .anyMatch(
+            each ->
+                each.required("alert").asString().equals("DEAD_LETTERS_OPEN")
+                    && each.required("holds").asBoolean());
+  }
+
+  private static List<JsonNode> sharedFields(JsonNode email) {
+    return SHARED.stream().map(email::required).toList();
+  }
+
+  private static Stream<String> values(List<JsonNode> emails, String field) {
+    return emails.stream().map(each -> each.required(field).asString()).distinct();
+  }
+
+  private static List<UUID> idsWith(List<JsonNode> emails, String field, String value) {
+    return emails.stream()
+        .filter(each -> each.required(field).asString().equals(value))
+        .map(Views::idOf)
+        .toList();
+  }
+
+  private static void requireSame(String view, Object shown, Object listed) {
+    Guarantee.VIEWS_AGREE.require(
+        listed.equals(shown), () -> view + " has " + shown + ", and the list " + listed);
+  }
+}
