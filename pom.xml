@@ -577,7 +577,7 @@
 				<kabar.test-servers/> <!-- containers if Docker is available -->
 				<kabar.quick-tier>false</kabar.quick-tier>
 				<test.processes>${slow-test.processes}</test.processes>
-				<kabar.aot>true</kabar.aot> <!-- the slow system tests start each service dozens of times: see StartupCache -->
+				<kabar.aot>true</kabar.aot> <!-- the slow system tests start each service dozens of times: see StartupTraining -->
 			</properties>
 		</profile>
 		<profile>

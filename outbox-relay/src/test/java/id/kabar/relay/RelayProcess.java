@@ -24,13 +24,7 @@ public final class RelayProcess {
    */
   public static ServerProcess of(GivenOutbox outbox, String... settings) {
     List<String> command =
-        new ArrayList<>(
-            Java.command(
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xshare:auto",
-                OutboxRelayApplication.class.getName()));
+        new ArrayList<>(Java.quickCommand("-Xmx256m", OutboxRelayApplication.class.getName()));
     Database database = outbox.relay();
     Map<String, String> environment = new HashMap<>();
     environment.put("CLASSPATH", Java.classPath());

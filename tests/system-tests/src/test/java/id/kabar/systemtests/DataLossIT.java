@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * K-7 with default reconciliation settings: after a store loses data, each order has one email or a
- * dead letter. The relays keep no payloads, and order-service requires tokens. Each provider has a
+ * dead letter. The relay keeps no payloads, and order-service requires tokens. Each provider has a
  * subclass and a stack, so that they wait for reconciliation at the same time.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -59,6 +59,7 @@ abstract class DataLossIT {
     stack.folder().askForTokens(true);
     notifications = new ReplicatedPostgres(stack.home());
     stack
+        .withOneRelay()
         .with(Service.OUTBOX_RELAY, "RELAY_ARCHIVE_KEEPPAYLOAD", "false")
         .with(NOTIFICATION_SERVICE, "SPRING_DATASOURCE_URL", notifications.notificationsUrl())
         .with(NOTIFICATION_SERVICE, "EMAIL_URL", stack.emailStub().toString())

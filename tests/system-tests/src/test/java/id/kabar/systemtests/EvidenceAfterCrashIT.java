@@ -98,7 +98,7 @@ class EvidenceAfterCrashIT {
             Integer.toString(webhookPort));
     LocalStack stack =
         LocalStack.onFreePorts(Path.of("target", "stack-postmark").toAbsolutePath())
-            .with(Service.OUTBOX_RELAY, 1)
+            .withOneRelay()
             .withEach(Service.NOTIFICATION_SERVICE, _ -> settings);
     try {
       stack.wipe();

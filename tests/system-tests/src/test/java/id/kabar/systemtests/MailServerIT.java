@@ -148,6 +148,7 @@ class MailServerIT {
             "email.from='Café Müller <" + Postfix.SENDER + ">'\r\n");
     LocalStack stack =
         LocalStack.onFreePorts(home)
+            .withOneRelay()
             .withEach(
                 Service.NOTIFICATION_SERVICE,
                 _ ->

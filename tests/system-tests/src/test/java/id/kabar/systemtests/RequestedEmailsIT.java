@@ -51,6 +51,7 @@ class RequestedEmailsIT {
     templates = Files.createDirectory(folder.resolve("templates"));
     stack =
         LocalStack.onFreePorts(Path.of("target", "stack-mailpit"))
+            .withOneRelay()
             .withEach(
                 Service.NOTIFICATION_SERVICE,
                 _ ->

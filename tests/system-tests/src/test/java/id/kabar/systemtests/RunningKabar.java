@@ -108,14 +108,16 @@ final class RunningKabar
   }
 
   private static Kabar start() {
-    Path home = Path.of("target", "stack-" + STARTS.incrementAndGet()).toAbsolutePath();
+    int number = STARTS.incrementAndGet();
+    Path home = Path.of("target", "stack-" + number).toAbsolutePath();
     int webhooks = Ports.free();
     LocalStack stack =
         LocalStack.onFreePorts(home)
             .speaking(Locale.of("fa")) // writes other digits wherever text is not for machines
             .withEach(NOTIFICATION_SERVICE, _ -> SHORTER_WAITS)
-            // In the slow tier, two instances migrate the empty database concurrently.
-            .with(NOTIFICATION_SERVICE, Boolean.getBoolean("kabar.quick-tier") ? 1 : 2)
+            // In the slow tier, two instances migrate the first stack's database concurrently.
+            .with(
+                NOTIFICATION_SERVICE, number > 1 || Boolean.getBoolean("kabar.quick-tier") ? 1 : 2)
             // Of several instances, the first is told what becomes of emails.
             .withEach(
                 NOTIFICATION_SERVICE,

@@ -1,7 +1,7 @@
 package id.kabar.systemtests;
 
+import id.kabar.localstack.Checkout;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -119,14 +120,12 @@ final class StandaloneDeployment implements AutoCloseable {
                 kafka.bootstrapServers(),
                 "OPERATOR_USERS_SARI_PASSWORD",
                 PASSWORD));
-    Path jar = Script.CHECKOUT.resolve("%1$s/target/%1$s.jar".formatted(service));
     ServerProcess process =
         ServerProcess.of(
             service.label(),
             List.of(port),
             folder.resolve(service + ".log"),
-            Java.command(
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-jar", jar.toString()),
+            Checkout.find().command(service, Locale.US),
             environment,
             stub ? Integer.toString(port) : "(process running for");
     services.put(service, process);

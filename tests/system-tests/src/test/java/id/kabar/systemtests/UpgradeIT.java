@@ -266,6 +266,7 @@ class UpgradeIT {
     }
     LocalStack stack =
         LocalStack.onFreePorts(folder.resolve("rel"))
+            .withOneRelay()
             .with(ORDER_SERVICE, "ORDERS_ATTACHMENTS_RETENTION", "36500d")
             .with(ORDER_SERVICE, "ORDERS_EMAILS_RETENTION", "36500d")
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVED", "order.moved")

@@ -74,6 +74,23 @@ public final class Checkout {
 
   /** The command that runs a service as a machine of that language would; the stub is English. */
   public List<String> command(Service service, Locale language) {
+    Path jar = executable(service);
+    List<String> command =
+        new ArrayList<>(
+            service == Service.EMAIL_STUB
+                ? Java.quickCommand("-Xmx128m")
+                : Java.quickCommand(language, "-Xmx256m"));
+    command.add("-XX:+ExitOnOutOfMemoryError");
+    command.addAll(StartupCache.beside(jar).optionsToUse());
+    command.addAll(List.of("-jar", jar.toString()));
+    return command;
+  }
+
+  public StartupCache startupCache(Service service) {
+    return StartupCache.beside(executable(service));
+  }
+
+  private Path executable(Service service) {
     Path folder = root.resolve(release ? "services" : service.label() + "/target");
     Path jar = folder.resolve(service.label() + ".jar");
     if (!Files.exists(jar)) {
@@ -83,22 +100,7 @@ public final class Checkout {
                   : "%s is not built: %s is missing. `./kabar up` builds it, as does `./mvnw package`.")
               .formatted(release ? root : service, jar));
     }
-    boolean spring = service != Service.EMAIL_STUB;
-    // Measured: SerialGC and C1 start a service in half the time and two thirds of the memory of
-    // the defaults.
-    List<String> options =
-        List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+ExitOnOutOfMemoryError",
-            spring ? "-Xmx256m" : "-Xmx128m");
-    Path executable = release ? jar : copyOf(jar);
-    // Another version's services, as in an upgrade test, start too seldom for a cache.
-    boolean cached = spring && root.equals(find().root);
-    List<String> command = new ArrayList<>(Java.command(spring ? language : Locale.US));
-    command.addAll(cached ? StartupCache.addTo(options, executable) : options);
-    command.addAll(List.of("-jar", executable.toString()));
-    return command;
+    return release ? jar : copyOf(jar);
   }
 
   /**

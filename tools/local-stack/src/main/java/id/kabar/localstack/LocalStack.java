@@ -28,6 +28,7 @@ public final class LocalStack implements AutoCloseable {
   private final NavigableMap<InstanceName, ServerProcess> instances = new ConcurrentSkipListMap<>();
 
   private volatile boolean diesWithThisJvm;
+  private volatile int relays = 2;
 
   private LocalStack(Path home, IntUnaryOperator ports) {
     this.folder = new StackFolder(home);
@@ -96,6 +97,12 @@ public final class LocalStack implements AutoCloseable {
     return this;
   }
 
+  /** Starts without the second relay. */
+  public LocalStack withOneRelay() {
+    relays = 1;
+    return this;
+  }
+
   /** Where the first instance of a service listens, or will. */
   public int port(Service service) {
     return instanceOrNew(service.number(1)).port();
@@ -124,7 +131,7 @@ public final class LocalStack implements AutoCloseable {
   public void start(Consumer<ServerProcess> ready) {
     folder.claim();
     for (Service service : Service.values()) {
-      with(service, service == Service.OUTBOX_RELAY ? 2 : 1);
+      with(service, service == Service.OUTBOX_RELAY ? relays : 1);
     }
     new Startup(this, ready).run();
   }

@@ -236,7 +236,7 @@ class OutgrowIT {
         "outbox-relay",
         List.of(port),
         folder.resolve("relay.log"),
-        Java.command("-XX:TieredStopAtLevel=1", "-jar", jar.toString()),
+        Java.quickCommand("-jar", jar.toString()),
         environment,
         "Started OutboxRelayApplication");
   }

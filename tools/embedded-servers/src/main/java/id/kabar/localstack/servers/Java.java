@@ -8,6 +8,21 @@ import java.util.stream.Stream;
 /** The Java that runs this, for processes that are to run on the same. */
 public final class Java {
 
+  /**
+   * For processes of tests and demos, which mostly load classes. Compiling with C1 alone halves the
+   * time of a start. Huge pages, no bytecode verification and no full collections while the
+   * metaspace and the code cache grow save another fifth.
+   */
+  public static final List<String> QUICK_START =
+      List.of(
+          "-XX:+IgnoreUnrecognizedVMOptions", // only Linux has huge pages
+          "-XX:TieredStopAtLevel=1",
+          "-XX:MetaspaceSize=256m",
+          "-XX:ReservedCodeCacheSize=256m",
+          "-XX:+UseTransparentHugePages",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
+
   private Java() {}
 
   public static String executable() {
@@ -34,6 +49,17 @@ public final class Java {
                 "-Duser.language=" + language.getLanguage(),
                 "-Duser.country=" + language.getCountry()),
             Stream.of(arguments))
+        .toList();
+  }
+
+  /** A command with {@link #QUICK_START} and the serial collector. */
+  public static List<String> quickCommand(String... arguments) {
+    return quickCommand(Locale.US, arguments);
+  }
+
+  public static List<String> quickCommand(Locale language, String... arguments) {
+    return Stream.of(command(language, "-XX:+UseSerialGC"), QUICK_START, List.of(arguments))
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -117,12 +117,10 @@ public final class KafkaServer extends ServerProcess {
 
   @Override
   protected List<String> command() {
-    return Java.command(
-        "-Xms64m",
+    return Java.quickCommand(
+        "-Xms128m",
         "-Xmx256m",
-        "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=" + (optimizing ? 4 : 1),
-        "-Xshare:auto",
         "-Dlogback.configurationFile=id/kabar/localstack/servers/kafka-logback.xml",
         KafkaMain.class.getName(),
         configuration().toString());
