@@ -56,7 +56,9 @@ public final class Browser
   }
 
   private void launch() {
-    Optional<Path> chromium = onPath("chromium", "chromium-browser", "google-chrome");
+    // The headless shell has the same engine, and no user interface to draw.
+    Optional<Path> chromium =
+        onPath("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
     Optional<Path> chromedriver = onPath("chromedriver");
     if (chromium.isEmpty() || chromedriver.isEmpty()) {
       throw ExternalProgram.missing("chromium and chromedriver are not on the PATH");
