@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class CartsIT {
 
   private static final long SEED = Long.getLong("kabar.prove.seed", 19);
+  private static final int CARTS = Proof.size("kabar.carts", 200, 1_000);
 
   /** Fewer than the stub keeps messages. */
   private static final int BATCH = 100;
@@ -33,10 +34,10 @@ class CartsIT {
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total: " + AMOUNT);
 
   @Test
-  void eachOfAThousandCartsGetsAReceiptThatAddsUp(Kabar kabar) {
+  void eachCartGetsAReceiptThatAddsUp(Kabar kabar) {
     Random random = new Random(SEED);
     List<String> receipts = new ArrayList<>();
-    while (receipts.size() < 1_000) {
+    while (receipts.size() < CARTS) {
       Map<String, Cart> carts = new LinkedHashMap<>();
       for (int i = 0; i < BATCH; i++) {
         Cart cart = new Cart(random);

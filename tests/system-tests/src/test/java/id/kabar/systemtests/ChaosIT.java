@@ -2,16 +2,19 @@ package id.kabar.systemtests;
 
 import static id.kabar.systemtests.Kabar.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import id.kabar.systemtests.Script.Run;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chaos scripts: they break what they say, and tell a broken promise from a kept one. */
@@ -52,6 +55,10 @@ class ChaosIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(
+      named = Proof.PROPERTY,
+      matches = "true",
+      disabledReason = "./kabar prove scripts")
   void rowsWaitWhileTheShopsDatabaseIsUnavailable(Kabar kabar) throws Exception {
     Run run = chaos(kabar, "shop-db-unavailable", "2");
 
@@ -79,12 +86,16 @@ class ChaosIT {
         .contains("MAILED_TWICE (K-3)", "guarantees are violated", "FAIL email-resets on local");
   }
 
+  static Stream<Arguments> effects() {
+    return Stream.of(
+            arguments("kill-relay", "events were published while the relay was down"),
+            arguments("orders-db-restart", "requests failed and were retried"),
+            arguments("kafka-restart", "events waited in the outbox"))
+        .limit(Proof.LONG ? Long.MAX_VALUE : 1);
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "orders-db-restart, requests failed and were retried",
-    "kill-relay, events were published while the relay was down",
-    "kafka-restart, events waited in the outbox"
-  })
+  @MethodSource("effects")
   void scriptFailsIfItsFaultIsLeftOut(String script, String effect, Kabar kabar) throws Exception {
     String withoutFault =
         Files.readString(Script.CHECKOUT.resolve("chaos/" + script))

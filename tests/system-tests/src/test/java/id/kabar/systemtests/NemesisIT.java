@@ -29,6 +29,7 @@ class NemesisIT {
 
   private static final String MINUTES =
       System.getProperty("kabar.chaos.minutes", Proof.LONG ? "3" : "0.4");
+  private static final String PER_SECOND = Proof.LONG ? "12" : "4";
 
   static List<String> seeds() {
     String named = System.getProperty("kabar.chaos.seeds");
@@ -75,7 +76,17 @@ class NemesisIT {
     Run run =
         Script.run(
             environment,
-            List.of("./kabar", "--data", home, "chaos", "--seed", seed, "--minutes", minutes),
+            List.of(
+                "./kabar",
+                "--data",
+                home,
+                "chaos",
+                "--seed",
+                seed,
+                "--minutes",
+                minutes,
+                "--per-second",
+                PER_SECOND),
             PATIENCE_SECONDS);
     System.out.println(run.output());
     return run;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class NotificationCrashIT {
 
   /** How often a consumer is killed under load. */
-  private static final int KILLS = Proof.size("kabar.kills", 1, 100);
+  private static final int KILLS = Integer.getInteger("kabar.kills", 100);
 
   @Test
   void consumerKilledBetweenTheProvidersAnswerAndItsCommitMailsOnce(Kabar kabar) {
@@ -58,6 +59,10 @@ class NotificationCrashIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(
+      named = Proof.PROPERTY,
+      matches = "true",
+      disabledReason = "./kabar prove crashes")
   void consumersKilledAgainAndAgainUnderLoadMailEveryPaymentOnce(Kabar kabar) {
     int duplicateRequests = kabar.figures().repeatedCalls(); // of earlier tests on this stack
     // The answer comes late: at any moment there are emails accepted and not yet written down.
