@@ -4,6 +4,7 @@ import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.HistoryCheck;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
+import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
@@ -40,6 +41,7 @@ final class Compose implements AutoCloseable {
       "kabar-test-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
   private final Map<String, String> settings = new TreeMap<>();
   private final Path settingsFile;
+  private List<String> files = List.of();
   private final Thread cleanUp = new Thread(this::removeEverything);
 
   Compose() {
@@ -50,6 +52,7 @@ final class Compose implements AutoCloseable {
     settings.replaceAll(
         (name, value) -> name.endsWith("_PORT") ? "" + Ports.free() : name + PECULIAR);
     settings.put("EMAIL_TEMPLATES", "./examples/templates"); // never the developer's own
+    settings.put("QUICK_START", Java.QUICK_START_OPTIONS);
     settingsFile = written(settings);
     Runtime.getRuntime().addShutdownHook(cleanUp);
   }
@@ -84,6 +87,14 @@ final class Compose implements AutoCloseable {
     run(List.of("down"));
   }
 
+  /** From the next {@link #up} on, the JVMs use {@link Java#QUICK_START}. */
+  void startQuickly() {
+    files =
+        List.of(
+            "--file=compose.yaml",
+            "--file=tests/container-tests/src/test/resources/quick-start.yaml");
+  }
+
   /** Kills a container at once. */
   void kill(String service, int index) {
     Docker.run("kill", container(service, index));
@@ -108,6 +119,7 @@ final class Compose implements AutoCloseable {
   String run(List<String> command, String... options) {
     List<String> line = new ArrayList<>(List.of("docker", "compose", "--project-name", project));
     line.addAll(List.of("--env-file", settingsFile.toString()));
+    line.addAll(files);
     line.addAll(command);
     line.addAll(List.of(options));
     return Checkout.run(line);

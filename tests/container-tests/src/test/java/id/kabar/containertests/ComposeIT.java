@@ -21,10 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +35,7 @@ import tools.jackson.databind.JsonNode;
 /** The stack of compose.yaml keeps Kabar's promises, and is closed where it should be. */
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class ComposeIT {
 
@@ -154,6 +157,7 @@ class ComposeIT {
   }
 
   @Test
+  @Order(1) // with the JVM options as delivered
   void backlogOfTheLargestOrdersFitsTheMemoryLimits() {
     int paidBefore = stack.verdict().figures().payments();
     Shop shop = stack.shop();
@@ -185,6 +189,7 @@ class ComposeIT {
   }
 
   @Test
+  @Order(2) // it recreates the containers, with options that shorten every later restart
   void dataSurvivesDownAndUp() {
     stack.shop().buy(5);
     int paid = stack.verdict().figures().payments();
@@ -192,6 +197,7 @@ class ComposeIT {
     History before = stack.history();
 
     stack.down();
+    stack.startQuickly();
     assertThat(stack.containers()).isEmpty();
     stack.up();
 

@@ -1,5 +1,6 @@
 package id.kabar.containertests;
 
+import id.kabar.localstack.servers.Java;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class Pod implements AutoCloseable {
     line.addAll(pod.volumes(folder));
     // A pod sends only a few emails. ComposeIT tests the memory limits with the optimizing
     // compiler.
-    line.add("--env=JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
+    line.add("--env=JAVA_TOOL_OPTIONS=" + Java.QUICK_START_OPTIONS);
     workload
         .environment()
         .forEach((key, value) -> line.addAll(List.of("--env", key + "=" + value)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.containertests.Certificates.Identity;
+import id.kabar.localstack.servers.Java;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,6 +178,7 @@ class ProductionPodsIT {
                 "--network-alias=email.example.com",
                 "--volume=%s:/tls:ro".formatted(tls)));
     settings.forEach(setting -> line.add("--env=KAFKA_" + setting));
+    line.add("--env=JAVA_TOOL_OPTIONS=" + Java.QUICK_START_OPTIONS);
     line.add(ComposeFile.image("kafka"));
     pods.run("kafka", line);
   }

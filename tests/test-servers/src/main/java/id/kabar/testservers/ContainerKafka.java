@@ -2,6 +2,7 @@ package id.kabar.testservers;
 
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.localstack.servers.Java;
 import id.kabar.localstack.servers.Ports;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ final class ContainerKafka extends TestKafka {
 
   private final KafkaContainer container =
       new KafkaContainer(IMAGE)
+          .withEnv("JAVA_TOOL_OPTIONS", Java.QUICK_START_OPTIONS)
           .withEnv("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
           .withEnv("KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS", "0");
 

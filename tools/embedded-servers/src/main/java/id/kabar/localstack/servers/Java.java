@@ -23,6 +23,9 @@ public final class Java {
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote");
 
+  /** The same as a value of {@code JAVA_TOOL_OPTIONS}, for containers. */
+  public static final String QUICK_START_OPTIONS = String.join(" ", QUICK_START);
+
   private Java() {}
 
   public static String executable() {
