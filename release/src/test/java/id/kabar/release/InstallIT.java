@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import id.kabar.localstack.servers.Java;
 import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MarkdownLinks;
 import java.io.IOException;
@@ -174,14 +175,15 @@ class InstallIT {
             cd Päckchen*/kabar-*
             # Names of its own, so that the checkout's images stay as they are; and a quicker start.
             for name in order-service outbox-relay notification-service email-stub; do
-              echo "  $name: {image: kabar-install-test/$name, environment: [JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1]}"
+              echo "  $name: {image: kabar-install-test/$name, environment: [JAVA_TOOL_OPTIONS=$QUICK_START]}"
             done | sed '1i services:' >compose.override.yaml
+            echo "  kafka: {environment: [JAVA_TOOL_OPTIONS=$QUICK_START]}" >>compose.override.yaml
             chmod -R a-w .
             export COMPOSE_PROJECT_NAME=kabar-install-test COMMIT=of-another-repository
             export ORDER_SERVICE_PORT=11180 ORDER_SERVICE_MANAGEMENT_PORT=12180 NOTIFICATION_SERVICE_PORT=12182
             export EMAIL_STUB_PORT=11189 ORDERS_DB_PORT=25532 NOTIFICATIONS_DB_PORT=25533 SHOP_DB_PORT=25534 KAFKA_PORT=29192
-            trap 'docker compose down --volumes --timeout 5; docker image rm $(docker compose config --images | grep install-test); chmod -R u+w .' EXIT
-            docker compose up --build --detach --wait --quiet-pull
+            trap 'docker compose down --volumes --timeout 0; docker image rm $(docker compose config --images | grep install-test); chmod -R u+w .' EXIT
+            docker compose up --build --detach --wait --quiet-pull --scale outbox-relay=1
             bin/kabar pay --on compose --orders 1
             bin/kabar pay --on compose --orders 1 --shop-outbox
             bin/kabar check --on compose --payments 2
@@ -219,9 +221,9 @@ class InstallIT {
             tar xzf "$ARCHIVE" --strip-components=1
             %s
             # Creates all beans and exits, so it needs neither a database nor Kafka.
-            set -- -Dspring.context.exit=onRefresh -Dspring.flyway.enabled=false -Dspring.kafka.admin.auto-create=false \\
+            set -- $QUICK_START -Dspring.context.exit=onRefresh -Dspring.flyway.enabled=false -Dspring.kafka.admin.auto-create=false \\
               -Demail.provider=mailgun -Dmailgun.domain=mg.toko.example -Dmailgun.api-key=test
-            java -XX:TieredStopAtLevel=1 "$@" -jar services/notification-service.jar
+            java -XX:+UseSerialGC "$@" -jar services/notification-service.jar
             docker run --rm --network none --volume "$PWD/plugins:/app/plugins:ro" --entrypoint java \\
               "kabar/notification-service:$VERSION" @java.options "$@" -jar app.jar
             """
@@ -257,6 +259,7 @@ class InstallIT {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("CHECKOUT", CHECKOUT.toString());
     environment.put("JAVA_HOME", System.getProperty("java.home"));
+    environment.put("QUICK_START", Java.QUICK_START_OPTIONS);
     environment.put("LC_ALL", "C.UTF-8");
     for (String name : List.of("ARCHIVE", "VERSION", "RUNTIME_MODULES")) {
       environment.put(name, System.getProperty(name));

@@ -37,7 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class OneServerIT {
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final String NEXT_VERSION = "99.0.0";
 
   /** Holds back the second dump until the test has closed the pipe. */
@@ -54,30 +53,18 @@ class OneServerIT {
   private final URI mailpit = URI.create("http://127.0.0.1:" + Ports.free());
   private final Map<String, Instant> paidAt = new HashMap<>();
   private final List<Path> folders = new ArrayList<>();
-  private Path release;
+  private UnpackedRelease release;
   private Path folder;
   private ServiceClient shop;
 
   @BeforeEach
   void requireDocker() {
-    if (!Programs.isInstalled("docker") || Programs.run(List.of("docker", "info")).code() != 0) {
-      throw ExternalProgram.missing("no Docker engine is running");
-    }
+    UnpackedRelease.requireDocker();
   }
 
   @AfterEach
   void removeContainersAndImages() {
-    for (Path each : folders) {
-      if (Files.exists(each.resolve("order-service.env"))) {
-        folder = each;
-        sh(
-            """
-            docker compose down --volumes --timeout 1
-            project=$(sed -n 's/^COMPOSE_PROJECT_NAME=//p' .env)
-            for image in $(docker image ls --format '{{.Repository}}:{{.Tag}}' "$project/*"); do docker image rm "$image"; done
-            """);
-      }
-    }
+    folders.forEach(each -> release.removeContainersAndImages(each));
   }
 
   @Test
@@ -120,7 +107,7 @@ class OneServerIT {
   }
 
   private void initAndStart() throws IOException {
-    release = unpack("first");
+    release = UnpackedRelease.in(home.resolve("first"));
     folder = home;
     JsonNode created =
         json(
@@ -144,12 +131,7 @@ class OneServerIT {
     Files.writeString(
         folder.resolve("compose.override.yaml"),
         """
-        x-quick-start: &quick-start # each service starts four times, and sends only a few emails
-          environment: {JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1"}
         services:
-          order-service: *quick-start
-          outbox-relay: *quick-start
-          notification-service: *quick-start
           mail:
             image: eclipse-temurin:25-jre
             entrypoint: [/mailpit, --database=/mail/mailpit.db, --disable-version-check, --smtp-disable-rdns, --block-remote-css-and-fonts]
@@ -209,12 +191,9 @@ class OneServerIT {
   }
 
   private void upgrade() throws IOException {
-    Path first = release;
-    release = unpack("next");
-    Path images = release.resolve("compose.yaml");
-    Files.writeString(
-        images,
-        Files.readString(images).replace(":" + System.getProperty("VERSION"), ":" + NEXT_VERSION));
+    Path first = release.root();
+    release = UnpackedRelease.in(home.resolve("next"));
+    release.replace("compose.yaml", ":" + System.getProperty("VERSION"), ":" + NEXT_VERSION);
 
     assertThat(kabar("upgrade")).contains(first + "/bin/kabar restore", "before-upgrade.zip");
 
@@ -282,13 +261,6 @@ class OneServerIT {
         .size();
   }
 
-  private Path unpack(String name) throws IOException {
-    Path target = Files.createDirectory(home.resolve(name)).toRealPath();
-    Programs.output(
-        target, List.of("tar", "xzf", System.getProperty("ARCHIVE"), "--strip-components=1"));
-    return target;
-  }
-
   private void enter(Path server) {
     folder = server;
     folders.add(server);
@@ -303,27 +275,11 @@ class OneServerIT {
   }
 
   private String sh(String script) {
-    Programs.Result result = run(script);
-    assertThat(result.code()).as("%s%n%s", script, result.text()).isZero();
-    return result.output();
+    return release.sh(folder, script);
   }
 
-  /** In the server folder, with the current release on the PATH, a strict umask and no terminal. */
   private Programs.Result run(String script) {
-    Programs.Result result =
-        Programs.run(
-            folder,
-            List.of(
-                "env",
-                "JAVA_HOME=" + System.getProperty("java.home"),
-                "XDG_CACHE_HOME=" + home.resolve("cache"),
-                "PATH=" + release.resolve("bin") + ":" + System.getenv("PATH"),
-                "sh",
-                "-euc",
-                "umask 077\n" + script),
-            TIMEOUT);
-    System.out.printf("%s $ %s%n%s%n", Instant.now(), script, result.text());
-    return result;
+    return release.run(folder, script);
   }
 
   private static Consumer<Programs.Result> failsWith(String text) {

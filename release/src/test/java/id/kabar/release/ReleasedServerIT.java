@@ -5,13 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -30,39 +28,32 @@ import tools.jackson.databind.JsonNode;
 @ResourceLock("the ports in the fixtures")
 class ReleasedServerIT {
 
-  private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
+  private static final Path FIXTURE =
+      Path.of("src/test/resources/released/5c86e2f").toAbsolutePath();
 
-  @TempDir private static Path release;
+  private static UnpackedRelease release;
   @TempDir private Path folder;
 
   /** The server folder as 0.3.0 left it, and the dumps of its backup. */
   @TempDir private static Path original;
 
   @BeforeAll
-  static void unpack() {
-    if (!Programs.isInstalled("docker") || Programs.run(List.of("docker", "info")).code() != 0) {
-      throw ExternalProgram.missing("no Docker engine is running");
-    }
-    sh(release, "tar xzf '%s' --strip-components=1".formatted(System.getProperty("ARCHIVE")));
-    sh(
+  static void unpack() throws IOException {
+    UnpackedRelease.requireDocker();
+    release = UnpackedRelease.in(original.resolve("release"));
+    release.sh(
         original,
         """
         mkdir server
-        tar xpzf "$FIXTURE-server.tar.gz" -C server
-        "$JAVA_HOME/bin/jar" xf "$FIXTURE-backup.zip" orders.dump notifications.dump
-        """);
+        tar xpzf '%1$s-server.tar.gz' -C server
+        "$JAVA_HOME/bin/jar" xf '%1$s-backup.zip' orders.dump notifications.dump
+        """
+            .formatted(FIXTURE));
   }
 
   @AfterEach
   void removeContainersAndImages() {
-    if (Files.exists(folder.resolve("order-service.env"))) {
-      sh(
-          """
-          docker compose down --volumes --timeout 0
-          for image in $(docker image ls --format '{{.Repository}}:{{.Tag}}' '%s/*'); do docker image rm "$image"; done
-          """
-              .formatted(variable("COMPOSE_PROJECT_NAME")));
-    }
+    release.removeContainersAndImages(folder);
   }
 
   @Test
@@ -80,7 +71,7 @@ class ReleasedServerIT {
 
   @Test
   void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
-    assertThat(sh("kabar restore --yes \"$FIXTURE-backup.zip\""))
+    assertThat(sh("kabar restore --yes '%s-backup.zip'".formatted(FIXTURE)))
         .contains(
             "(Kabar 0.3.0)", "Sending is paused", "has every event of the backup", "cannot check");
 
@@ -112,7 +103,7 @@ class ReleasedServerIT {
   }
 
   private void assertRunsThisReleaseWithTheOwnersFiles() throws IOException {
-    assertThat(Path.of(variable("KABAR_RELEASE")).toRealPath()).isEqualTo(release.toRealPath());
+    assertThat(Path.of(variable("KABAR_RELEASE")).toRealPath()).isEqualTo(release.root());
     assertThat(sh("docker compose ps --format '{{.Image}}'").lines())
         .filteredOn(image -> image.endsWith(":" + System.getProperty("VERSION")))
         .hasSize(3);
@@ -197,26 +188,6 @@ class ReleasedServerIT {
   }
 
   private String sh(String script) {
-    return sh(folder, script);
-  }
-
-  private static String sh(Path directory, String script) {
-    Programs.Result result =
-        Programs.run(
-            directory,
-            List.of(
-                "env",
-                "JAVA_HOME=" + System.getProperty("java.home"),
-                "XDG_CACHE_HOME=" + original.resolve("cache"),
-                "PATH=" + release.resolve("bin") + ":" + System.getenv("PATH"),
-                "FIXTURE=" + RELEASED.resolve("5c86e2f"),
-                "MAILPIT=" + ExternalProgram.require("mailpit"),
-                "sh",
-                "-euc",
-                script),
-            Duration.ofMinutes(15));
-    System.out.printf("%s $ %s%n%s%n", Instant.now(), script, result.text());
-    assertThat(result.code()).as("%s%n%s", script, result.text()).isZero();
-    return result.output();
+    return release.sh(folder, script);
   }
 }
