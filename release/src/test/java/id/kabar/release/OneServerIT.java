@@ -37,6 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class OneServerIT {
 
+  /** {@code ./kabar prove one-server} adds an upgrade and a second restore. */
+  private static final boolean PROOF = Boolean.getBoolean("kabar.prove");
+
   private static final String NEXT_VERSION = "99.0.0";
 
   /** Holds back the second dump until the test has closed the pipe. */
@@ -88,7 +91,9 @@ class OneServerIT {
             });
     kabar("doctor --strict");
 
-    upgrade();
+    if (PROOF) {
+      upgrade();
+    }
     payAndReceive("after");
     kabar("notifications pause --reason test");
     pay("unsent");
@@ -99,9 +104,12 @@ class OneServerIT {
     assertThat(folder).isEmptyDirectory();
     restoreAndAccountForEveryEmail(backup, "new");
 
-    // Now with the volumes intact, and a container removed as for a database that cannot start.
-    sh("docker compose rm --stop --force notifications-db");
-    assertThat(restoreAndAccountForEveryEmail(backup, "newer")).contains("Saved the current state");
+    if (PROOF) {
+      // Now with the volumes intact, and a container removed as for a database that cannot start.
+      sh("docker compose rm --stop --force notifications-db");
+      assertThat(restoreAndAccountForEveryEmail(backup, "newer"))
+          .contains("Saved the current state");
+    }
     backUpWithAnInvalidComposeFile();
     kabar("doctor --strict");
   }

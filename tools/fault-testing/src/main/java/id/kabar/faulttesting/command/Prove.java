@@ -53,6 +53,7 @@ public final class Prove implements Callable<Integer> {
       first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
       outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
       upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
+      one-server   |  7 | kabar-release: OneServerIT        | a server is upgraded, restored on a new disk and restored in place, and every email is accounted for; requires Docker
       training     |  9 | container-tests: TrainedImagesIT  | with either AOT_TRAINING, each service image has a usable cache and stays within its size; requires Docker
       soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
       """
@@ -78,6 +79,7 @@ public final class Prove implements Callable<Integer> {
           : List.of(
               ("./mvnw -B -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
                       + " -Dmaven.test.redirectTestOutputToFile=false"
+                      + (tests.startsWith("kabar-release:") ? " -Prelease" : "")
                       // The classes of a proof mostly wait, so all of them run at once.
                       + " -Djunit.jupiter.execution.parallel.config.fixed.parallelism=3"
                       + " -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=3"
