@@ -7,14 +7,17 @@ import id.kabar.faulttesting.command.Prove;
 import id.kabar.faulttesting.command.Soak;
 import id.kabar.faulttesting.command.Stub;
 import id.kabar.localstack.command.LocalCli;
+import id.kabar.oneserver.cli.CommandGroup;
 import id.kabar.oneserver.cli.EntryPoint;
 import id.kabar.oneserver.cli.ServerCli;
 import id.kabar.operatorcli.OperatorCli;
 import id.kabar.serviceclient.ServerFailed;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /** The complete {@code kabar} command, composed of the commands of all modules. */
 public final class Kabar {
@@ -25,20 +28,32 @@ public final class Kabar {
   private Kabar() {}
 
   public static void main(String[] args) {
-    System.exit(EntryPoint.run(commandLine(System.getenv()), args));
+    System.exit(EntryPoint.run(commandLine(System.getenv(), args), args));
   }
 
-  static CommandLine commandLine(Map<String, String> environment) {
+  /** The parser for these arguments; without any, it has all commands. */
+  static CommandLine commandLine(Map<String, String> environment, String... args) {
     var local = new LocalCli(environment);
     CommandLine kabar =
         EntryPoint.compose(
             local,
-            List.of(OperatorCli.COMMANDS, ServerCli.COMMANDS, LocalCli.COMMANDS, FAULT_COMMANDS),
+            Stream.of(OperatorCli.COMMANDS, ServerCli.COMMANDS, LocalCli.COMMANDS, FAULT_COMMANDS)
+                .map(part -> needed(part, args))
+                .toList(),
             new ProviderGuard(local));
     var handler = kabar.getExecutionExceptionHandler();
     return kabar.setExecutionExceptionHandler(
         (problem, command, arguments) ->
             handler.handleExecutionException(translate(problem), command, arguments));
+  }
+
+  /** Reading the annotations of all commands takes longer than most commands do. */
+  private static List<Class<?>> needed(List<Class<?>> commands, String[] args) {
+    return args.length > 0 && CommandGroup.isCommand(args[0])
+        ? commands.stream()
+            .filter(it -> it.getAnnotation(Command.class).name().equals(args[0]))
+            .toList()
+        : commands;
   }
 
   /** An error of the Kafka client is the failure of a server, not a bug in the command. */

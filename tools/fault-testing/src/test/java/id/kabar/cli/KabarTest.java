@@ -20,6 +20,21 @@ class KabarTest {
   @TempDir Path data;
 
   @Test
+  void commandIsTheSameWithoutTheOthers() {
+    Kabar.commandLine(Map.of())
+        .getSubcommands()
+        .forEach(
+            (name, command) ->
+                assertThat(
+                        Kabar.commandLine(Map.of(), name)
+                            .getSubcommands()
+                            .get(name)
+                            .getUsageMessage())
+                    .isEqualTo(command.getUsageMessage()));
+    assertThat(Kabar.commandLine(Map.of(), "status").getSubcommands()).doesNotContainKey("order");
+  }
+
+  @Test
   void unknownCommandSuggestsTheNearest() {
     CommandRun result = kabar("statsu");
 

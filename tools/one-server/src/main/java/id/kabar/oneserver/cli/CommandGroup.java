@@ -29,6 +29,12 @@ public enum CommandGroup {
     return heading;
   }
 
+  /** Whether a command has this name; aliases do not count. */
+  public static boolean isCommand(String name) {
+    return Stream.of(values())
+        .anyMatch(group -> List.of(group.names.split(" ", -1)).contains(name));
+  }
+
   /** Those of its commands that this entry point has. */
   public List<CommandLine> commands(CommandLine root) {
     return Stream.of(names.split(" ", -1))

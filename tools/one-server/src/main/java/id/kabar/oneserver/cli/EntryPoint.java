@@ -3,10 +3,14 @@ package id.kabar.oneserver.cli;
 import id.kabar.oneserver.command.SharedOptions;
 import id.kabar.operatorcli.RootCommand;
 import id.kabar.operatorcli.output.Terminal;
+import java.net.http.HttpClient;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Makes a command behave the same from both entry points. */
 public final class EntryPoint {
@@ -28,6 +32,9 @@ public final class EntryPoint {
 
   /** Runs the process's only command, and returns its exit code. */
   public static int run(CommandLine kabar, String[] args) {
+    if (Boolean.getBoolean("kabar.archiving")) {
+      loadCommonClasses();
+    }
     IExecutionStrategy strategy = kabar.getExecutionStrategy();
     kabar.setExecutionStrategy(
         arguments -> {
@@ -35,6 +42,17 @@ public final class EntryPoint {
           return strategy.execute(arguments);
         });
     return kabar.execute(args);
+  }
+
+  /** For the class archive that the script kabar creates from a run of {@code --help}. */
+  private static void loadCommonClasses() {
+    @SuppressWarnings("UnusedVariable") // Jackson reads them
+    record Sample(String name, List<Integer> numbers, Instant at) {}
+    JsonMapper json = JsonMapper.shared();
+    String text =
+        json.writeValueAsString(Map.of("sample", new Sample("", List.of(1), Instant.EPOCH)));
+    json.treeToValue(json.readTree(text).required("sample"), Sample.class);
+    HttpClient.newHttpClient().close();
   }
 
   private static String version() {
