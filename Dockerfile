@@ -10,8 +10,11 @@ ARG JARS_FROM=checkout
 # They run on any processor, so a build for another platform does not emulate Maven.
 FROM --platform=$BUILDPLATFORM eclipse-temurin:25-jdk AS checkout
 ENV MAVEN_ARGS="--batch-mode --quiet -P image"
-# Enables the optimizing compiler: the bill of materials computes eight checksums per library.
-ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4"
+# The bill of materials computes eight checksums per library. For all other code, the optimizing compiler costs more than it saves.
+COPY <<EOF /compiler.json
+[{match: "sun/security/provider/*.*", c2: {Exclude: false}}, {match: "*.*", c2: {Exclude: true}}]
+EOF
+ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=/compiler.json -XX:-DisplayVMOutput"
 WORKDIR /build
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
@@ -68,17 +71,22 @@ EOF
 # The base of all images: a minimal Java runtime and the C libraries that it needs.
 # Rationale and debugging: docs/decisions/why-images-without-a-base.md
 FROM eclipse-temurin:25-jdk AS java
-RUN jlink --output /java --compress zip-6 --no-header-files --no-man-pages --strip-java-debug-attributes --add-modules \
+RUN jlink -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 \
+      --output /java --compress zip-6 --no-header-files --no-man-pages --strip-java-debug-attributes --add-modules \
       java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
 RUN /java/bin/java -Xshare:dump # speeds up programs without an AOT cache, such as the health check
-COPY <<EOF HealthCheck.java
+COPY <<'EOF' HealthCheck.java
 /** Succeeds if this container returns 200 at the port and path in HEALTH; neither a shell nor curl is needed. */
-void main() throws Exception {
-  var connection =
-      (java.net.HttpURLConnection) java.net.URI.create("http://localhost:" + System.getenv("HEALTH")).toURL().openConnection();
-  connection.setConnectTimeout(1_000);
-  connection.setReadTimeout(2_000);
-  System.exit(connection.getResponseCode() == 200 ? 0 : 1);
+void main() throws IOException {
+  String[] health = System.getenv("HEALTH").split("/", 2);
+  // This runs every few seconds, and an HTTP client would load hundreds of classes each time.
+  try (var socket = new Socket(java.net.Proxy.NO_PROXY)) {
+    socket.connect(new InetSocketAddress("localhost", Integer.parseInt(health[0])), 5_000);
+    socket.setSoTimeout(20_000);
+    socket.getOutputStream().write(String.join("", "GET /", health[1], " HTTP/1.0\r\nHost: localhost\r\n\r\n").getBytes());
+    String response = new String(socket.getInputStream().readAllBytes());
+    System.exit(response.startsWith(" 200", "HTTP/1.1".length()) ? 0 : 1);
+  }
 }
 EOF
 RUN javac -d /health-check HealthCheck.java
@@ -131,7 +139,7 @@ LABEL org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.vendor="Kabar"
 
 # The timeout and the start period allow for a busy machine, where even starting the check takes seconds.
-HEALTHCHECK --interval=10s --timeout=30s --start-period=300s --start-interval=3s \
+HEALTHCHECK --interval=10s --timeout=30s --retries=6 --start-period=600s --start-interval=3s \
   CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx8m", "HealthCheck"]
 
 # Writes each service's JVM options and, if AOT_TRAINING selects one, its AOT cache: docs/guides/run-kabar.md#images
