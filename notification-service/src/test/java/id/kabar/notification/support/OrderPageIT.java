@@ -53,7 +53,7 @@ class OrderPageIT extends ServiceWithWebhooks {
 
     browser.tabTo("#emails .correct-address");
     browser.press(Keys.ENTER);
-    assertThat(browser.text("#act-text")).contains("bounced or were rejected");
+    assertThat(browser.text("#act-text")).contains("bounced, were rejected or were withheld");
     ORDERS.showsCorrection(order, "siti@neu.example");
     browser.tabTo("#act-to");
     browser.press("siti@neu.example");
