@@ -16,12 +16,14 @@ services:
     restart: unless-stopped
     security_opt: ["no-new-privileges:true"]
     stop_grace_period: 30s
-    healthcheck:
+    healthcheck: &healthcheck
       # uses TCP, because the server listens only on its Unix socket during initialization
-      test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=postgres]
+      test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=postgres, --timeout=0]
+      # These allow for a busy machine: `up` gives up on a container that is unhealthy even once.
       interval: 10s
-      timeout: 5s
-      start_period: 60s
+      timeout: 30s
+      retries: 6
+      start_period: 300s
       start_interval: 1s
     logging: *logging
 
@@ -30,6 +32,9 @@ services:
     volumes:
       - orders-db:/var/lib/postgresql
       - ./databases/orders.sql:/docker-entrypoint-initdb.d/orders.sql:ro
+    healthcheck: # logs in, because the image never repeats an interrupted initialization
+      <<: *healthcheck
+      test: [CMD, psql, --host=127.0.0.1, --username=outbox_relay, --dbname=orders, --no-password, --command=select]
     mem_limit: 512m
 
   notifications-db:
@@ -37,6 +42,9 @@ services:
     volumes:
       - notifications-db:/var/lib/postgresql
       - ./databases/notifications.sql:/docker-entrypoint-initdb.d/notifications.sql:ro
+    healthcheck:
+      <<: *healthcheck
+      test: [CMD, psql, --host=127.0.0.1, --username=notification_service, --dbname=notifications, --no-password, --command=select]
     mem_limit: 384m
 
   kafka: # the image writes its configuration at startup and needs a writable root file system
@@ -47,6 +55,9 @@ services:
     stop_grace_period: 30s
     environment:
       KAFKA_HEAP_OPTS: -Xms256m -Xmx512m
+      # Logs warnings to the console only. By default, the image also writes hourly files that nothing deletes, and GC logs.
+      KAFKA_LOG4J_OPTS: -Dlog4j2.configurationFile=/opt/kafka/config/tools-log4j2.yaml
+      KAFKA_GC_LOG_OPTS: -Xlog:gc=off
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
       KAFKA_CONTROLLER_QUORUM_VOTERS: 1@localhost:9093
@@ -68,12 +79,10 @@ services:
     volumes: ["kafka:/var/lib/kafka/data"]
     mem_limit: 1g
     healthcheck:
+      <<: *healthcheck
       # Kafka's CLI tools would use two CPU seconds per check
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/localhost/9092"]
-      interval: 10s
-      timeout: 5s
-      start_period: 120s
-      start_interval: 1s
+      start_period: 600s
     logging: *logging
 
   order-service:

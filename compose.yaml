@@ -33,6 +33,8 @@ services:
       - shop-db:/var/lib/postgresql
       - ./examples/sql/postgresql.sql:/docker-entrypoint-initdb.d/1-table.sql:ro
       - ./databases/shop.sql:/docker-entrypoint-initdb.d/2-role.sql:ro
+    healthcheck:
+      test: [CMD, psql, --host=127.0.0.1, --username=kabar, --dbname=shop, --no-password, "--command=table kabar_outbox limit 0"]
     networks: [shop]
     ports: ["127.0.0.1:${SHOP_DB_PORT:-25434}:5432"]
     mem_limit: 256m

@@ -92,6 +92,19 @@ class ServerFolderIT {
   }
 
   @Test
+  void healthChecksLogInAndAllowForABusyMachine() {
+    JsonNode services = services();
+
+    assertThat(services.at("/orders-db/healthcheck/test").toString())
+        .contains("psql", "outbox_relay");
+    assertThat(services.at("/notifications-db/healthcheck/test").toString())
+        .contains("psql", "notification_service");
+    assertThat(services.findValues("healthcheck"))
+        .map(check -> check.path("timeout").asString())
+        .containsOnly("30s");
+  }
+
+  @Test
   void noPasswordHasADefault() {
     List<String> passwords =
         folder.variables().keySet().stream().filter(name -> name.endsWith("_PASSWORD")).toList();
