@@ -1,8 +1,10 @@
 package id.kabar.oneserver;
 
+import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +13,11 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** What backups, restores and upgrades do to the containers of a server folder. */
-record Containers(ServerFolder folder, Compose compose) {
+record Containers(ServerFolder folder, Compose compose, String whereToLook) {
 
   private static final Redirect NO_INPUT = Redirect.from(new File("/dev/null"));
 
-  private static final List<String> UP = List.of("up", "--detach", "--wait", "--wait-timeout=900");
+  private static final List<String> UP = List.of("up", "--detach", "--wait", "--wait-timeout=1800");
 
   private static final String HAS_TABLES =
       "select to_regclass('public.flyway_schema_history') is not null";
@@ -28,6 +30,10 @@ record Containers(ServerFolder folder, Compose compose) {
       """
       dump=$(mktemp) && trap 'rm -f "$dump"' EXIT && cat >"$dump" && bash -c "$1" restore.sh "${@:2}" "$dump"
       """;
+
+  Containers(ServerFolder folder, Compose compose) {
+    this(folder, compose, "see the output above, and `docker compose logs` in " + folder);
+  }
 
   /** Builds a release's images from a copy of the settings, so that a failure changes nothing. */
   void build(Release release, Path work) throws IOException {
@@ -67,6 +73,10 @@ record Containers(ServerFolder folder, Compose compose) {
         List.of("stop", "order-service", "outbox-relay", "notification-service"));
   }
 
+  void removeWithVolumes() {
+    run("Failed to remove the containers", List.of("down", "--volumes", "--timeout=0"));
+  }
+
   /** Whether its service has ever started on this database. */
   boolean hasTables(Database database, Path work) throws IOException {
     return query(database, HAS_TABLES, work).equals("t");
@@ -83,7 +93,7 @@ record Containers(ServerFolder folder, Compose compose) {
     return lineage.toString();
   }
 
-  private String query(Database database, String sql, Path work) throws IOException {
+  String query(Database database, String sql, Path work) throws IOException {
     Path output = Files.createTempFile(work, "psql", ".out");
     check(
         exec(
@@ -104,8 +114,19 @@ record Containers(ServerFolder folder, Compose compose) {
         "Failed to dump the database " + database);
   }
 
+  void restore(BackupFile backup, Release release, Path work) throws IOException {
+    for (Database database : Database.values()) {
+      Terminal.info("Restoring the database %s", database);
+      Path dump = work.resolve(database.dumpName());
+      try (OutputStream bytes = Files.newOutputStream(dump)) {
+        backup.read(database.dumpName(), bytes);
+      }
+      restore(database, dump, release);
+    }
+  }
+
   /** The ledger's restore is declared in the same transaction. */
-  void restore(Database database, Path dump, Release release) {
+  private void restore(Database database, Path dump, Release release) {
     String[] command =
         Stream.of(
                 List.of(
@@ -134,8 +155,7 @@ record Containers(ServerFolder folder, Compose compose) {
 
   private void check(int code, String failure) {
     if (code != 0) {
-      throw new ServerFailed(
-          "%s; see the output above, and `docker compose logs` in %s.".formatted(failure, folder));
+      throw new ServerFailed("%s; %s.".formatted(failure, whereToLook));
     }
   }
 }

@@ -4,7 +4,6 @@ import id.kabar.oneserver.Backups.Occasion;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -107,14 +106,7 @@ public final class ServerRestore {
     saveState(save);
     try {
       markUnfinished();
-      for (Database database : Database.values()) {
-        Terminal.info("Restoring the database %s", database);
-        Path dump = backups.work().resolve(database.dumpName());
-        try (OutputStream bytes = Files.newOutputStream(dump)) {
-          backup.read(database.dumpName(), bytes);
-        }
-        containers.restore(database, dump, release);
-      }
+      containers.restore(backup, release, backups.work());
       folder.install(release);
     } catch (ServerFailed | IOException e) {
       throw stoppedBy(e, "Fix the cause and repeat the restore.");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.function.Consumer;
 
 /** Moves a server folder to a release. Nothing changes until the backup and the images exist. */
 public final class ServerUpgrade {
@@ -17,16 +18,18 @@ public final class ServerUpgrade {
   private final Containers containers;
   private final Backups backups;
   private final ServerBackup backup;
+  private final Consumer<Release> pull;
 
   public ServerUpgrade(ServerFolder folder) {
-    this(folder, Compose.docker(), InstantSource.system());
+    this(folder, Compose.docker(), new BaseImages()::pull, InstantSource.system());
   }
 
-  ServerUpgrade(ServerFolder folder, Compose compose, InstantSource clock) {
+  ServerUpgrade(ServerFolder folder, Compose compose, Consumer<Release> pull, InstantSource clock) {
     this.folder = folder;
     this.containers = new Containers(folder, compose);
     this.backups = new Backups(folder);
     this.backup = new ServerBackup(folder, compose, clock);
+    this.pull = pull;
   }
 
   /** Returns the command that undoes the upgrade. */
@@ -62,6 +65,7 @@ public final class ServerUpgrade {
       containers.startDatabases();
       Path saved = backup.writeComplete(Occasion.UPGRADE);
       Terminal.good("Wrote %s", saved);
+      pull.accept(release);
       containers.build(release, backups.work());
       return saved;
     } catch (ServerFailed e) {

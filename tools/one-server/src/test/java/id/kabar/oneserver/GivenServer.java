@@ -80,7 +80,7 @@ final class GivenServer implements Compose, InstantSource {
   }
 
   String upgrade(String version) throws IOException {
-    return new ServerUpgrade(folder, this, this).to(release(version));
+    return new ServerUpgrade(folder, this, _ -> steps.add("pull"), this).to(release(version));
   }
 
   /** Everything in backups/ but the lock. */

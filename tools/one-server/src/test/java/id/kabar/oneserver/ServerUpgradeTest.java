@@ -27,7 +27,12 @@ class ServerUpgradeTest {
 
     assertThat(server.steps)
         .containsExactly(
-            "start databases", "pg_dump notifications-db", "pg_dump orders-db", "build", "start");
+            "start databases",
+            "pg_dump notifications-db",
+            "pg_dump orders-db",
+            "pull",
+            "build",
+            "start");
     assertThat(server.folder.release()).isEqualTo(server.release("1.10.0"));
     assertThat(server.folder.path().resolve("compose.base.yaml")).hasContent("1.10.0");
     assertThat(server.folder.variable("SECRET")).isEqualTo("s");

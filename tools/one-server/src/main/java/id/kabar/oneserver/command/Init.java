@@ -159,6 +159,8 @@ public final class Init implements Runnable {
       print(created, folder.release());
     }
     addresses.ports().forEach(Init::warnIfInUse);
+    DockerInstallation.problems(environment.getOrDefault("PATH", ""))
+        .forEach(problem -> Terminal.error("warning: %s", problem));
   }
 
   private int port(@Nullable Integer chosen, int standard) {

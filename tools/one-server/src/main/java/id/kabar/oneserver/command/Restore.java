@@ -1,6 +1,7 @@
 package id.kabar.oneserver.command;
 
 import id.kabar.oneserver.Release;
+import id.kabar.oneserver.RestoreCheck;
 import id.kabar.oneserver.ServerRestore;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.orders.ReconciliationWatch;
@@ -43,8 +44,18 @@ public final class Restore implements Callable<Integer> {
       description = "Do not save the current state first, because a database is damaged.")
   private boolean noSave;
 
+  @Option(
+      names = "--check",
+      description =
+          "Only test the file: restore it into temporary databases without a network, and delete them.")
+  private boolean check;
+
   @Override
   public Integer call() {
+    if (check) {
+      Terminal.good("%s", new RestoreCheck(file, Release.running()).run());
+      return 0;
+    }
     // Never a server folder further up, whose data the user may not mean to replace.
     Path folder = SharedOptions.of(command).folder().named().orElse(Path.of(""));
     var restore = new ServerRestore(file, folder, Release.running());

@@ -1,0 +1,49 @@
+package id.kabar.oneserver.command;
+
+import id.kabar.serviceclient.Programs;
+import id.kabar.serviceclient.ServerFailed;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds what would make the first start fail with an obscure error. Needs no running engine. */
+final class DockerInstallation {
+
+  private DockerInstallation() {}
+
+  static List<String> problems(String searchPath) {
+    return Stream.of(searchPath.split(File.pathSeparator, -1))
+        .map(folder -> Path.of(folder, "docker").toAbsolutePath())
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst()
+        .map(DockerInstallation::problemsOf)
+        .orElse(
+            List.of("docker is not on the PATH. Install Docker Engine with Compose and buildx."));
+  }
+
+  private static List<String> problemsOf(Path docker) {
+    try {
+      if (docker.toRealPath().endsWith("snap")) { // every snap's command links to this launcher
+        return List.of(
+            "Docker is installed as a snap, which cannot start Kabar's containers because they set no-new-privileges. Replace it with Docker Engine from Docker's own packages.");
+      }
+      return Stream.of("compose", "buildx")
+          .filter(plugin -> !has(docker, plugin))
+          .map(
+              "`docker %1$s` is missing, and Kabar cannot be built and started without it. Install the package docker-%1$s-plugin, or your distribution's equivalent."
+                  ::formatted)
+          .toList();
+    } catch (IOException | ServerFailed e) {
+      return List.of("cannot check Docker: " + e.getMessage());
+    }
+  }
+
+  private static boolean has(Path docker, String plugin) {
+    List<String> command = List.of(docker.toString(), plugin, "version");
+    return Programs.run(Path.of("/"), command, Duration.ofSeconds(30)).code() == 0;
+  }
+}
