@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -70,12 +71,14 @@ final class Pruner {
                           .param("limit", BATCH_SIZE)));
           // Without rows, the action still reveals a missing privilege or a read-only database.
           List<Long> targets = ids.isEmpty() ? List.of(-1L) : ids;
-          shop.batch(
-              action,
-              targets.stream()
-                  .map(id -> new MapSqlParameterSource("id", id).addValue("status", status))
-                  .toList());
-          return ids.size() == BATCH_SIZE;
+          int[] changed =
+              shop.batch(
+                  action,
+                  targets.stream()
+                      .map(id -> new MapSqlParameterSource("id", id).addValue("status", status))
+                      .toList());
+          // Row-level security can ignore the action without an error.
+          return ids.size() == BATCH_SIZE && IntStream.of(changed).anyMatch(rows -> rows != 0);
         });
   }
 }

@@ -128,6 +128,19 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
     assertThat(doctor(kabar)).extracting(Finding::severity).containsExactly(expected);
   }
 
+  @Test
+  void pruningEndsIfNoPolicyAllowsDeleting() {
+    administer(
+        """
+        insert into kabar_outbox (status, due_ms) select 'done', 1 from generate_series(1, 600);
+        alter table kabar_outbox enable row level security;
+        create policy reading on kabar_outbox for select using (true);
+        create policy marking on kabar_outbox for update using (true)
+        """);
+
+    assertThat(Pruner.prune(closing(new ShopConnection(settings(kabar))), Duration.ZERO)).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({"select, public", "all, anon", "insert (payload), anon"})
   void doctorReportsAPublicGrantWithTheStatementThatRevokesIt(String privilege, String role) {
