@@ -70,6 +70,13 @@ class ReleasedServerIT {
   }
 
   @Test
+  void checkRestoresTheBackupWithoutSettingUpAServer() {
+    assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(FIXTURE)))
+        .contains("(Kabar 0.3.0) restores. Orders: 4.");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
   void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
     assertThat(sh("kabar restore --yes '%s-backup.zip'".formatted(FIXTURE)))
         .contains(
