@@ -53,11 +53,14 @@ final class DriverUrl {
         .collect(Collectors.joining("&", parts[0] + "?", ""));
   }
 
-  /** The driver rejects an unknown mode. MariaDB's has none that falls back to plain text. */
+  /**
+   * The driver rejects an unknown mode. MariaDB's has none that falls back to plain text, and a URL
+   * that allows plain text must keep working with a server that has no TLS.
+   */
   private static String mode(String value, boolean postgres) {
     return switch (normalized(value)) {
       case "disabled" -> "disable";
-      case "prefer", "preferred" -> postgres ? "prefer" : "trust";
+      case "prefer", "preferred" -> postgres ? "prefer" : "disable";
       case "require", "required", "trust" -> postgres ? "require" : "trust";
       case "verifyca" -> "verify-ca";
       case "verifyfull", "verifyidentity" -> "verify-full";

@@ -10,7 +10,7 @@ class DriverUrlTest {
   @ParameterizedTest
   @CsvSource({
     "ssl-mode=REQUIRED, sslMode=trust",
-    "SSL_MODE=preferred&, sslMode=trust",
+    "SSL_MODE=preferred&, sslMode=disable",
     "sslmode=require, sslMode=trust",
     "ssl-mode=DISABLED, sslMode=disable",
     "ssl-mode=typo, sslMode=typo",
