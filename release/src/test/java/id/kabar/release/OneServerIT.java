@@ -203,7 +203,8 @@ class OneServerIT {
     release = UnpackedRelease.in(home.resolve("next"));
     release.replace("compose.yaml", ":" + System.getProperty("VERSION"), ":" + NEXT_VERSION);
 
-    assertThat(kabar("upgrade")).contains(first + "/bin/kabar restore", "before-upgrade.zip");
+    assertThat(kabar("upgrade --no-pull"))
+        .contains(first + "/bin/kabar restore", "before-upgrade.zip");
 
     assertThat(sh("docker compose ps --format '{{.Image}}'").lines())
         .filteredOn(image -> image.endsWith(":" + NEXT_VERSION))

@@ -60,7 +60,7 @@ class ReleasedServerIT {
   void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
     givenReleasedServer();
 
-    assertThat(sh("kabar upgrade")).contains("/opt/kabar-0.3.0/", "before-upgrade.zip");
+    assertThat(sh("kabar upgrade --no-pull")).contains("/opt/kabar-0.3.0/", "before-upgrade.zip");
 
     assertRunsThisReleaseWithTheOwnersFiles();
     resumeAndRepeatPayments();

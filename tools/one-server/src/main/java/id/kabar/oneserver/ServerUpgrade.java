@@ -20,8 +20,8 @@ public final class ServerUpgrade {
   private final ServerBackup backup;
   private final Consumer<Release> pull;
 
-  public ServerUpgrade(ServerFolder folder) {
-    this(folder, Compose.docker(), new BaseImages()::pull, InstantSource.system());
+  public ServerUpgrade(ServerFolder folder, boolean pull) {
+    this(folder, Compose.docker(), pull ? new BaseImages()::pull : _ -> {}, InstantSource.system());
   }
 
   ServerUpgrade(ServerFolder folder, Compose compose, Consumer<Release> pull, InstantSource clock) {
