@@ -30,7 +30,8 @@ public record StoredAddress(Collection<String> spellings) {
    * match starts within an escape of JSON.
    */
   public String pattern() {
-    return "(?<![\\w%+\\\\])(?<!\\w[.'-])(" + either() + ")(?![\\w-]|\\.\\w)";
+    String start = "(?:(?<![\\w%+&\\\\\u00c0-\u1fff])(?<!\\w[.'-])|(?<=\\\\[nrt]))";
+    return start + "(" + either().replace("\\@", "@|%40") + ")(?![\\w-]|\\.\\w)";
   }
 
   public boolean isIn(String text) {

@@ -16,6 +16,8 @@ class StoredAddressTest {
         "ani@example.com",
         "was 'ani@example.com'",
         "typo...ani@example.com",
+        "street\\nani@example.com",
+        "?email=ani%40example.com",
         "<Ani@Example.com>",
         "write to ani@example.com."
       })
@@ -28,6 +30,8 @@ class StoredAddressTest {
       strings = {
         "rani@example.com",
         "o'ani@example.com",
+        "éani@example.com",
+        "r&ani@example.com",
         "x.ani@example.com",
         "ani@example.com.au",
         "ani"

@@ -3,6 +3,7 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.operators.Reasons;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,10 @@ public record OrderActivity(
       @Nullable String reason) {
 
     public Correction {
-      requestedBy = Reasons.maskedOrNull(requestedBy);
+      requestedBy =
+          (requestedBy != null && requestedBy.contains("@"))
+              ? MaskedAddress.of(requestedBy)
+              : requestedBy;
       reason = Reasons.maskedOrNull(reason);
     }
   }

@@ -5,6 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an erasure found. */
@@ -28,6 +29,8 @@ record Erased(
     @Schema(description = "Why the shop's outbox is not erased yet; Kabar retries. Null if it is")
         @Nullable String shopOutboxPending) {
 
+  static final String DONE = "The customer's personal data was erased.";
+
   Erased with(RowErasures.Result inShop) {
     return new Erased(
         orders,
@@ -43,5 +46,22 @@ record Erased(
         message,
         inShop.rows(),
         inShop.pending());
+  }
+
+  Erased plus(Erased later) {
+    return new Erased(
+        orders + later.orders,
+        emails + later.emails,
+        attachments + later.attachments,
+        events + later.events,
+        answers + later.answers,
+        addresses,
+        Stream.concat(orderIds.stream(), later.orderIds.stream()).toList(),
+        Stream.concat(emailIds.stream(), later.emailIds.stream()).toList(),
+        kept + later.kept,
+        later.keptIds,
+        DONE,
+        rows,
+        shopOutboxPending);
   }
 }

@@ -61,6 +61,9 @@ class ErasureController {
     EmailAddress address = request.validAddress();
     boolean formerOnly = Boolean.TRUE.equals(request.formerOnly());
     Erased erased = erasures.erase(address, formerOnly).with(rows.erase(address, formerOnly));
+    if (erased.rows() > 0) { // the reader may have applied one of them in between
+      erased = erased.plus(erasures.erase(address, formerOnly));
+    }
     log.info(
         "Operator {} erased a customer: {} orders, {} requested emails, {} attachments, {} events, {} stored responses, {} former addresses",
         operator.getName(),

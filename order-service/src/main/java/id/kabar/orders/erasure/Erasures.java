@@ -141,7 +141,7 @@ class Erasures {
         kept.ids(),
         found.isEmpty() && kept.count() == 0
             ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before."
-            : "The customer's personal data was erased.",
+            : Erased.DONE,
         0,
         null);
   }

@@ -1,5 +1,7 @@
 package id.kabar.orders.erasure;
 
+import id.kabar.orders.customer.CustomerSql;
+
 /** The statements of {@link FormerAddresses}. {@code :id} is that of an order or of an email. */
 final class FormerAddressSql {
 
@@ -21,6 +23,15 @@ final class FormerAddressSql {
       order by created_at
       """;
 
+  /** The orders that still have the address only because their correction has failed. */
+  static final String IN_DOUBT =
+      """
+      select id, order_number, null as kind, null as key
+      from orders
+      where failed_corrections(order_number) <> '{}' and
+      """
+          + CustomerSql.HAS_ADDRESS;
+
   /** An order's email to another recipient does not follow the order's address. */
   private static final String READDRESS =
       """
@@ -31,6 +42,7 @@ final class FormerAddressSql {
         end, :inText, 'erased', 'g')::json
       where (id = (select event_id from email_request where id = :id)
           or (aggregate_id = :id::text and (payload ->> 'otherRecipient' is null or payload ->> 'customerEmail' !~ :pattern)))
+        and (payload ->> 'customerEmail' ~ :pattern or payload::text ~ :inText)
       """;
 
   static final String REPLAYED_EVENTS = "update outbox_replay_event\n" + READDRESS;
@@ -52,6 +64,7 @@ final class FormerAddressSql {
         from json_each(convert_from(body, 'UTF8')::json) f)
       where status < 300
         and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = :id::text
+        and replace(convert_from(body, 'UTF8'), '\\"', '"') ~ :inText
       """;
 
   /** The shop may have copied the address into the name or the data. */
@@ -62,12 +75,19 @@ final class FormerAddressSql {
           customer_name = case when customer_name !~ :inText then customer_name end,
           data = regexp_replace(data::text, :inText, 'erased', 'g')::json,
           items = regexp_replace(items::text, :inText, 'erased', 'g')::json,
+          adjustments = regexp_replace(adjustments::text, :inText, 'erased', 'g')::json,
           version = version + 1
       where id = :id and former_emails is not null;
 
       update refund set details = regexp_replace(details::text, :inText, 'erased', 'g')::json where order_id = :id;
-      update shipment set details = regexp_replace(details::text, :inText, 'erased', 'g')::json where order_id = :id;
-      update tracking_update set details = regexp_replace(details::text, :inText, 'erased', 'g')::json where order_id = :id;
+      update shipment
+      set details = regexp_replace(details::text, :inText, 'erased', 'g')::json,
+          tracking_url = regexp_replace(tracking_url, :inText, 'erased', 'g')
+      where order_id = :id;
+      update tracking_update
+      set details = regexp_replace(details::text, :inText, 'erased', 'g')::json,
+          tracking_url = regexp_replace(tracking_url, :inText, 'erased', 'g')
+      where order_id = :id;
 
       update email_request
       set recipient = case when id = :id and recipient ~ :pattern then :current else recipient end,

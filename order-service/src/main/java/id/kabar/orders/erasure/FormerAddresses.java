@@ -1,6 +1,7 @@
 package id.kabar.orders.erasure;
 
 import id.kabar.operators.StoredAddress;
+import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderIdentity;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Removes an address from the orders and emails that now have another one, and keeps the rest. */
@@ -40,7 +42,10 @@ record FormerAddresses(JdbcClient jdbc) {
       boolean stored) {}
 
   List<Subject> list(EmailAddress address) {
-    return find(address).stream().filter(Found::stored).map(Found::subject).toList();
+    return Stream.concat(
+            find(address).stream().filter(Found::stored).map(Found::subject),
+            inDoubt(address).stream())
+        .toList();
   }
 
   /** What earlier erasures have kept. Its events may still arrive with the address. */
@@ -50,6 +55,12 @@ record FormerAddresses(JdbcClient jdbc) {
 
   /** Needs no lock, because no new event or response gets a former address. */
   Kept erase(EmailAddress address) {
+    List<Subject> inDoubt = inDoubt(address);
+    if (!inDoubt.isEmpty()) {
+      throw Problem.ADDRESS_IN_DOUBT.exception(
+          "Order %s still has this address, because its correction failed. Nothing was erased. Correct its address or dismiss the failed row, then repeat the erasure."
+              .formatted(inDoubt.getFirst().orderNumber()));
+    }
     List<Found> all = find(address);
     List<Found> stored = all.stream().filter(Found::stored).toList();
     int events = 0;
@@ -72,6 +83,14 @@ record FormerAddresses(JdbcClient jdbc) {
       jdbc.sql(FormerAddressSql.ORDER_OR_EMAIL).params(values).update();
     }
     return new Kept(stored.size(), events, responses, ids(all.stream()));
+  }
+
+  private List<Subject> inDoubt(EmailAddress address) {
+    return jdbc.sql(FormerAddressSql.IN_DOUBT)
+        .param("spellings", address.spellings())
+        .param("pattern", address.pattern())
+        .query(new DataClassRowMapper<>(Subject.class))
+        .list();
   }
 
   private static List<UUID> ids(Stream<Found> found) {

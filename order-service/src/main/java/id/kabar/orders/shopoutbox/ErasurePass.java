@@ -78,7 +78,9 @@ final class ErasurePass {
     rows.forEach(
         (row, payload) -> {
           if (isOfErased(row)) {
-            candidates.add(new Candidate(row, null, false));
+            if (!isAnotherPersons(row, payload)) {
+              candidates.add(new Candidate(row, null, false));
+            }
           } else if (row.createdAt() <= requestedAt) {
             inspect(row, new PayloadAddresses(payload));
           }
@@ -90,6 +92,13 @@ final class ErasurePass {
 
   int changed() {
     return changed;
+  }
+
+  /** A report that failed because it reused the erased person's order number or key. */
+  private boolean isAnotherPersons(Stored row, byte[] payload) {
+    return row.status().equals("failed")
+        && !row.is("correction")
+        && new PayloadAddresses(payload).recipient().filter(to -> !request.isFor(to)).isPresent();
   }
 
   private void inspect(Stored row, PayloadAddresses payload) {
@@ -131,7 +140,13 @@ final class ErasurePass {
       return true;
     }
     Owner owner = ownerOf(row).orElse(null);
+    boolean correctsToIt =
+        candidate.addressed()
+            && row.is("correction")
+            && !row.isDone()
+            && !correctedTo.containsKey(row.report().orderNumber());
     if (owner != null
+        && !correctsToIt
         && (owner.formerlyHad(mention)
             || (!candidate.addressed() && row.is("correction", "refund")))) {
       return count(rows.readdress(row, mention, owner.address()));

@@ -45,16 +45,26 @@ final class PayloadAddresses {
   Stream<EmailAddress> all() {
     return Stream.concat(
         recipient().stream(),
-        ADDRESS.matcher(text).results().flatMap(it -> read(it.group()).stream()));
+        ADDRESS
+            .matcher(text.replaceAll("\\\\[nrt]", " ").replace("%40", "@"))
+            .results()
+            .flatMap(it -> read(it.group()).stream()));
   }
 
-  /** Returns the payload with the current address as its recipient, and the former one nowhere. */
+  /** Returns the payload with the current address in place of the former one. */
   String replace(EmailAddress former, EmailAddress current) {
-    String replaced =
-        recipient().filter(former::isSameMailbox).isPresent()
-            ? ((ObjectNode) json).deepCopy().put(field, current.value()).toString()
-            : text;
-    return replaced.replaceAll(new StoredAddress(former.spellings()).pattern(), "erased");
+    String replaced = text.replaceAll(new StoredAddress(former.spellings()).pattern(), "erased");
+    if (!(parse(replaced.getBytes(UTF_8)) instanceof ObjectNode payload)) {
+      return replaced;
+    }
+    // These identify the report.
+    Stream.of(field, "orderNumber", "reference", "key")
+        .filter(json::has)
+        .forEach(name -> payload.set(name, json.get(name)));
+    if (recipient().filter(former::isSameMailbox).isPresent()) {
+      payload.put(field, current.value());
+    }
+    return payload.toString();
   }
 
   private static JsonNode parse(byte[] payload) {

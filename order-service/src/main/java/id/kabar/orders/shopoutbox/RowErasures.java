@@ -57,14 +57,13 @@ public class RowErasures {
    * Retries the pending erasures on the reader's connection. A failure does not stop the reader.
    */
   void retry(ShopConnection shop) {
-    if (running.tryLock()) {
-      try {
-        runPending(shop);
-      } catch (DataAccessException failure) {
-        logged(failure);
-      } finally {
-        running.unlock();
-      }
+    running.lock();
+    try {
+      runPending(shop);
+    } catch (DataAccessException failure) {
+      logged(failure);
+    } finally {
+      running.unlock();
     }
   }
 

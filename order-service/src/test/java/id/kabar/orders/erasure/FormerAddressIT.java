@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class FormerAddressIT {
 
   private static final String ORDER =
-      "{'orderNumber': '#', 'customerEmail': 'Wrong#@example.com', 'customerName': 'Name #', 'totalAmount': 9, 'data': {'login': 'as wrong#@example.com'}}";
+      "{'orderNumber': '#', 'customerEmail': 'Wrong#@example.com', 'customerName': 'Name #', 'totalAmount': 9, 'data': {'login': 'as\\nwrong#@example.com', 'url': '?to=wrong#%40example.com'}}";
   private static final String CORRECTION =
       "{'orderNumber': '#', 'customerEmail': 'right#@example.com', 'reason': 'was wrong#@example.com'}";
   private static final String REFUND =

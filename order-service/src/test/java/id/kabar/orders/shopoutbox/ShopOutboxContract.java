@@ -915,6 +915,43 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void erasureLeavesAnotherPersonsFailedRowWithTheSameNumber() {
+    insertDone("payment", "A", PAID.replace("ani", prefix + "x"));
+    insert("payment", "A", PAID);
+    drain();
+
+    erase(kabar, false);
+
+    assertThat(column("payload")).containsExactly(null, json("A", PAID));
+    assertThat(rejectedReports("A")).isOne();
+  }
+
+  @Test
+  void erasureDoesNotRedirectACorrectionBackToTheAddress() {
+    String correction = "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\"}";
+    insertDone("payment", "A", PAID.replace("ani", prefix + "x"));
+    insertDone("correction", "A", correction);
+    insert("correction", "A", correction.replace("ani", prefix + "x"));
+
+    erase(kabar, true);
+
+    assertThat(column("status")).containsExactly("done", "done", "failed");
+  }
+
+  @Test
+  void erasureOfAFormerAddressIsRejectedWhileItsCorrectionIsFailed() {
+    insertDone("payment", "A", PAID.replace("ani", prefix + "x"));
+    insert("correction", "A", "{\"orderNumber\": \"#\"}");
+    drain();
+    String request = json("x", "{\"address\": \"#@example.com\", \"formerOnly\": true}");
+
+    assertThat(api.post("/erasures", request, Shop.operator()).type())
+        .isEqualTo("address-in-doubt");
+    assertThat(api.post("/erasures/preview", request, Shop.operator()).body())
+        .contains(prefix + "A");
+  }
+
+  @Test
   void erasureOfAFormerAddressLeavesTheOrdersRowsUsable() {
     String paid = PAID.replace("ani", prefix + "x");
     String correction = "{\"orderNumber\": \"#\", \"customerEmail\": \"right@example.com\"}";

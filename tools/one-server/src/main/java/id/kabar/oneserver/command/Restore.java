@@ -89,6 +89,7 @@ public final class Restore implements Callable<Integer> {
     Terminal.info(
         """
         1. Repeat support's address corrections, erasures and pauses since %s.
+           Repeat corrections before erasures, and use --former-only where an erasure kept the order.
            If you made this backup after returning to a snapshot of the server, start at the time of the snapshot instead.
         2. Kabar recovers the rows of the shop's outbox automatically. If `./kabar reconcile` names a period that it cannot check, have the shop report again what happened then.
            Send current addresses, paidAt, refundedAt and shippedAt: a report dated before this restore may have been mailed, and becomes a dead letter.

@@ -91,7 +91,8 @@ public final class Erase implements Callable<Integer> {
       if (former.isEmpty()) {
         return false;
       }
-      question.append("These now have another address, and may belong to another person:\n");
+      question.append(
+          "The address of these was corrected, so they may belong to another person:\n");
       former.forEach(each -> question.append("  ").append(describe(each)).append('\n'));
       question.append(
           "Type keep to erase only the address from them, or erase to erase them too and stop their emails: ");
@@ -161,7 +162,9 @@ public final class Erase implements Callable<Integer> {
     }
     if (!result.path("matched").asBoolean()) {
       Terminal.caution(
-          "Nothing matched %s, so nothing was erased. Check the spelling; the customer may already have been erased.",
+          pending.isString()
+              ? "Nothing matched %s in Kabar's own tables."
+              : "Nothing matched %s, so nothing was erased. Check the spelling; the customer may already have been erased.",
           address);
       return;
     }
