@@ -4,13 +4,18 @@
 set -euo pipefail
 
 declare_restore=false
+shop_restored=false
 if [ "${1:-}" = --declare ]; then
   declare_restore=true
   shift
+elif [ "${1:-}" = --shop-restored ]; then
+  shop_restored=true
+  shift
 fi
 if [ $# -ne 2 ]; then
-  echo 'Usage: restore.sh [--declare] DATABASE_URL DUMP' >&2
+  echo 'Usage: restore.sh [--declare | --shop-restored] DATABASE_URL DUMP' >&2
   echo '--declare, for the notifications database: treat every unsent email as possibly sent.' >&2
+  echo "--shop-restored, for the orders database: the shop's outbox has gone back too." >&2
   echo 'Example: restore.sh postgresql://order_service@localhost:5432/orders orders.dump' >&2
   exit 2
 fi
@@ -121,6 +126,17 @@ end $$;
 SQL
 }
 
+distrust_shop_outbox() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regclass('public.row_comparison') is not null then
+    update public.row_comparison set untraced_at = now();
+  end if;
+end $$;
+SQL
+}
+
 # A dump of version 0.3.0 or older lacks the function.
 declare_ledger_restore() {
   cat <<'SQL'
@@ -159,6 +175,9 @@ trap 'echo "The restore failed. An error about the role of another service means
   load_dump
   check_dump
   audit_restore
+  if $shop_restored; then
+    distrust_shop_outbox
+  fi
   if $declare_restore; then
     declare_ledger_restore
   fi

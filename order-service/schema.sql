@@ -11,6 +11,9 @@ CREATE FUNCTION public.correction_is_resolved(number text, correction_row text) 
 			and (exists (select from public.applied_correction
 					where order_id = o.id and public.row_position(row_key) >= public.row_position(correction_row))
 				or exists (select from public.address_confirmation where order_id = o.id and correction_row = any(superseded_rows))
+				or exists (select from public.address_correction -- version 0.3.0 records no superseded rows
+					where order_id = o.id and caller is distinct from 'shop-outbox'
+						and corrected_at > to_timestamp((public.row_position(correction_row))[1] / 1000.0))
 				or exists (select from public.erased_order where order_id = o.id)))
 $$;
 
@@ -437,6 +440,7 @@ CREATE FUNCTION public.table_has_all_reports(restored_at timestamp with time zon
 CREATE TABLE public.address_confirmation (
     order_id uuid NOT NULL,
     confirmed_at timestamp with time zone NOT NULL,
+    requested_at timestamp with time zone,
     superseded_rows text[] NOT NULL
 );
 

@@ -1,6 +1,7 @@
 create table address_confirmation (
 	order_id        uuid primary key references orders on delete cascade,
 	confirmed_at    timestamptz not null,
+	requested_at    timestamptz,    -- the latest correction over HTTP
 	superseded_rows text[] not null -- the correction rows that had failed before a correction over HTTP
 );
 
@@ -17,6 +18,9 @@ create function correction_is_resolved(number text, correction_row text) returns
 			and (exists (select from public.applied_correction
 					where order_id = o.id and public.row_position(row_key) >= public.row_position(correction_row))
 				or exists (select from public.address_confirmation where order_id = o.id and correction_row = any(superseded_rows))
+				or exists (select from public.address_correction -- version 0.3.0 records no superseded rows
+					where order_id = o.id and caller is distinct from 'shop-outbox'
+						and corrected_at > to_timestamp((public.row_position(correction_row))[1] / 1000.0))
 				or exists (select from public.erased_order where order_id = o.id)))
 $$;
 

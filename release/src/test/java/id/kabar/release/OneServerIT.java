@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,7 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The life of a server, from the release archive to the loss of its disk. Each order has an address
- * of its own, and its number says when it was paid.
+ * of its own, and its number says when it was paid. Those named row-… come through the shop's
+ * outbox, and are never reported again.
  */
 @Tag("slow")
 class OneServerIT {
@@ -56,6 +58,7 @@ class OneServerIT {
   private final URI mailpit = URI.create("http://127.0.0.1:" + Ports.free());
   private final Map<String, Instant> paidAt = new HashMap<>();
   private final List<Path> folders = new ArrayList<>();
+  private final String shopVolume = "kabar-test-shop-" + UUID.randomUUID();
   private UnpackedRelease release;
   private Path folder;
   private ServiceClient shop;
@@ -68,6 +71,9 @@ class OneServerIT {
   @AfterEach
   void removeContainersAndImages() {
     folders.forEach(each -> release.removeContainersAndImages(each));
+    if (!folders.isEmpty()) {
+      sh("docker volume rm --force " + shopVolume);
+    }
   }
 
   @Test
@@ -76,7 +82,9 @@ class OneServerIT {
     assertThat(ServiceClient.of(shop.service()).call("POST", "/payments", Map.of()).status())
         .isEqualTo(401);
     crashRelay();
+    sell("row-before");
     payAndReceive("before");
+    awaitEmail("row-before");
     assertThat(run("kabar doctor --strict")).satisfies(failsWith("There is no backup"));
 
     kabar("notifications pause --reason test");
@@ -87,16 +95,26 @@ class OneServerIT {
             () -> {
               kabar("notifications resume --reason test");
               awaitEmail("waiting");
+              sell("row-between");
               payAndReceive("between");
+              awaitEmail("row-between");
             });
     kabar("doctor --strict");
 
     if (PROOF) {
       upgrade();
     }
+    sell("row-after");
     payAndReceive("after");
+    awaitEmail("row-after");
     kabar("notifications pause --reason test");
     pay("unsent");
+    sell("row-unsent");
+    eventually()
+        .until(() -> inShop("select id from kabar_outbox where status <> 'done'").isBlank());
+    sh("docker compose kill order-service");
+    sell("row-outage");
+    insertRow("shipment", "{\"orderNumber\": \"row-after\", \"reference\": \"S\"}");
 
     sh("docker compose down --volumes --timeout 1");
     enter(Files.createDirectory(home.resolve("new server")));
@@ -107,7 +125,7 @@ class OneServerIT {
     if (PROOF) {
       // Now with the volumes intact, and a container removed as for a database that cannot start.
       sh("docker compose rm --stop --force notifications-db");
-      assertThat(restoreAndAccountForEveryEmail(backup, "newer"))
+      assertThat(restoreAndAccountForEveryEmail(backup, "newer", "row-outage", "row-after"))
           .contains("Saved the current state");
     }
     backUpWithAnInvalidComposeFile();
@@ -127,6 +145,7 @@ class OneServerIT {
                 .formatted(ordersPort, Ports.free(), Ports.free()));
     enter(home.resolve("server"));
     addMailServer();
+    addShopDatabase();
     sh("docker compose up -d --wait");
     shop =
         ServiceClient.of(URI.create("http://127.0.0.1:" + ordersPort))
@@ -152,6 +171,53 @@ class OneServerIT {
                 ExternalProgram.require("mailpit").toRealPath(),
                 Files.createDirectory(home.resolve("mail")),
                 mailpit.getPort()));
+  }
+
+  /** Its volume is external, so it outlives those of Kabar. */
+  private void addShopDatabase() throws IOException {
+    Path override = folder.resolve("compose.override.yaml");
+    Files.writeString(
+        override,
+        Files.readString(override)
+            + """
+          shop:
+            image: postgres:18-alpine
+            environment: {POSTGRES_PASSWORD: shop}
+            volumes: ["shop:/var/lib/postgresql"]
+          order-service:
+            environment:
+              ORDERS_SHOP_OUTBOX_URL: jdbc:postgresql://shop:5432/postgres
+              ORDERS_SHOP_OUTBOX_USERNAME: postgres
+              ORDERS_SHOP_OUTBOX_PASSWORD: shop
+        volumes:
+          shop: {external: true, name: %s}
+        """
+                .formatted(shopVolume));
+    sh("docker volume create %s && docker compose up -d shop".formatted(shopVolume));
+    eventually()
+        .until(
+            () ->
+                run("docker compose exec -T shop pg_isready --host=127.0.0.1 </dev/null").code()
+                    == 0);
+    inShop(Files.readString(Path.of("../examples/sql/postgresql.sql")));
+  }
+
+  private void sell(String order) {
+    insertRow(
+        "payment",
+        "{\"orderNumber\": \"%1$s\", \"customerEmail\": \"%1$s@table.example\", \"totalAmount\": 1500}"
+            .formatted(order));
+  }
+
+  private void insertRow(String type, String payload) {
+    inShop("insert into kabar_outbox (type, payload) values ('%s', '%s')".formatted(type, payload));
+  }
+
+  private String inShop(String sql) {
+    return sh(
+        "docker compose exec -T shop psql -qAt --username=postgres --set=ON_ERROR_STOP=on <<'SQL'\n"
+            + sql
+            + "\nSQL");
   }
 
   /** Docker takes `docker kill` for a deliberate stop, so the signal comes from a neighbor. */
@@ -213,7 +279,12 @@ class OneServerIT {
   }
 
   /** Follows the steps that the restore prints, and returns its output. */
-  private String restoreAndAccountForEveryEmail(Path backup, String newOrder) {
+  private String restoreAndAccountForEveryEmail(Path backup, String newOrder, String... alsoLost) {
+    List<String> unknown =
+        new ArrayList<>(
+            List.of(
+                "waiting", "between", "after", "unsent", "row-between", "row-after", "row-unsent"));
+    unknown.addAll(List.of(alsoLost));
     String output = kabar("restore --yes '%s'".formatted(backup));
     assertThat(output)
         .contains(
@@ -231,11 +302,17 @@ class OneServerIT {
                             .required("letters")
                             .valueStream())
                     .extracting(letter -> letter.required("orderNumber").asString())
-                    .containsExactlyInAnyOrder("waiting", "between", "after", "unsent"));
-    assertThat(json("reconcile --wait 120").at("/balance/waiting").asInt()).isZero();
+                    .containsExactlyInAnyOrderElementsOf(unknown));
+    eventually().alias("the shipment of a recovered order").until(() -> emails("row-after") > 1);
+    assertThat(run("kabar doctor --strict")).satisfies(failsWith("cannot check"));
+    assertThat(json("reconcile --accept-restore --wait 120").at("/balance/waiting").asInt())
+        .isZero();
     assertThat(paidAt.keySet())
         .allSatisfy(
             order -> assertThat(emails(order)).as(order).isEqualTo(order.equals("unsent") ? 0 : 1));
+    assertThat(List.of("row-before", "row-between", "row-after", "row-unsent", "row-outage"))
+        .map(this::emails)
+        .containsExactly(1, 1, 2, 0, 1);
     return output;
   }
 
@@ -265,7 +342,10 @@ class OneServerIT {
 
   private int emails(String order) {
     return ServiceClient.of(mailpit)
-        .get("/api/v1/search?query=to:" + order + "@example.com")
+        .get(
+            "/api/v1/search?query=to:"
+                + order
+                + (order.startsWith("row-") ? "@table.example" : "@example.com"))
         .required("messages")
         .size();
   }

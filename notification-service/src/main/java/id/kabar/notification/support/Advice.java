@@ -75,7 +75,7 @@ record Advice(String summary, List<EmailAction> actions) {
   private static String doubt(EmailFacts email) {
     return switch (email.openDeadLetter().map(DeadLetter::reason).orElse(null)) {
       case RECORD_LOST ->
-          "Kabar lost its records of this email in a restore, so it may have arrived or never been sent";
+          "Kabar may have lost its records of this email in a restore or restart, so it may have arrived or never been sent";
       case REPORTED_AGAIN ->
           "The shop reported it again with other details, and the first email may have arrived";
       case null, default -> "It may have arrived";

@@ -208,7 +208,7 @@ final class Timeline {
         attempt.eventId(),
         attempt.provider() == null ? null : "provider " + attempt.provider(),
         withheld
-            ? "Withheld, because a restore may have lost the record of sending it"
+            ? "Withheld, because a restore or restart may have lost the record of sending it"
             : plain(attempt.situation()));
   }
 

@@ -28,4 +28,7 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   @Modifying
   @NativeQuery(OrderSql.CONFIRM_ADDRESS)
   void confirm(UUID orderId, Instant now, @Nullable String rowKey, boolean recovering);
+
+  @NativeQuery(OrderSql.CORRECTED_OVER_HTTP_SINCE)
+  boolean wasCorrectedOverHttpSince(UUID orderId, String rowKey);
 }

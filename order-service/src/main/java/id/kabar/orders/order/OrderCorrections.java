@@ -1,5 +1,6 @@
 package id.kabar.orders.order;
 
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.util.List;
@@ -44,9 +45,22 @@ public class OrderCorrections {
     if (corrections.wasApplied(order.id(), rowKey) && order.hasHad(correction.address())) {
       return new Recorded<>(order, false);
     }
-    Recorded<Order> result = correct(order, correction, rowKey);
+    Recorded<Order> result =
+        RowOrigin.isRecovering() && corrections.wasCorrectedOverHttpSince(order.id(), rowKey)
+            ? addAsFormer(order, correction.address())
+            : correct(order, correction, rowKey);
     corrections.markApplied(order.id(), rowKey); // even if the order already had the address
     return result;
+  }
+
+  /** A recovered row must not undo a later correction, but other rows may name its address. */
+  private static Recorded<Order> addAsFormer(Order order, EmailAddress address) {
+    EmailAddress current = order.customerEmail();
+    if (!order.hasHad(address)) {
+      order.correctAddress(address);
+      order.correctAddress(current);
+    }
+    return new Recorded<>(order, false);
   }
 
   private Recorded<Order> correct(Order order, NewCorrection correction, @Nullable String rowKey) {

@@ -32,16 +32,26 @@ final class OrderSql {
 
   static final String CORRECTION_IS_RESOLVED = "select correction_is_resolved(:number, :rowKey)";
 
+  static final String CORRECTED_OVER_HTTP_SINCE =
+      """
+      select coalesce(greatest(
+               (select requested_at from address_confirmation where order_id = :orderId),
+               (select max(corrected_at) from address_correction where order_id = :orderId and caller is distinct from 'shop-outbox'))
+             > to_timestamp((row_position(:rowKey))[1] / 1000.0), false)
+      """;
+
   /** A recovered row keeps its time, because a later correction by support may be lost too. */
   static final String CONFIRM_ADDRESS =
       """
-      insert into address_confirmation as c (order_id, confirmed_at, superseded_rows)
+      insert into address_confirmation as c (order_id, confirmed_at, superseded_rows, requested_at)
       select id, least(:now, case when :recovering then to_timestamp((row_position(:rowKey))[1] / 1000.0) end),
-             case when cast(:rowKey as text) is null then failed_corrections(order_number) else '{}' end
+             case when cast(:rowKey as text) is null then failed_corrections(order_number) else '{}' end,
+             case when cast(:rowKey as text) is null then cast(:now as timestamptz) end
       from orders
       where id = :orderId
       on conflict (order_id) do update
       set confirmed_at = greatest(c.confirmed_at, excluded.confirmed_at),
+          requested_at = greatest(c.requested_at, excluded.requested_at),
           superseded_rows = c.superseded_rows || excluded.superseded_rows
       """;
 

@@ -51,6 +51,13 @@ public class RecoveryState {
     return jdbc.sql(RecoverySql.SERVER).query(Server.class).single();
   }
 
+  /** For a report that may have no event. */
+  public void noteReport() {
+    if (RowOrigin.current().isEmpty()) {
+      reportedOverHttp = true;
+    }
+  }
+
   public void recordUntracedReport() {
     jdbc.sql(RecoverySql.UNTRACED).update();
   }

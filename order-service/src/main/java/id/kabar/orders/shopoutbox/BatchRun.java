@@ -192,7 +192,9 @@ final class BatchRun {
   private Result postponeForOutage(Row row, Throwable failure) {
     outage = Fault.of(failure).detail();
     clock.fellBehind();
-    mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
+    if (row.dueAt() != LostRows.FIRST) { // a lost row stays ahead of the rows that may repeat it
+      mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
+    }
     return Result.FAULTY;
   }
 

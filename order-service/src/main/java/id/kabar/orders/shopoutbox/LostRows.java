@@ -24,7 +24,7 @@ final class LostRows {
   private static final Logger log = LoggerFactory.getLogger(LostRows.class);
 
   /** The due time of a reopened row. */
-  private static final long FIRST = -1;
+  static final long FIRST = -1;
 
   /** Covers the batches that were in flight at the last comparison. */
   private static final long OVERLAP = Duration.ofMinutes(5).toMillis();
@@ -78,7 +78,11 @@ final class LostRows {
     do {
       page = shop.inTransaction(_ -> rows.page(shop, now + DAY));
       olderVersion |= page.stream().anyMatch(row -> !row.recorded() && row.dueMs() > since);
-      reopenLost(shop, page.stream().filter(Done::recorded).toList());
+      // A new installation on an old table would otherwise fail a week of rows.
+      List<Done> recorded = page.stream().filter(Done::recorded).toList();
+      List<Done> compared = recorded.stream().filter(row -> since > 0 || row.hasPayload()).toList();
+      olderVersion |= compared.size() < recorded.size();
+      reopenLost(shop, compared);
     } while (rows.advancePast(page));
     recordComparison(server.id(), now, olderVersion);
   }

@@ -55,7 +55,10 @@ final class Pruner {
                   ids.stream()
                       .map(id -> new MapSqlParameterSource("id", id).addValue("status", "done"))
                       .toList());
-              return page;
+              // The cursor stops before a row that another transaction holds.
+              return page.stream()
+                  .takeWhile(row -> !row.hasPayload() || ids.contains(row.id()))
+                  .toList();
             }));
   }
 

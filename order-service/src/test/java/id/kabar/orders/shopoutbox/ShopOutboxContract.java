@@ -703,6 +703,59 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void recoveredCorrectionDoesNotUndoALaterRequest() {
+    insert("payment", "A", PAID);
+    drain();
+    insert("correction", "A", correctionTo("budi"));
+    drainOnAServerThatIsLost();
+    api.post("/corrections", json("A", correctionTo("citra")));
+    insert("shipment", "A", SHIPMENT.replace("}", ", \"customerEmail\": \"budi@example.com\"}"));
+
+    assertThat(drain()).containsOnly("done");
+
+    assertThat(recipients("A")).containsExactlyInAnyOrder("ani", "citra");
+    assertThat(recovery.unchecked()).as("the shop corrects over HTTP").isPresent();
+  }
+
+  @Test
+  void recoveredRowStaysAheadOfItsRepeatDuringAnOutage() {
+    insert("email", "A", STANDALONE_EMAIL);
+    drainOnAServerThatIsLost();
+    insert("email", "A", STANDALONE_EMAIL);
+    interceptor =
+        _ -> {
+          throw new CannotCreateTransactionException("down", new SQLException("refused", "08001"));
+        };
+    reader.poll(connection);
+    interceptor = _ -> null;
+
+    drain();
+
+    assertThat(accepted).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void newInstallationFailsNoOldRow() {
+    insert("payment", "A", PAID);
+    drainOnAServerThatIsLost();
+    shop.execute("update kabar_outbox set payload = null");
+    api.sql().update("update row_comparison set compared_ms = null");
+
+    assertThat(drain()).containsExactly("done");
+  }
+
+  @Test
+  void correctionThatAnOlderVersionSupersededLeavesNoDoubt() {
+    api.post("/payments", json("A", PAID));
+    insert("correction", "A", correctionTo("@"));
+    drain();
+    api.post("/corrections", json("A", correctionTo("citra")));
+    api.sql().update("delete from address_confirmation");
+
+    assertThat(correctionFailed("A")).isFalse();
+  }
+
+  @Test
   void markIsCommittedBeforeTheFirstAttemptAndOutlastsAFailure() {
     insert("payment", "A", PAID);
     List<String> committed = new CopyOnWriteArrayList<>();

@@ -89,6 +89,25 @@ class RestoreScriptIT {
   }
 
   @Test
+  void auditsARestoreOfOrdersAndOfTheShop() {
+    orders.execute(
+        """
+        alter table flyway_schema_history add installed_on timestamp default now();
+        create table orders as select timestamptz '2026-02-15' as created_at;
+        create table outbox_audit (operator text, action text, selected text, count int);
+        create table row_comparison as select null::timestamptz as untraced_at;
+        """);
+
+    Programs.Result restore = restore(orders, dump(orders), "--shop-restored");
+
+    assertThat(restore.code()).as(restore.text()).isZero();
+    assertThat(
+            orders.texts(
+                "select action from outbox_audit, orders, row_comparison where selected::timestamptz = created_at and untraced_at is not null"))
+        .containsExactly("restore");
+  }
+
+  @Test
   void truncatedDumpChangesNothing() throws IOException {
     byte[] whole = Files.readAllBytes(dump);
     Files.write(dump, Arrays.copyOf(whole, whole.length - 20));

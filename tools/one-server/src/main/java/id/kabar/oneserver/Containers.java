@@ -114,24 +114,26 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
         "Failed to dump the database " + database);
   }
 
-  void restore(BackupFile backup, Release release, Path work) throws IOException {
+  void restore(BackupFile backup, Release release, Path work, boolean shopRestored)
+      throws IOException {
     for (Database database : Database.values()) {
       Terminal.info("Restoring the database %s", database);
       Path dump = work.resolve(database.dumpName());
       try (OutputStream bytes = Files.newOutputStream(dump)) {
         backup.read(database.dumpName(), bytes);
       }
-      restore(database, dump, release);
+      restore(database, dump, release, shopRestored);
     }
   }
 
   /** The ledger's restore is declared in the same transaction. */
-  private void restore(Database database, Path dump, Release release) {
+  private void restore(Database database, Path dump, Release release, boolean shopRestored) {
+    List<String> ofOrders = shopRestored ? List.of("--shop-restored") : List.of();
     String[] command =
         Stream.of(
                 List.of(
                     "bash", "-c", RESTORE_FROM_INPUT, "bash", release.read("databases/restore.sh")),
-                database == Database.NOTIFICATIONS ? List.of("--declare") : List.<String>of(),
+                database == Database.NOTIFICATIONS ? List.of("--declare") : ofOrders,
                 List.of(database.url()))
             .flatMap(List::stream)
             .toArray(String[]::new);

@@ -59,7 +59,7 @@ public final class RestoreCheck {
   private String restoreInto(Containers containers) throws IOException {
     Path work = containers.folder().path();
     containers.startDatabases();
-    containers.restore(backup, release, work);
+    containers.restore(backup, release, work, false);
     return "The backup of %s (Kabar %s) restores. Orders: %s."
         .formatted(
             backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS),

@@ -79,7 +79,7 @@ public final class ServerRestore {
    * @param save whether to back up the current state first
    * @param restored runs when the data is restored, before the services start
    */
-  public void run(boolean save, Runnable restored) {
+  public void run(boolean save, boolean shopRestored, Runnable restored) {
     try (var _ = backups.lock()) {
       if (isNew()) {
         markUnfinished();
@@ -91,7 +91,7 @@ public final class ServerRestore {
       if (otherRelease) {
         containers.build(release, backups.work());
       }
-      replaceDatabases(save);
+      replaceDatabases(save, shopRestored);
       Files.deleteIfExists(backups.upgradeMarker());
       Files.delete(backups.restoreMarker());
       restored.run();
@@ -101,12 +101,12 @@ public final class ServerRestore {
     }
   }
 
-  private void replaceDatabases(boolean save) {
+  private void replaceDatabases(boolean save, boolean shopRestored) {
     containers.stopServices();
     saveState(save);
     try {
       markUnfinished();
-      containers.restore(backup, release, backups.work());
+      containers.restore(backup, release, backups.work(), shopRestored);
       folder.install(release);
     } catch (ServerFailed | IOException e) {
       throw stoppedBy(e, "Fix the cause and repeat the restore.");

@@ -76,7 +76,7 @@ final class GivenServer implements Compose, InstantSource {
 
   void restore(Path file, Path target, String version) throws IOException {
     new ServerRestore(file, target, release(version), this, this)
-        .run(true, () -> steps.add("duties"));
+        .run(true, false, () -> steps.add("duties"));
   }
 
   String upgrade(String version) throws IOException {

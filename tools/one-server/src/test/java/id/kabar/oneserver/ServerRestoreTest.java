@@ -125,7 +125,7 @@ class ServerRestoreTest {
       Files.delete(zip.getPath("folder/order-service.env"));
     }
 
-    assertThatThrownBy(() -> restore.run(true, () -> {}))
+    assertThatThrownBy(() -> restore.run(true, false, () -> {}))
         .hasMessageContaining("has no folder/order-service.env");
 
     assertThat(target.resolve("templates/receipt/en/subject.txt")).exists();

@@ -12,6 +12,7 @@ import id.kabar.orders.order.OrderFollowUps;
 import id.kabar.orders.order.OrderPayments;
 import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.security.Caller;
 import java.time.Duration;
 import java.util.UUID;
@@ -25,6 +26,7 @@ public class OrderRequests {
   private final OrderPayments payments;
   private final OrderFollowUps followUps;
   private final OrderCorrections corrections;
+  private final RecoveryState recovery;
   private final Caller caller;
   private final DuplicateQueue duplicates = new DuplicateQueue(Duration.ofSeconds(10));
 
@@ -32,10 +34,12 @@ public class OrderRequests {
       OrderPayments payments,
       OrderFollowUps followUps,
       OrderCorrections corrections,
+      RecoveryState recovery,
       Caller caller) {
     this.payments = payments;
     this.followUps = followUps;
     this.corrections = corrections;
+    this.recovery = recovery;
     this.caller = caller;
   }
 
@@ -52,6 +56,7 @@ public class OrderRequests {
       throw Problem.NOT_ALLOWED.exception(
           "A customer token cannot set orderNumber. Omit it, or use the shop's token.");
     }
+    recovery.noteReport();
     if (request.isPaidLater()) {
       caller.requireWholeShop(); // the confirmation shows payment instructions from the request
       return payments.placeToPayLater(
@@ -64,6 +69,7 @@ public class OrderRequests {
 
   public Recorded<Order> pay(PlaceOrder request) {
     caller.requireWholeShop();
+    recovery.noteReport();
     NewOrder order = request.toNewOrder();
     return duplicates.run(
         requireNonNull(order.orderNumber()),
@@ -91,6 +97,9 @@ public class OrderRequests {
       @Nullable UUID id, CorrectAddress request, @Nullable String rowKey) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), null);
+    if (request.requestedBy() == null) { // the runbook has support repeat its own
+      recovery.noteReport();
+    }
     return rowKey == null
         ? corrections.correct(selector, request.toNewCorrection(caller.name()))
         : corrections.correctOnce(selector, request.toNewCorrection("shop-outbox"), rowKey);

@@ -45,6 +45,12 @@ public final class Restore implements Callable<Integer> {
   private boolean noSave;
 
   @Option(
+      names = "--shop-restored",
+      description =
+          "The shop's database has gone back too, so its outbox may lack reports that were mailed.")
+  private boolean shopRestored;
+
+  @Option(
       names = "--check",
       description =
           "Only test the file: restore it into temporary databases without a network, and delete them.")
@@ -64,7 +70,7 @@ public final class Restore implements Callable<Integer> {
       Terminal.error("Nothing was changed.");
       return 1;
     }
-    restore.run(!noSave, () -> printDuties(restore.backedUpAt()));
+    restore.run(!noSave, shopRestored, () -> printDuties(restore.backedUpAt()));
     Terminal.good(
         "Restored %s. Waiting for reconciliation; then continue with the steps above.", file);
     ServiceClient service =
@@ -88,7 +94,7 @@ public final class Restore implements Callable<Integer> {
     Terminal.title("What to do once the services are running:");
     Terminal.info(
         """
-        1. Repeat support's address corrections, erasures and pauses since %s.
+        1. Once `./kabar reconcile --wait 120` has returned, repeat the erasures, pauses, and corrections by support or over HTTP since %s.
            Repeat corrections before erasures, and use --former-only where an erasure kept the order.
            If you made this backup after returning to a snapshot of the server, start at the time of the snapshot instead.
         2. Kabar recovers the rows of the shop's outbox automatically. If `./kabar reconcile` names a period that it cannot check, have the shop report again what happened then.
