@@ -784,6 +784,8 @@ ALTER TABLE ONLY public.tracking_update
 ALTER TABLE ONLY public.tracking_update
     ADD CONSTRAINT tracking_update_pkey PRIMARY KEY (event_id);
 
+CREATE INDEX address_confirmation_time ON public.address_confirmation USING btree (confirmed_at);
+
 CREATE INDEX address_correction_by_time ON public.address_correction USING btree (corrected_at);
 
 CREATE INDEX address_correction_of_order ON public.address_correction USING btree (order_id);

@@ -4,6 +4,7 @@ create table address_confirmation (
 	requested_at    timestamptz,    -- the latest correction over HTTP
 	superseded_rows text[] not null -- the correction rows that had failed before a correction over HTTP
 );
+create index address_confirmation_time on address_confirmation (confirmed_at);
 
 -- Sorts the keys of the shop's rows, ID@CREATED_MS. The time comes first, because a restored database assigns ids again.
 create function row_position(row_key text) returns bigint[] language sql immutable

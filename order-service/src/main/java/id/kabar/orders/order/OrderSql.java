@@ -99,6 +99,8 @@ final class OrderSql {
           select at
           from ((select corrected_at from address_correction where corrected_at >= :since order by 1 limit :limit)
                 union all
+                (select confirmed_at from address_confirmation where confirmed_at >= :since order by 1 limit :limit)
+                union all
                 (select erased_at from erased_order where erased_at >= :since order by 1 limit :limit)) as change (at)
           where :limit > 0 and at < horizon
           order by at
@@ -108,6 +110,9 @@ final class OrderSql {
         select distinct order_id
         from address_correction
         where corrected_at >= :since and corrected_at < (select coalesce(until, 'infinity') from page)
+        union -- the order may have been lost and reported again, while its first events have the replaced address
+        select order_id from address_confirmation
+        where confirmed_at >= :since and confirmed_at < (select coalesce(until, 'infinity') from page)
       ), erased as (
         select order_id, event_ids
         from erased_order
