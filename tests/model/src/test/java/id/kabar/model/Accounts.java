@@ -71,15 +71,16 @@ final class Accounts {
             .anyMatch(
                 id ->
                     !(world.kafka.hasDropped(id) || notReadAgain.contains(id))
-                        || !world.notifications.tablesWith(id.toString()).isEmpty());
+                        || ledger.hasRecordOf(id));
   }
 
-  /** An erasure can blank a waiting row, which is then done without an event. */
+  /** A row or added tracking of an erased order can be accepted without an event. */
   private static boolean hasEvent(Report report) {
     return report.email != null
         && report.state == State.RECORDED
         && !report.overtaken
-        && !(report.customer.usesTable && report.customer.has(Report.Type.ERASURE));
+        && !(report.customer.has(Report.Type.ERASURE)
+            && (report.customer.usesTable || report.email.kind().equals("tracking")));
   }
 
   /** The balance counts a failed row even if a restore has lost its rejected report. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Checks what notification-service has stored against what has happened. */
 final class Ledger {
@@ -70,6 +71,17 @@ final class Ledger {
                         .findAny())
             .orElseThrow(
                 () -> new Violation(Guarantee.NO_EMAIL_WITHOUT_COMMIT, "email " + id, null));
+  }
+
+  /** Limit: it is no record of an event that a later one names it as its predecessor. */
+  boolean hasRecordOf(UUID event) {
+    return Stream.of(
+            "processed_event",
+            "dead_letter",
+            "expected_event",
+            "unrecorded_event",
+            "reported_email")
+        .anyMatch(table -> ids("select event_id from " + table).contains(event));
   }
 
   List<UUID> waiting() {
