@@ -108,6 +108,8 @@ public class LedgerVerifier {
         .ifPresent(
             emails -> {
               rewinds.increment();
+              ledger.noteAdvanced(
+                  ledger.read().position()); // Kafka gets its copy before the next poll
               log.warn(
                   "{}. {} unsent emails, and the earlier events that are still to be recovered, may have been sent: they are repeated only under a valid idempotency key, and otherwise become OUTCOME_UNKNOWN dead letters",
                   copyIsReliable
