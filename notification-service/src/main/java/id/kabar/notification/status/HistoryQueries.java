@@ -2,14 +2,19 @@ package id.kabar.notification.status;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.support.database.SqlFile;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the facts that a history is built from. */
 @Component
@@ -23,6 +28,8 @@ public class HistoryQueries {
   private static final String REPORTS = SqlFile.read(HistoryQueries.class, "reports-of-emails.sql");
   private static final String ACTIONS = SqlFile.read(HistoryQueries.class, "actions-of-order.sql");
 
+  private static final String UNRECEIVED =
+      SqlFile.read(HistoryQueries.class, "unreceived-events.sql");
   private static final String LOSSES =
       "select * from expected_event where order_id = ? and (recovered_at is not null or status = 'MISSING')";
 
@@ -49,6 +56,38 @@ public class HistoryQueries {
         jdbc.sql(ACTIONS).param("order", order).query(OrderRecords.Action.class).list(),
         reports(ids),
         jdbc.sql(LOSSES).param(order).query(OrderRecords.Loss.class).list());
+  }
+
+  /**
+   * Adds the expected events that order-service has lost or cannot list now, without their data.
+   */
+  public OrderActivity withUnlistedEvents(UUID order, OrderActivity listed) {
+    List<OrderEvent> unlisted = new ArrayList<>(unreceived(order));
+    for (OrderEvent event : listed.events()) {
+      UUID id = event.eventId();
+      unlisted.removeIf(
+          each -> id == null ? event.type().equals(each.type()) : id.equals(each.eventId()));
+    }
+    return new OrderActivity(
+        Stream.concat(listed.events().stream(), unlisted.stream()).toList(),
+        listed.corrections(),
+        listed.rejectedReports());
+  }
+
+  private List<OrderEvent> unreceived(UUID order) {
+    return jdbc.sql(UNRECEIVED)
+        .param("order", order)
+        .query(
+            (row, _) ->
+                new OrderEvent(
+                    row.getObject("event_id", UUID.class),
+                    row.getString("type"),
+                    row.getObject("occurred_at", OffsetDateTime.class).toInstant(),
+                    row.getString("state"),
+                    null,
+                    null,
+                    JsonMapper.shared().createObjectNode()))
+        .list();
   }
 
   /** Reads only what decides the states and situations of these emails. */

@@ -75,9 +75,10 @@ class Histories {
     }
     UUID id = subject == null ? subjectId : subject.aggregateId();
     Order order = subject == null ? null : subject.order();
+    activity = queries.withUnlistedEvents(id, activity);
     List<OrderEvent> events = activity.events();
     OrderRecords records = queries.of(id, events);
-    if (unknown && records.isEmpty()) {
+    if (unknown && records.isEmpty() && events.isEmpty()) {
       return Optional.empty();
     }
     var origins = new EmailOrigins(events, records, attachments, kinds, full);
