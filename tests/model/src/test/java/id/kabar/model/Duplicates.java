@@ -64,7 +64,7 @@ final class Duplicates {
   void check(Message message, Report report) {
     List<Message> known =
         world.provider.accepted(report.email).stream()
-            .filter(each -> hasLeftATrace(each, report))
+            .filter(each -> hasLeftATrace(each, message, report))
             .toList();
     long underItsId = known.stream().filter(each -> each.key().equals(message.key())).count();
     Guarantee.NO_DUPLICATE.require(
@@ -85,12 +85,16 @@ final class Duplicates {
    * Limit: nothing shows that an email was sent if both databases and Kafka have lost its event,
    * unless Kabar recovers its row, or the shop dates its report before a declared restore.
    */
-  private boolean hasLeftATrace(Message message, Report report) {
+  private boolean hasLeftATrace(Message message, Message repeat, Report report) {
     boolean lostElsewhere =
         report.repeated
             && world.relay.eventsOf(report.email).stream().anyMatch(world.kafka::hasDropped);
+    // Limit: Kabar then relies on the idempotency key, and cannot know that the event id has
+    // changed.
+    boolean underAnotherKey =
+        world.provider.supportsIdempotencyKeys() && !repeat.key().equals(message.key());
     return !lostByLedger.contains(message)
-        || (restoreDeclared && report.isDated())
+        || (restoreDeclared && report.isDated() && !underAnotherKey)
         || !(lostElsewhere || notCopied.contains(message.key()));
   }
 }
