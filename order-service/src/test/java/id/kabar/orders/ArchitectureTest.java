@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
 
 @AnalyzeClasses(packages = "id.kabar.orders", importOptions = DoNotIncludeTests.class)
@@ -92,6 +93,8 @@ class ArchitectureTest {
           .areTopLevelClasses()
           .and()
           .haveSimpleNameNotEndingWith("Sql") // the compiler inlines constants
+          .and()
+          .areNotAssignableTo(SocketFactory.class) // the JDBC driver creates it by its name
           .should(
               ArchCondition.from(
                   DescribedPredicate.describe(

@@ -1,7 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
 import id.kabar.operators.diagnostics.Finding;
-import id.kabar.support.database.SqlFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -9,18 +8,6 @@ import java.util.stream.Stream;
 
 /** Finds what no statement fails on: rows hidden from Kabar, and rows open to everyone. */
 record TableAccess(ShopConnection shop, Dialect dialect) {
-
-  private static final String POLICIES = SqlFile.read(TableAccess.class, "policies.sql");
-
-  /** Supabase and PostgREST give anon and authenticated to the callers of their public API. */
-  private static final String PUBLIC_ROLES =
-      """
-      select name
-      from (select 'public' union select rolname from pg_roles where rolname in ('anon', 'authenticated')) role (name)
-      where has_any_column_privilege(name, 'kabar_outbox', 'select, insert, update')
-         or has_table_privilege(name, 'kabar_outbox', 'delete, truncate')
-      order by name
-      """;
 
   private record Policies(String role, boolean unconditional, boolean usable) {
 
@@ -42,8 +29,8 @@ record TableAccess(ShopConnection shop, Dialect dialect) {
 
   private Optional<Policies> policies() {
     return dialect == Dialect.POSTGRESQL
-            && shop.sql("select row_security_active('kabar_outbox')").query(Boolean.class).single()
-        ? shop.sql(POLICIES).query(Policies.class).optional()
+            && shop.sql(TableAccessSql.ROW_SECURITY_IS_ACTIVE).query(Boolean.class).single()
+        ? shop.sql(TableAccessSql.POLICIES).query(Policies.class).optional()
         : Optional.empty();
   }
 
@@ -72,13 +59,13 @@ record TableAccess(ShopConnection shop, Dialect dialect) {
   /** MySQL has no PUBLIC, and MariaDB shows its grants to every user. */
   private List<String> publicRoles() {
     if (dialect == Dialect.POSTGRESQL) {
-      return texts(PUBLIC_ROLES);
+      return texts(TableAccessSql.PUBLIC_ROLES);
     }
     var grant =
         Pattern.compile(
             "^GRANT (?!USAGE ).* ON (\\*|%s)\\.(\\*|kabar_outbox) TO PUBLIC\\b"
-                .formatted(Pattern.quote(texts("select database()").getFirst())));
-    return texts("show grants").stream()
+                .formatted(Pattern.quote(texts(TableAccessSql.DATABASE).getFirst())));
+    return texts(TableAccessSql.GRANTS).stream()
             .map(line -> line.replaceAll("[`\"\\\\]", ""))
             .anyMatch(grant.asPredicate())
         ? List.of("public")
