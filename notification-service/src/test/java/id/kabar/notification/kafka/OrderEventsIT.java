@@ -56,7 +56,7 @@ class OrderEventsIT extends RunningService {
     refund(Instant.now());
     awaitDeadLetter(refund, "OPEN REJECTED");
     assertThat(get("/dead-letters?orderId=" + order).at("/letters/0").toString())
-        .contains("\"kind\":\"refund\"", "INV/7", "s***@")
+        .contains("\"kind\":\"refund\"", "INV/" + order, "s***@")
         .doesNotContain("Kopi", OrderPaidRecords.ADDRESS);
     suspendSending();
     UUID key = UUID.randomUUID();
@@ -97,7 +97,7 @@ class OrderEventsIT extends RunningService {
   private void refund(Instant paidAt) {
     String json =
         """
-        {"eventId":"%s","orderId":"%s","customerEmail":"%s","orderNumber":"INV/7","totalAmount":15000000,
+        {"eventId":"%s","orderId":"%s","customerEmail":"%s","orderNumber":"INV/%2$s","totalAmount":15000000,
          "currency":"IDR","items":[{"name":"Kopi","quantity":1,"unitAmount":15000000}],"occurredAt":"%s",
          "sequence":2,"paidAt":"%s","previousEventId":"%s","previousEventAt":"%s",
          "reference":"RF-1","amount":500000,"refundedAmount":500000}
