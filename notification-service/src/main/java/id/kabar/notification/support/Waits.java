@@ -61,7 +61,8 @@ final class Waits {
 
   static String of(DeadLetter deadLetter) {
     if (deadLetter.waitsForTemplates()) {
-      return "its templates, and then an automatic retry of dead letter " + deadLetter.id();
+      return "its templates; add them, or if the kind is misspelt, discard dead letter "
+          + deadLetter.id();
     }
     return (deadLetter.nextActor() == NextActor.KABAR
             ? "an automatic retry of"

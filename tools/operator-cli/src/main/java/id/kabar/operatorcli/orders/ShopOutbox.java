@@ -114,7 +114,10 @@ public final class ShopOutbox implements Callable<Integer> {
     if (retryAll) {
       call.print(
           orders.post("/shop-outbox/retry", null),
-          result -> Terminal.good("Rows that are waiting again: %s.", result.path("rows")));
+          result ->
+              Terminal.good(
+                  "Rows that are waiting again: %s. A correction needs `--retry ID`; `kabar shop-outbox` lists the rows that still fail.",
+                  result.path("rows")));
     }
     for (long id : dismissed) {
       call.print(
