@@ -150,7 +150,7 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.size(360, 740);
     open("#/orders/" + order, "agent");
 
-    browser.shows("#emails .summary", "It may have arrived");
+    browser.shows("#emails .summary", "so it may have arrived or never been sent");
     assertThat(browser.text("#emails .main")).isEqualTo("It arrived");
     browser.assertAccessible("order-unknown-phone");
     browser.click("#emails .main");
