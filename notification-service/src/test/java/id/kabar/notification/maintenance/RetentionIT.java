@@ -78,6 +78,8 @@ class RetentionIT extends RunningService {
     eventually().until(() -> jdbc.sql(written).param(event).update() == 1);
     activateSending();
     awaitSent(event);
+    // It would stay at the top of the list of emails that other tests read.
+    jdbc.sql("delete from processed_event where event_id = ?").param(event).update();
   }
 
   /** As if both had been written before the database's clock was set back by an hour. */
