@@ -54,6 +54,10 @@ class Inbox {
           messageNumber = history.message();
           remember(key, history);
         });
+    if (journal.isResumed()) {
+      // The journal lacks cleared messages and those without a key, whose ids must not recur.
+      messageNumber = Math.max(messageNumber, clock.millis() * 1000);
+    }
   }
 
   /**

@@ -33,6 +33,7 @@ final class Journal {
   private final OutputStream out;
   private final String run;
   private final List<String> deliveries;
+  private boolean resumed;
 
   private Journal(@Nullable Path file, OutputStream out, String run, List<String> deliveries) {
     this.file = file;
@@ -62,7 +63,9 @@ final class Journal {
       content.truncate(whole.getBytes(UTF_8).length);
       OutputStream out = Files.newOutputStream(file, APPEND);
       if (!lines.isEmpty()) {
-        return new Journal(file, out, lines.getFirst(), lines.subList(1, lines.size()));
+        Journal earlier = new Journal(file, out, lines.getFirst(), lines.subList(1, lines.size()));
+        earlier.resumed = true;
+        return earlier;
       }
       Journal journal = new Journal(file, out, newRun(), List.of());
       journal.write(journal.run);
@@ -75,6 +78,11 @@ final class Journal {
   /** Differs from inbox to inbox, so that a message id never means two messages. */
   String run() {
     return run;
+  }
+
+  /** Whether an earlier process has used this run. */
+  boolean isResumed() {
+    return resumed;
   }
 
   /** Tells of every delivery, in order. */

@@ -157,6 +157,17 @@ class InboxTest {
   }
 
   @Test
+  void idOfAClearedMessageIsNotReusedAfterAKill(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("journal");
+    Inbox before = inbox(Journal.in(file));
+    Receipt first = receive(before, "1", "ann@example.com");
+    before.clear();
+
+    assertThat(receive(inbox(Journal.in(file)), "2", "ann@example.com").id())
+        .isNotEqualTo(first.id());
+  }
+
+  @Test
   void emptiedInboxIsEmptyAfterAKillToo(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("journal");
     Inbox before = inbox(Journal.in(file));
