@@ -109,9 +109,7 @@ class QueuePlansIT {
   @Test
   void claimSkipsTheOtherLaneWithoutReadingItsRows() {
     planOnEmptyTables(() -> store.claims.claim(upTo(BATCH)));
-    fill(20_000);
-    store.run("update inbox set large = true");
-    store.run("vacuum inbox");
+    fill(20_000, Lane.LARGE);
     store.enqueue(GivenStore.receipt());
 
     measure("claim", () -> assertThat(store.claims.claim(upTo(BATCH))).hasSize(1));
@@ -199,15 +197,20 @@ class QueuePlansIT {
     assertThat(store.texts("show statement_timeout")).containsExactly("0");
   }
 
-  /** Orders with a receipt and a refund each, so that the ordering rules run too. */
   private void fill(int rows) {
+    fill(rows, Lane.SMALL);
+  }
+
+  /** Orders with a receipt and a refund each, so that the ordering rules run too. */
+  private void fill(int rows, Lane lane) {
     store.run(
         """
-        insert into inbox (event_id, order_id, since, due_at, type, sequence, follows, payload, headers)
+        insert into inbox (event_id, order_id, since, due_at, type, sequence, follows, payload, headers, large)
         select lpad(n::text, 32, '0')::uuid, lpad((n / 2)::text, 32, '0')::uuid, now(), now(), 'type', 1 + n % 2,
-               case when n % 2 = 1 then lpad((n - 1)::text, 32, '0')::uuid end, repeat('x', 400)::bytea, '[]'
+               case when n % 2 = 1 then lpad((n - 1)::text, 32, '0')::uuid end, repeat('x', 400)::bytea, '[]', ?
         from generate_series(0, ? - 1) n
         """,
+        lane == Lane.LARGE,
         rows);
     store.run(
         """
