@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.content.templates.AttachmentFiles;
+import id.kabar.notification.content.templates.BuiltInTemplates;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FixedAttachments;
 import id.kabar.notification.content.templates.InvalidTemplate;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +59,7 @@ public class Templates implements Diagnostic {
   /** Something for the log and for {@code kabar doctor}. */
   private record Problem(boolean error, String message, String fix) {}
 
-  private final TemplateFolder builtIn;
+  private final BuiltInTemplates builtIn;
   private final Map<String, Map<String, Object>> examples = new TreeMap<>();
   private final Map<String, Map<String, Object>> minimalExamples = new TreeMap<>();
   private final Branding branding;
@@ -65,6 +67,7 @@ public class Templates implements Diagnostic {
   private final AttachmentFiles attachmentFiles;
   private final @Nullable Path folder;
   private final Locale defaultLanguage;
+  private final List<Locale> languages;
   private List<Problem> logged = List.of();
   private long readAt = System.nanoTime() - FRESH.toNanos();
   private volatile Snapshot current;
@@ -73,7 +76,7 @@ public class Templates implements Diagnostic {
   private volatile @Nullable String unreadable;
 
   Templates(EmailKinds kinds, Branding branding, CopyRecipients copies, EmailSettings settings) {
-    this.builtIn = TemplateFolder.builtIn().withoutKinds(kinds.replaced());
+    this.builtIn = new BuiltInTemplates(kinds.replaced());
     this.branding = branding;
     this.copies = copies;
     for (EmailKind kind : kinds.all()) {
@@ -84,6 +87,7 @@ public class Templates implements Diagnostic {
     String path = settings.templates();
     this.folder = path == null || path.isBlank() ? null : Path.of(path.strip()).toAbsolutePath();
     this.defaultLanguage = settings.language();
+    this.languages = settings.languages();
     this.attachmentFiles = new AttachmentFiles(defaultLanguage);
     try {
       this.current = load(null);
@@ -141,6 +145,7 @@ public class Templates implements Diagnostic {
             builtIn,
             new TemplateCatalog.Variables(examples, this::exampleOfFolder),
             defaultLanguage,
+            languages,
             previous == null ? null : previous.catalog());
     if (previous != null) {
       log.info("Reloaded the templates in {}", folder);
@@ -231,7 +236,7 @@ public class Templates implements Diagnostic {
   }
 
   Map<String, String> builtInSources() {
-    return builtIn.sources();
+    return current.catalog().builtInSources();
   }
 
   private synchronized void reloadUnlessFresh() {
@@ -290,6 +295,10 @@ public class Templates implements Diagnostic {
       warnings.forEach(
           warning -> problems.add(new Problem(false, warning, "Fix or remove the folder.")));
     }
+    Stream.concat(languages.stream(), Stream.of(defaultLanguage).filter(builtIn::hasTranslation))
+        .filter(language -> !now.catalog().hasLanguage(language))
+        .map(this::missingLanguage)
+        .forEach(problems::add);
     for (String kind : copies.unknown(kinds())) {
       problems.add(
           new Problem(
@@ -298,6 +307,18 @@ public class Templates implements Diagnostic {
               "Use one of " + String.join(", ", kinds()) + ", or create its folder."));
     }
     return problems.stream().distinct().toList(); // a partial's error is that of many kinds
+  }
+
+  private Problem missingLanguage(Locale language) {
+    String code = language.getLanguage();
+    return new Problem(
+        false,
+        "No email is in the language " + code,
+        builtIn.hasTranslation(language)
+            ? "To use the built-in translation, set EMAIL_LANGUAGES=" + code + "."
+            : "Use a code such as de, or translate en/labels.properties into "
+                + code
+                + "/labels.properties.");
   }
 
   @Override

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -32,6 +34,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *     minute; at least 0.1, or 0 for no limit.
  * @param templates Folder with the shop's templates. If unset, the built-in templates are used.
  * @param language Locale for orders that specify none, or one without templates.
+ * @param languages Languages of the built-in emails besides English and {@code email.language}: any
+ *     of ar, de, es, fr, id, it, ja, nl, pl, pt and tr. If unset, only English and Indonesian are
+ *     used.
  * @param timeZone Time zone of the dates in emails, such as {@code Asia/Jakarta}.
  */
 @ConfigurationProperties("email")
@@ -49,10 +54,17 @@ public record EmailSettings(
     @DefaultValue Webhooks webhooks,
     @Nullable String templates,
     @DefaultValue("en-GB") Locale language,
+    @DefaultValue List<Locale> languages,
     @DefaultValue("UTC") ZoneId timeZone) {
 
   public EmailSettings {
     from = validSender(from);
+    // Without a list, a new translation must not replace the shop's own English templates.
+    languages =
+        languages.isEmpty()
+            ? List.of(Locale.of("id"))
+            : Stream.concat(languages.stream().filter(Objects::nonNull), Stream.of(language))
+                .toList();
   }
 
   private static String validSender(String from) {

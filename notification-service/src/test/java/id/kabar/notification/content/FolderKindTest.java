@@ -14,11 +14,9 @@ import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -380,9 +378,7 @@ class FolderKindTest {
   }
 
   private GivenContent load(String... settings) {
-    return new GivenContent(
-        Stream.concat(Stream.of("templates", folder.toString()), Stream.of(settings))
-            .toArray(String[]::new));
+    return GivenContent.in(folder, settings);
   }
 
   private static Envelope resent(GivenContent content, Envelope original) {
@@ -413,10 +409,7 @@ class FolderKindTest {
     write(directory + "/body.txt", text);
   }
 
-  /** Backdates the file, so that it counts as completely copied. */
   private void write(String file, String text) throws IOException {
-    Path path = folder.resolve(file);
-    Files.createDirectories(path.getParent());
-    Files.setLastModifiedTime(Files.writeString(path, text), FileTime.fromMillis(0));
+    GivenContent.write(folder.resolve(file), text);
   }
 }

@@ -9,6 +9,10 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.GivenSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -47,6 +51,19 @@ public final class GivenContent {
     kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), copies);
     templates = new Templates(kinds, branding, copies, email);
     renderer = new EmailRenderer(templates, branding, email);
+  }
+
+  /** With a template folder. */
+  static GivenContent in(Path folder, String... namesAndValues) {
+    return new GivenContent(
+        Stream.concat(Stream.of("templates", folder.toString()), Stream.of(namesAndValues))
+            .toArray(String[]::new));
+  }
+
+  /** Backdates the file, so that it counts as completely copied. */
+  static void write(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.setLastModifiedTime(Files.writeString(file, text), FileTime.fromMillis(0));
   }
 
   public EmailComposer composer(OrderService orders) {

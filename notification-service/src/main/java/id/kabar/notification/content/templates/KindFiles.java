@@ -57,7 +57,8 @@ record KindFiles(
       return source
           .file(language.toLanguageTag() + path)
           .or(() -> source.file(language.getLanguage() + path))
-          .or(() -> builtIn.file(language.getLanguage() + path));
+          .or(() -> builtIn.file(language.getLanguage() + path))
+          .or(() -> builtIn.file(language.toLanguageTag() + path));
     }
   }
 }

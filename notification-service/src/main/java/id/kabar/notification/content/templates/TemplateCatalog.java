@@ -56,27 +56,33 @@ public final class TemplateCatalog {
   private final List<String> warnings = new ArrayList<>();
   private final TemplateFolder shop;
   private final TemplateFolder builtIn;
+  private final Translations translations;
   private final Variables variables;
   private final Languages languages;
 
   /**
    * Compiles all templates.
    *
+   * @param listed the built-in languages that the shop wants
    * @param previous supplies the templates of the folders that are invalid now
    */
   public TemplateCatalog(
       TemplateFolder shop,
-      TemplateFolder builtIn,
+      BuiltInTemplates jars,
       Variables variables,
       Locale defaultLanguage,
+      List<Locale> listed,
       @Nullable TemplateCatalog previous) {
     this.shop = shop;
-    this.builtIn = builtIn;
+    this.translations =
+        new Translations(shop, jars, listed, previous == null ? null : previous.translations);
+    this.builtIn = translations.builtIn();
     this.variables = variables;
     this.languages = new Languages(defaultLanguage);
     warnings.addAll(shop.warnings());
     compileAll(shop, custom, previous == null ? Map.of() : previous.custom);
     compileAll(builtIn, standard, previous == null ? Map.of() : previous.standard);
+    warnings.addAll(translations.warnings());
     for (String kind : variables.ofClasses().keySet()) {
       if (select(kind, null).isEmpty()) {
         errors.putIfAbsent(
@@ -162,8 +168,20 @@ public final class TemplateCatalog {
     Map<String, Object> ofClass = variables.ofClasses().get(folder.kind());
     ObjectNode example =
         ofClass == null ? source.example(folder).map(TemplateFile::json).orElse(null) : null;
-    return new TemplateCompiler(shop, builtIn, language, ofClass == null)
+    return new TemplateCompiler(shop, translations, language, ofClass == null)
         .compile(files, ofClass == null ? variables.ofFolder().apply(example) : ofClass, example);
+  }
+
+  /** The content of each built-in file in the languages in use, by its path in a shop's folder. */
+  public Map<String, String> builtInSources() {
+    return builtIn.sources();
+  }
+
+  /** Whether any kind has templates in this language. */
+  public boolean hasLanguage(Locale language) {
+    return Stream.of(custom, standard)
+        .flatMap(source -> source.values().stream())
+        .anyMatch(templates -> languages.closest(templates.keySet(), language).isPresent());
   }
 
   /** The kinds that have templates. */

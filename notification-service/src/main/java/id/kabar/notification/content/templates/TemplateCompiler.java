@@ -3,13 +3,10 @@ package id.kabar.notification.content.templates;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import com.samskivert.mustache.Template;
-import java.io.IOException;
 import java.io.StringReader;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +21,15 @@ final class TemplateCompiler {
 
   private final TemplateFolder shop;
   private final TemplateFolder builtIn;
+  private final Labels sentences;
   private final Locale language;
   private final boolean folderKind;
 
   TemplateCompiler(
-      TemplateFolder shop, TemplateFolder builtIn, Locale language, boolean folderKind) {
+      TemplateFolder shop, Translations translations, Locale language, boolean folderKind) {
     this.shop = shop;
-    this.builtIn = builtIn;
+    this.builtIn = translations.builtIn();
+    this.sentences = translations.labels(language);
     this.language = language;
     this.folderKind = folderKind;
   }
@@ -42,7 +41,7 @@ final class TemplateCompiler {
    */
   EmailTemplate compile(
       KindFiles files, Map<String, Object> variables, @Nullable ObjectNode example) {
-    Map<String, String> labels = labels();
+    Map<String, String> labels = sentences.terms();
     Map<String, Object> context = EmailTemplate.context(variables, language, labels);
     Template subject = compilePart(files.subject(), TEXT, context);
     Template text = compilePart(files.text(), TEXT, context);
@@ -97,8 +96,12 @@ final class TemplateCompiler {
   /** Returns the names of the file's blocks. */
   private Set<String> validate(TemplateFile file, String extension, Map<String, Object> example) {
     return new TemplateValidator(
-            name -> partial(name, extension).map(found -> withFormats(found, example)))
-        .validate(withFormats(file, example), new Scope(example, null));
+            name ->
+                sentences
+                    .partial(name)
+                    .or(() -> partial(name, extension).map(sentences::withPartials))
+                    .map(found -> withFormats(found, example)))
+        .validate(withFormats(sentences.withPartials(file), example), new Scope(example, null));
   }
 
   private Mustache.Compiler compiler(String extension, Map<String, Object> example) {
@@ -116,7 +119,7 @@ final class TemplateCompiler {
   }
 
   private TemplateFile withFormats(TemplateFile file, Map<String, Object> example) {
-    return FormatTags.rewrite(file, example.keySet(), folderKind);
+    return FormatTags.rewrite(sentences.expand(file), example.keySet(), folderKind);
   }
 
   private Optional<TemplateFile> partial(String name, String extension) {
@@ -127,25 +130,6 @@ final class TemplateCompiler {
   private static String fileName(String partial, String extension) {
     String file = partial.toLowerCase(Locale.ROOT).replace(TemplateFolder.PARTIALS + "/", "");
     return file.endsWith(extension) ? file : file + extension;
-  }
-
-  private Map<String, String> labels() {
-    Map<String, String> labels = new HashMap<>();
-    for (TemplateFile file : candidates(TemplateFolder.LABELS).toList()) {
-      var properties = new Properties();
-      try {
-        properties.load(new StringReader(file.text()));
-      } catch (IOException | IllegalArgumentException e) {
-        throw new InvalidTemplate(file.location() + ": " + e.getMessage());
-      }
-      properties.forEach(
-          (name, value) -> labels.putIfAbsent(name.toString(), unquoted(value.toString().strip())));
-    }
-    return Map.copyOf(labels);
-  }
-
-  private static String unquoted(String value) {
-    return value.replaceFirst("^\"([^\"]*)\"$", "$1");
   }
 
   private Stream<TemplateFile> candidates(String path) {

@@ -3,10 +3,15 @@ package id.kabar.notification.content.templates;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
@@ -57,6 +62,22 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
       throw new InvalidTemplate(location + ", line " + line + ": invalid JSON: " + cause);
     }
+  }
+
+  /** Reads a properties file. Quotes around a value are dropped. */
+  Map<String, String> properties() {
+    var properties = new Properties();
+    try {
+      properties.load(new StringReader(text()));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new InvalidTemplate(location + ": " + e.getMessage());
+    }
+    Map<String, String> values = new TreeMap<>();
+    properties.forEach(
+        (key, value) ->
+            values.put(
+                key.toString(), value.toString().strip().replaceFirst("^\"([^\"]*)\"$", "$1")));
+    return values;
   }
 
   /** Returns the content with Unix line endings. */

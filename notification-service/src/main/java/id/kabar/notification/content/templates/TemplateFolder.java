@@ -19,8 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.springframework.core.io.Resource;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of the templates in a folder, and where its attachments are. Other files are ignored.
@@ -48,7 +47,6 @@ public final class TemplateFolder {
 
   private static final Set<String> SYSTEM_FOLDERS = Set.of("lost+found", "__MACOSX", "@eaDir");
 
-  private static final String CLASSPATH = "email/";
   private static final int MAX_DEPTH = 3;
 
   /** By normalized path, such as {@code pt-BR/receipt/body.txt}. */
@@ -58,35 +56,40 @@ public final class TemplateFolder {
   private final Map<KindFolder, String> unreadable = new LinkedHashMap<>();
   private final Set<String> warnings = new TreeSet<>();
 
-  private TemplateFolder(Map<String, TemplateFile> files) {
+  /** The folder that this one overrides. */
+  private @Nullable TemplateFolder base;
+
+  TemplateFolder(Map<String, TemplateFile> files) {
     this.files = files;
   }
 
-  /** Reads {@code email/} from every jar on the classpath. */
-  public static TemplateFolder builtIn() {
-    var folder = new TemplateFolder(new TreeMap<>());
-    try {
-      for (Resource resource :
-          new PathMatchingResourcePatternResolver()
-              .getResources("classpath*:" + CLASSPATH + "**")) {
-        String url = resource.getURL().toString();
-        String path = url.substring(url.lastIndexOf("/" + CLASSPATH) + 1 + CLASSPATH.length());
-        if (TEMPLATE.matcher(path).matches()) {
-          folder.add(path, "classpath:" + CLASSPATH + path, resource.getContentAsByteArray());
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("Failed to read the built-in templates", e);
-    }
-    return folder;
+  static boolean isTemplate(String path) {
+    return TEMPLATE.matcher(path).matches();
   }
 
-  /** Returns a copy without the templates of these kinds. */
-  public TemplateFolder withoutKinds(Set<String> kinds) {
-    Map<String, TemplateFile> kept = new TreeMap<>(files);
-    kept.keySet()
-        .removeIf(path -> kinds.stream().anyMatch(kind -> path.contains("/" + kind + "/")));
-    return new TemplateFolder(kept);
+  /** Returns the templates of both folders. This one wins: by file, and for labels by key. */
+  TemplateFolder over(TemplateFolder other) {
+    var both = new TemplateFolder(new TreeMap<>(other.files));
+    both.files.putAll(files);
+    both.base = other;
+    return both;
+  }
+
+  /** Returns the files of labels that apply to a language, the most specific one last. */
+  List<TemplateFile> labels(Locale language) {
+    return Stream.concat(
+            base == null ? Stream.empty() : base.labels(language).stream(),
+            Stream.of(language.getLanguage(), language.toLanguageTag())
+                .flatMap(folder -> file(folder + "/" + LABELS).stream()))
+        .distinct()
+        .toList();
+  }
+
+  List<Locale> languagesWithLabels() {
+    return files.keySet().stream()
+        .filter(path -> path.endsWith("/" + LABELS) && !path.startsWith(PARTIALS))
+        .map(path -> Languages.parse(path.split("/", 2)[0]))
+        .toList();
   }
 
   /**
@@ -129,7 +132,7 @@ public final class TemplateFolder {
       if (name.equalsIgnoreCase(ATTACHMENTS)) { // if it is no folder, reading it reports that
         addAttachments(prefix, entry);
       } else if (!Files.isDirectory(entry)) {
-        if (TEMPLATE.matcher(path).matches()) {
+        if (isTemplate(path)) {
           addFile(path, entry);
         } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
           warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
@@ -185,7 +188,7 @@ public final class TemplateFolder {
         .ifPresent(key -> files.put(key, TemplateFile.unusable(file.toString(), error)));
   }
 
-  private void add(String path, String location, byte[] content) {
+  void add(String path, String location, byte[] content) {
     String key = normalize(path, location).orElse(null);
     if (key == null) {
       return;

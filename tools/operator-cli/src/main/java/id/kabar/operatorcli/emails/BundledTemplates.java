@@ -8,6 +8,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -20,7 +21,26 @@ final class BundledTemplates {
   private BundledTemplates() {}
 
   /** Returns the text of each file by its path, as {@code GET /email/templates} does. */
-  static JsonNode read() {
+  static JsonNode read(List<String> languages) {
+    JsonNode files = read();
+    ObjectNode templates = JsonNodeFactory.instance.objectNode();
+    for (String language : languages) {
+      String sentences = "languages/" + language + ".properties";
+      if (files.has(sentences)) {
+        templates.set(language + "/labels.properties", files.path(sentences));
+        files
+            .propertyStream()
+            .filter(file -> !file.getKey().startsWith("languages/"))
+            .forEach(
+                file ->
+                    templates.set(
+                        file.getKey().replace("kinds/", language + "/"), file.getValue()));
+      }
+    }
+    return templates;
+  }
+
+  private static JsonNode read() {
     URL url = BundledTemplates.class.getResource("built-in");
     if (url == null) {
       throw new ServerFailed("This command was built without templates. Run `./mvnw package`.");

@@ -1,5 +1,7 @@
 package id.kabar.operatorcli.emails;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.OperatorApi;
@@ -9,6 +11,7 @@ import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,7 +63,9 @@ final class TemplateExport implements Runnable {
       if (call.isSelected()) {
         throw e;
       }
-      return BundledTemplates.read();
+      // An exported language is in use, so any other than the default ones must be named.
+      String named = requireNonNullElse(language, requireNonNullElse(file, "")).split("/", 2)[0];
+      return BundledTemplates.read(List.of("en", "id", named.strip().toLowerCase(Locale.ROOT)));
     }
   }
 
@@ -71,7 +76,7 @@ final class TemplateExport implements Runnable {
         .forEach(template -> selected.set(template.getKey(), template.getValue()));
     if (selected.isEmpty() && !all.isEmpty()) {
       throw new IllegalArgumentException(
-          "No built-in template matches these options. The templates are:\n  "
+          "No built-in template matches these options; a deployment has only the languages in its EMAIL_LANGUAGES. The templates are:\n  "
               + String.join("\n  ", all.propertyNames()));
     }
     return selected;
@@ -98,6 +103,7 @@ final class TemplateExport implements Runnable {
       }
     }
     Terminal.good("Exported %s of %s files to %s", exported, templates.size(), root);
+    Terminal.info("The sentences are in LANGUAGE/labels.properties.");
     Terminal.info("Keep only the files that you change; the others then follow Kabar's updates.");
     if (!call.kabar().watchesTemplateFolder()) {
       Terminal.info("To use them, start notification-service with EMAIL_TEMPLATES=%s", root);

@@ -23,6 +23,9 @@ class TemplateExportTest {
   private static final Path BUILT_IN =
       Path.of("../../notification-service/src/main/resources/email");
 
+  private static final Path RELEASED =
+      Path.of("../../notification-service/src/test/resources/released/5c86e2f-templates");
+
   @TempDir Path data;
 
   @Test
@@ -32,10 +35,16 @@ class TemplateExportTest {
     assertThat(run.output()).contains(watched().toString(), "changes need no restart");
     assertThat(filesIn(watched()))
         .contains("en/receipt/body.html", "partials/layout.html")
-        .isEqualTo(filesIn(BUILT_IN))
+        .containsAll(filesIn(RELEASED))
         .allSatisfy(
             name ->
-                assertThat(watched().resolve(name)).hasSameBinaryContentAs(BUILT_IN.resolve(name)));
+                assertThat(watched().resolve(name))
+                    .hasSameBinaryContentAs(BUILT_IN.resolve(sourceOf(name))))
+        .map(TemplateExportTest::sourceOf)
+        .hasSameElementsAs(
+            filesIn(BUILT_IN).stream()
+                .filter(name -> !name.matches("languages/(?!en|id).*"))
+                .toList());
   }
 
   @Test
@@ -56,6 +65,7 @@ class TemplateExportTest {
   @ParameterizedTest
   @CsvSource({
     "--kind=Refund --language=id,   id/refund/body.html id/refund/body.txt id/refund/subject.txt",
+    "--file=de/labels.properties,   de/labels.properties",
     "--file=en/receipt/subject.txt, en/receipt/subject.txt"
   })
   void exportsOnlyTheSelectedFiles(String options, String files) throws IOException {
@@ -104,6 +114,10 @@ class TemplateExportTest {
     return CommandRun.kabar(
         Map.of("EMAIL_TEMPLATES", watched().toString()),
         ("email export " + options).strip().split(" ", -1));
+  }
+
+  private static String sourceOf(String exported) {
+    return exported.replaceFirst("^(..)/labels", "languages/$1").replaceFirst("^../", "kinds/");
   }
 
   private Path watched() {

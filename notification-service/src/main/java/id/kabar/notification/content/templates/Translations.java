@@ -1,0 +1,108 @@
+package id.kabar.notification.content.templates;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The languages of the built-in kinds, and their labels: English, those that the shop lists, and
+ * those in which its folder has a built-in sentence. No other translation affects any email.
+ */
+final class Translations {
+
+  private final TemplateFolder shop;
+  private final BuiltInTemplates jars;
+  private final TemplateFolder builtIn;
+  private final Set<String> builtInKeys;
+  private final Set<Locale> languages = new HashSet<>(Set.of(Locale.ENGLISH));
+  private final Map<TemplateFile, Set<String>> ownKeys = new LinkedHashMap<>();
+  private final Map<Locale, Labels> labels = new HashMap<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  /**
+   * Finds the languages.
+   *
+   * @param previous keeps a language whose file is unreadable now
+   */
+  Translations(
+      TemplateFolder shop,
+      BuiltInTemplates jars,
+      List<Locale> listed,
+      @Nullable Translations previous) {
+    this.shop = shop;
+    this.jars = jars;
+    this.builtInKeys = jars.translation(Locale.ENGLISH).orElseThrow().properties().keySet();
+    listed.stream()
+        .filter(jars::hasTranslation)
+        .forEach(each -> languages.add(Locale.of(each.getLanguage())));
+    for (Locale language : shop.languagesWithLabels()) {
+      try {
+        addIfTranslated(language);
+      } catch (InvalidTemplate e) {
+        warnings.add(String.valueOf(e.getMessage()));
+        if (previous != null && previous.languages.contains(language)) {
+          languages.add(language);
+        }
+      }
+    }
+    this.builtIn = jars.in(languages);
+  }
+
+  private void addIfTranslated(Locale language) {
+    List<TemplateFile> files = shop.labels(language);
+    Set<String> missing = new TreeSet<>(builtInKeys);
+    for (TemplateFile file : files) {
+      Map<String, String> own = file.properties();
+      ownKeys.put(file, own.keySet());
+      missing.removeAll(LabelFragments.complete(own).keySet());
+      if (own.keySet().stream().filter(Labels::isSentence).anyMatch(builtInKeys::contains)) {
+        languages.add(language);
+      }
+    }
+    if (languages.contains(language) && !jars.hasTranslation(language) && !missing.isEmpty()) {
+      warnings.add(
+          files.getLast().location()
+              + " lacks these keys, which stay in English: "
+              + String.join(", ", missing));
+    }
+  }
+
+  /** The built-in templates in these languages. */
+  TemplateFolder builtIn() {
+    return builtIn;
+  }
+
+  Labels labels(Locale language) {
+    return labels.computeIfAbsent(
+        language,
+        _ ->
+            new Labels(
+                Stream.of(
+                        builtIn.labels(Locale.ENGLISH),
+                        builtIn.labels(language),
+                        shop.labels(language))
+                    .flatMap(List::stream)
+                    .toList()));
+  }
+
+  /** Call this after all templates are compiled, which shows the unused sentences. */
+  List<String> warnings() {
+    List<String> all = new ArrayList<>(warnings);
+    ownKeys.forEach(
+        (file, keys) ->
+            keys.stream()
+                .filter(key -> Labels.isSentence(key) && !builtInKeys.contains(key))
+                .filter(key -> labels.values().stream().noneMatch(each -> each.isUsed(key)))
+                .forEach(
+                    key -> all.add(file.location() + " has " + key + ", which no template uses")));
+    return all;
+  }
+}

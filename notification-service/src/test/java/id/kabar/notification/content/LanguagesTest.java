@@ -1,0 +1,158 @@
+package id.kabar.notification.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import id.kabar.notification.provider.Email;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The built-in translations, and a shop's own sentences. */
+class LanguagesTest {
+
+  private static final Path BUILT_IN = Path.of("src/main/resources/email/languages");
+
+  @TempDir Path folder;
+
+  static List<String> languages() throws IOException {
+    try (Stream<Path> files = Files.list(BUILT_IN)) {
+      return files.map(file -> file.getFileName().toString().replace(".properties", "")).toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  void translationHasTheKeysAndPlaceholdersOfEnglish(String language) throws IOException {
+    assertThat(placeholders(language)).isEqualTo(placeholders("en"));
+  }
+
+  @Test
+  void everyKindHasASubjectOfItsOwnInEveryLanguage() throws IOException {
+    List<String> languages = languages();
+    GivenContent content = load("languages", String.join(",", languages));
+
+    for (String kind : content.kinds.names()) {
+      assertThat(languages.stream().map(each -> content.email(kind, in(each))))
+          .hasSize(12)
+          .allSatisfy(
+              email -> assertThat(email.text() + email.html()).doesNotContain("{{", "label."))
+          .extracting(Email::subject)
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void usesOnlyTheListedLanguagesTheDefaultOneAndEnglish() {
+    GivenContent content = load("languages", "FR_ca, sv,", "language", "de-DE");
+
+    assertThat(subject(content, "fr-FR")).startsWith("Paiement reçu");
+    assertThat(subject(content, "en")).startsWith("Payment received");
+    assertThat(List.of("id", "ja", "sv", ""))
+        .allMatch(other -> subject(content, other).startsWith("Zahlung"));
+    assertThat(content.templates.run().toString()).contains("sv/labels.properties");
+  }
+
+  @Test
+  void upgradeKeepsTheShopsEnglishReceiptForGermanCustomers() throws IOException {
+    write("en/receipt/subject.txt", "Our own");
+    write("de/labels.properties", "greeting=Hallo\ntotal=Summe");
+    GivenContent content = load("language", "de");
+
+    assertThat(subject(content, "de")).isEqualTo("Our own");
+    assertThat(content.templates.run().toString()).contains("EMAIL_LANGUAGES=de");
+  }
+
+  @Test
+  void oneLineChangesOneSentenceInBothParts() throws IOException {
+    write(
+        "de_CH/labels.properties",
+        "receipt.message=Merci <3\\n{{customerName}}: {{#money}}{{data.tip}} CHF{{/money}}");
+    GivenContent content = load("languages", "de");
+
+    Email email =
+        content.email(
+            "receipt",
+            "{'customerLocale': 'de-CH', 'customerName': '<b>{{kind}}', 'data': {'tip': 150}}");
+
+    assertThat(email.text()).contains("Merci <3\n<b>{{kind}}: CHF 1.50", "Zwischensumme");
+    assertThat(email.html()).contains("Merci &lt;3<br>&lt;b&gt;{{kind}}: CHF 1.50");
+    assertThat(content.email("receipt", in("de-DE")).text()).contains("Vielen Dank");
+  }
+
+  @Test
+  void oneFileAddsALanguageWhichSurvivesABrokenEdit() throws IOException {
+    GivenContent content = load();
+
+    write(
+        "sv_SE/labels.properties",
+        "receipt.subject=Kvitto {{orderNumber}}\nreciept.title=Kvitto\nown.note=Hej");
+    write("sv_SE/refund/subject.txt", "{{label.own.note}}");
+
+    assertThat(content.templates.run().toString())
+        .contains(
+            "stay in English: amount, button.invoice", "reciept.title, which no template uses")
+        .doesNotContain("own.note", "has no body");
+    assertThat(content.email("refund", in("sv")).subject()).isEqualTo("Hej");
+
+    write("sv_SE/labels.properties", "\0");
+    content.templates.reload();
+    assertThat(subject(content, "sv")).isEqualTo("Kvitto INV/2026/0042");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {{ordreNumber}}         | use orderNumber
+          {{refundAmount}}        | unknown variable refundAmount
+          {{label.receipt.title}} | unknown variable label.receipt.title
+          {orderNumber}           | as {{orderNumber}}
+          {{#orderNumber}}        | unclosed section
+          {{orderNumber           | unclosed tag
+          ''                      | must not be empty
+          """)
+  void mistakeInASentenceNamesItsFileAndLine(String sentence, String error) throws IOException {
+    write("en/labels.properties", "total=Sum\n\nreceipt.subject = " + sentence);
+
+    assertThatThrownBy(this::load).hasMessageContainingAll("en/labels.properties, line 3: ", error);
+  }
+
+  private static Map<String, List<String>> placeholders(String language) throws IOException {
+    Pattern tag = Pattern.compile("\\{+[^}]*}+");
+    return Files.readAllLines(BUILT_IN.resolve(language + ".properties")).stream()
+        .filter(line -> line.matches(".+=.+"))
+        .collect(
+            Collectors.toMap(
+                line -> line.split("=", 2)[0],
+                line -> tag.matcher(line).results().map(MatchResult::group).sorted().toList()));
+  }
+
+  private static String subject(GivenContent content, String locale) {
+    return content.email("receipt", in(locale)).subject();
+  }
+
+  private static String in(String locale) {
+    return "{'customerLocale': '" + locale + "'}";
+  }
+
+  private GivenContent load(String... settings) {
+    return GivenContent.in(folder, settings);
+  }
+
+  private void write(String file, String text) throws IOException {
+    GivenContent.write(folder.resolve(file), text);
+  }
+}
