@@ -146,6 +146,10 @@ public final class NewServer {
     if (answers.containsKey(Question.SMTP_USER) && !"465".equals(answers.get(Question.SMTP_PORT))) {
       settings.put("SPRING_MAIL_PROPERTIES_MAIL_SMTP_STARTTLS_REQUIRED", "true");
     }
+    String first = answers.getOrDefault(Question.LANGUAGES, "en").split(",", 2)[0];
+    if (!first.equals("en")) { // the default is en-GB
+      settings.put("EMAIL_LANGUAGE", first);
+    }
     if (addresses.domain() != null) {
       settings.put("NOTIFICATION_ALERTS_OPERATOR_URL", "https://" + addresses.domain());
     }

@@ -1,5 +1,7 @@
 package id.kabar.oneserver;
 
+import static java.util.stream.Collectors.joining;
+
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.ZoneId;
@@ -42,7 +44,12 @@ public enum Question {
       "EMAIL_HTTP_CREDENTIALS",
       "Authorization header, such as Bearer TOKEN (empty for none)"),
   CURRENCY(null, "--currency", "ORDERS_DEFAULT_CURRENCY", "Currency, such as IDR or EUR"),
-  TIME_ZONE(null, "--time-zone", "EMAIL_TIME_ZONE", "Time zone, such as Asia/Jakarta");
+  TIME_ZONE(null, "--time-zone", "EMAIL_TIME_ZONE", "Time zone, such as Asia/Jakarta"),
+  LANGUAGES(
+      null,
+      "--languages",
+      "EMAIL_LANGUAGES",
+      "Languages of the emails, the default first, such as de,fr (empty for en,id)");
 
   /** Each provider has one secret. It is never an argument, which all users can see. */
   public static final String SECRET_OPTION = "--secret-file";
@@ -87,7 +94,7 @@ public enum Question {
   }
 
   public boolean isOptional() {
-    return List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS).contains(this);
+    return List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, LANGUAGES).contains(this);
   }
 
   /** Whether the earlier answers call for this one. */
@@ -124,6 +131,7 @@ public enum Question {
       case HTTP_URL -> url(text);
       case CURRENCY -> currency(text.toUpperCase(Locale.ROOT));
       case TIME_ZONE -> timeZone(text);
+      case LANGUAGES -> languages(text);
       default -> text;
     };
   }
@@ -190,6 +198,21 @@ public enum Question {
             () ->
                 new IllegalArgumentException(
                     "Write the name of a time zone, such as Asia/Jakarta, Europe/Berlin or UTC."));
+  }
+
+  private static String languages(String text) {
+    List<Locale> locales =
+        Pattern.compile("[,;\\s]+")
+            .splitAsStream(text.replace('_', '-'))
+            .map(Locale::forLanguageTag)
+            .toList();
+    require(
+        !locales.isEmpty()
+            && locales.stream()
+                .map(Locale::getLanguage)
+                .allMatch(List.of(Locale.getISOLanguages())::contains),
+        "Write two-letter language codes, such as de,fr or pt-BR,ja.");
+    return locales.stream().map(Locale::toLanguageTag).collect(joining(","));
   }
 
   private static void require(boolean valid, String fix) {

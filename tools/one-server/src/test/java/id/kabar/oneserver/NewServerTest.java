@@ -54,6 +54,15 @@ class NewServerTest {
   }
 
   @Test
+  void firstLanguageIsTheDefault() throws IOException {
+    new NewServer(parent, ADDRESSES, Release.running()).write(Map.of(Question.LANGUAGES, "de,fr"));
+
+    assertThat(
+            Files.readString(parent.resolve("notification-service.env")).replace("\"", "").lines())
+        .contains("EMAIL_LANGUAGE=de", "EMAIL_LANGUAGES=de,fr");
+  }
+
+  @Test
   void neverOverwrites() throws IOException {
     Path folder = parent.resolve("kabar");
     var slower = new NewServer(folder, ADDRESSES, Release.running());

@@ -19,6 +19,7 @@ class QuestionTest {
           SMTP_HOST | host.docker.internal            | host.docker.internal
           CURRENCY  | ' eur '                         | EUR
           TIME_ZONE | asia/jakarta                    | Asia/Jakarta
+          LANGUAGES | DE, pt_br                       | de,pt-BR
           """)
   void normalizesAValidAnswer(Question question, String answer, String setting) {
     assertThat(question.read(answer)).isEqualTo(setting);
@@ -44,6 +45,8 @@ class QuestionTest {
           HTTP_URL      | mail.example.com         | HTTP or HTTPS URL
           CURRENCY      | DEM                      | current currency
           TIME_ZONE     | Jakarta/Asia             | name of a time zone
+          LANGUAGES     | de,jp                    | language codes
+          LANGUAGES     | German                   | language codes
           """)
   void rejectsAnInvalidAnswerWithTheFix(Question question, String answer, String fix) {
     assertThatIllegalArgumentException()

@@ -103,6 +103,12 @@ public final class Init implements Runnable {
   private @Nullable String timeZone;
 
   @Option(
+      names = "--languages",
+      paramLabel = "CODES",
+      description = "Languages of the emails, the default first, such as de,fr. Default: en,id.")
+  private @Nullable String languages;
+
+  @Option(
       names = "--domain",
       paramLabel = "HOST",
       description =

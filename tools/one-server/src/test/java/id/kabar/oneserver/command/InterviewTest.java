@@ -42,11 +42,13 @@ class InterviewTest {
 
   @Test
   void asksOnlyForTheChosenProviderAndAgainAfterAnInvalidAnswer() {
-    var typed = new ArrayDeque<>(List.of("smtp", "localhost", "mail.example", "", "sari", "pa$$"));
+    var typed =
+        new ArrayDeque<>(List.of("smtp", "localhost", "mail.example", "", "sari", "pa$$", "de fr"));
 
     assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers())
         .containsEntry(Question.SMTP_HOST, "mail.example")
         .containsEntry(Question.SMTP_PASSWORD, "pa$$")
+        .containsEntry(Question.LANGUAGES, "de,fr")
         .doesNotContainKey(Question.SMTP_PORT);
   }
 
