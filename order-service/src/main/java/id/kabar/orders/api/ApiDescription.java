@@ -31,7 +31,7 @@ class ApiDescription {
               .scheme("bearer")
               .bearerFormat("API key or JWT")
               .description(
-                  "An API key from `kabar key create`, or an access token. Required once a key or an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all, emails:send."));
+                  "An API key from `kabar key create`, or an access token. Required once a key or an issuer is configured. Scopes: orders:read, orders:place, orders:pay, orders:correct, orders:write, orders:all, emails:send, emails:secrets."));
       api.getPaths()
           .forEach(
               (path, item) -> {

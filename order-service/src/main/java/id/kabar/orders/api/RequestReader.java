@@ -180,7 +180,9 @@ final class RequestReader {
       return ScalarFields.quantity(node);
     }
     if (type == Instant.class) {
-      return ScalarFields.pastTime(node, clock);
+      return component.getAccessor().isAnnotationPresent(MayBeFuture.class)
+          ? ScalarFields.time(node)
+          : ScalarFields.pastTime(node, clock);
     }
     if (type == Boolean.class) {
       require(node.isBoolean(), "must be true or false");

@@ -24,6 +24,8 @@ final class ScalarFields {
   /** Later than the zero times that databases and languages use for "never". */
   private static final Instant EARLIEST = Instant.parse("1971-01-01T00:00:00Z");
 
+  private static final Instant LATEST = Instant.parse("+10000-01-01T00:00:00Z");
+
   /** Covers a shop that labels its local time as UTC. */
   private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofDays(1);
 
@@ -66,6 +68,14 @@ final class ScalarFields {
 
   /** Reads the time of something that has happened, in PostgreSQL's precision. */
   static @Nullable Instant pastTime(JsonNode node, Clock clock) {
+    Instant time = time(node);
+    require(
+        time == null || time.isBefore(clock.instant().plus(MAX_CLOCK_DIFFERENCE)),
+        "must not be in the future");
+    return time;
+  }
+
+  static @Nullable Instant time(JsonNode node) {
     String rule =
         "must be a time with its offset, such as 2026-12-24T09:30:00+07:00 or 2026-12-24T02:30:00Z";
     require(node.isString(), rule);
@@ -82,7 +92,7 @@ final class ScalarFields {
       throw new InvalidValue(rule);
     }
     require(time.isAfter(EARLIEST), "must be after 1970; omit it if the time is unknown");
-    require(time.isBefore(clock.instant().plus(MAX_CLOCK_DIFFERENCE)), "must not be in the future");
+    require(time.isBefore(LATEST), "must be before the year 10000");
     return time.truncatedTo(ChronoUnit.MICROS);
   }
 

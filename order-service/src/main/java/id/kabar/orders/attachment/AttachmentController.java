@@ -2,6 +2,7 @@ package id.kabar.orders.attachment;
 
 import id.kabar.orders.api.Permits;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -31,16 +32,18 @@ class AttachmentController {
 
   private final Permits downloads = new Permits(4, "downloads");
   private final Attachments attachments;
+  private final Caller caller;
 
-  AttachmentController(Attachments attachments) {
+  AttachmentController(Attachments attachments, Caller caller) {
     this.attachments = attachments;
+    this.caller = caller;
   }
 
   @Operation(summary = "List the attachments of an event")
   @ApiResponse(responseCode = "200", description = "The files, in the order of the request")
   @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
   AttachmentList listAttachments(@PathVariable UUID eventId) {
-    return new AttachmentList(attachments.of(eventId));
+    return new AttachmentList(visible(eventId));
   }
 
   @Operation(summary = "Download an attachment")
@@ -75,8 +78,16 @@ class AttachmentController {
     }
   }
 
-  private AttachmentView find(UUID eventId, int index) {
+  private List<AttachmentView> visible(UUID eventId) {
     List<AttachmentView> files = attachments.of(eventId);
+    if (attachments.areSecret(eventId)) { // second, or an email that commits in between would pass
+      caller.requireSecrets();
+    }
+    return files;
+  }
+
+  private AttachmentView find(UUID eventId, int index) {
+    List<AttachmentView> files = visible(eventId);
     if (index < 0 || index >= files.size()) {
       throw Problem.NOT_FOUND.exception("Event " + eventId + " has no attachment " + index + ".");
     }

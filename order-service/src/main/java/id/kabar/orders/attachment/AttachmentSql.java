@@ -17,6 +17,9 @@ final class AttachmentSql {
       order by position
       """;
 
+  static final String ARE_SECRET =
+      "select exists (select from email_request where event_id = ? and secret)";
+
   static final String PART =
       """
       select substring(content from :offset + 1 for :length)

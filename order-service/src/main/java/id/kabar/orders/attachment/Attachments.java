@@ -128,6 +128,10 @@ public class Attachments {
         : "were dropped: an earlier request recorded this with other files or none; send new files with POST /emails";
   }
 
+  boolean areSecret(UUID eventId) {
+    return jdbc.sql(AttachmentSql.ARE_SECRET).param(eventId).query(Boolean.class).single();
+  }
+
   /** Returns nothing once the file has expired or was erased. */
   Optional<byte[]> content(UUID eventId, int position, int size) {
     ByteBuffer content = ByteBuffer.allocate(size);

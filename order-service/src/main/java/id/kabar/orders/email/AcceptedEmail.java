@@ -23,6 +23,9 @@ record AcceptedEmail(
     @Nullable UUID orderId,
     @Nullable String orderNumber,
     Instant createdAt,
+    @Schema(description = "Absent if the email does not expire")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Instant expiresAt,
     @Schema(description = "The fields of the request that were repaired or ignored; absent if none")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable List<InvalidField> warnings,
@@ -38,6 +41,7 @@ record AcceptedEmail(
         email.orderId,
         order == null ? null : order.orderNumber(),
         email.createdAt,
+        email.expiresAt,
         warnings.isEmpty() ? null : warnings,
         email.isErased(order));
   }

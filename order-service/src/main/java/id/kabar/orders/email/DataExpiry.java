@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Removes the template data of emails that are older than the retention period. */
+/**
+ * Removes the template data of emails that are older than the retention period, and expired
+ * secrets.
+ */
 @Component
 class DataExpiry {
 
@@ -26,5 +29,10 @@ class DataExpiry {
   void prune() {
     Instant before = clock.instant().minus(settings.retention());
     while (emails.expireData(before, BATCH) == BATCH) {}
+  }
+
+  @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
+  void pruneSecrets() {
+    while (emails.expireSecrets(clock.instant(), BATCH) == BATCH) {}
   }
 }

@@ -23,6 +23,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.ErrorResponseException;
@@ -140,6 +141,18 @@ class EmailController {
   @GetMapping("/{id}/customer")
   Customer getEmailRecipient(@PathVariable UUID id) {
     return Customer.of(event(id));
+  }
+
+  @Operation(
+      summary = "Get the recipient and data of a secret email",
+      description = "For notification-service. Requires the scope emails:secrets.")
+  @ApiResponse(responseCode = "200", description = "The fields that its event omits")
+  @ApiResponse(responseCode = "404", description = "No secret email has this id")
+  @GetMapping("/{id}/secret")
+  ResponseEntity<SecretView> getEmailSecret(@PathVariable UUID id) {
+    return ResponseEntity.ok()
+        .cacheControl(CacheControl.noStore())
+        .body(recorded.secret(id).orElseThrow(() -> notFound(id)));
   }
 
   private EmailRequested event(UUID id) {

@@ -15,11 +15,11 @@ class EmailReportType {
         "email",
         SendEmail.class,
         /* needsOrder= */ false,
-        (body, _) -> {
+        (body, rowKey) -> {
           if (body.orderNumber() != null) { // it shows the order's data to any recipient
             rejected.requireUndisputed(body.orderNumber());
           }
-          return emails.request(body);
+          return emails.requestByRow(body, rowKey);
         });
   }
 }

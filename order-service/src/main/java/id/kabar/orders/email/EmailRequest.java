@@ -28,6 +28,7 @@ import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Persistable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * A requested email. It detects repeated requests, and its event can be rebuilt from it. Only
@@ -57,6 +58,12 @@ class EmailRequest implements Persistable<UUID> {
   @ColumnTransformer(write = "cast(? as json)")
   @Nullable JsonNode data;
 
+  @Convert(converter = DataColumn.class)
+  @ColumnTransformer(write = "cast(? as json)")
+  private @Nullable JsonNode secretData;
+
+  boolean secret;
+  @Nullable Instant expiresAt;
   boolean dataExpired;
   private boolean orderPaid; // not derived from times, because the clocks of instances differ
   private int sequence = 1;
@@ -84,7 +91,31 @@ class EmailRequest implements Persistable<UUID> {
     this.recipient = request.to() == null ? null : request.to().value();
     this.locale = request.language();
     this.data = request.data();
+    this.expiresAt = request.expiresAt();
     this.createdAt = now;
+  }
+
+  /** Moves the data of a new email to where no view and no event reads it. */
+  void keepSecretUntil(Instant expiry) {
+    secret = true;
+    expiresAt = expiry;
+    // Not null without data, because this column also leads to the files that expire.
+    secretData =
+        isExpired(createdAt)
+            ? null
+            : requireNonNullElse(data, JsonNodeFactory.instance.objectNode());
+    data = null;
+    dataExpired = true;
+  }
+
+  boolean isExpired(Instant now) {
+    return expiresAt != null && !expiresAt.isAfter(now);
+  }
+
+  SecretView reveal(Instant now) {
+    return new SecretView(
+        recipient(null).forMailServers(),
+        (secretData == null || isExpired(now)) ? null : new Details(null, secretData));
   }
 
   /**
@@ -137,6 +168,12 @@ class EmailRequest implements Persistable<UUID> {
     List<String> fields = new ArrayList<>();
     if (!Objects.equals(locale, request.language())) {
       fields.add("locale");
+    }
+    if (!Objects.equals(expiresAt, request.expiresAt())) {
+      fields.add("expiresAt");
+    }
+    if (request.isSecret()) {
+      fields.add("secret");
     }
     JsonNode given = request.data();
     if (!dataExpired
@@ -194,7 +231,9 @@ class EmailRequest implements Persistable<UUID> {
         new EventPosition(sequence, paymentEventId, previousEventId, previousEventAt),
         otherRecipient,
         data == null ? null : new Details(null, data),
-        dataExpired);
+        dataExpired,
+        expiresAt,
+        secret);
   }
 
   @Override

@@ -47,6 +47,15 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
   @NativeQuery(EmailSql.EXPIRE_DATA)
   int expireData(Instant before, int limit);
 
+  @Modifying
+  @Transactional
+  @NativeQuery(EmailSql.EXPIRE_SECRETS)
+  int expireSecrets(Instant now, int limit);
+
+  @Modifying
+  @NativeQuery(EmailSql.ADD_SECRET_ROW)
+  void addSecretRow(String rowKey, Instant expiresAt);
+
   /** Returns 0 if the email has no recipient of its own, or was erased. */
   @Modifying
   @NativeQuery(EmailSql.REDIRECT)

@@ -58,5 +58,30 @@ final class EmailSql {
         for no key update skip locked))
       """;
 
+  /** Deletes the whole rows of the files, because a digest would confirm a guess. */
+  static final String EXPIRE_SECRETS =
+      """
+      with expired as materialized (
+          select id, event_id
+          from email_request
+          where secret_data is not null and expires_at <= :now
+          order by expires_at
+          limit :limit
+          for no key update skip locked
+      ), files as (
+          delete from attachment where event_id = any (array(select event_id from expired))
+      )
+      update email_request
+      set secret_data = null
+      where id = any (array(select id from expired))
+      """;
+
+  static final String ADD_SECRET_ROW =
+      """
+      insert into secret_row (row_key, expires_at)
+      values (:rowKey, :expiresAt)
+      on conflict (row_key) do update set expires_at = excluded.expires_at
+      """;
+
   private EmailSql() {}
 }

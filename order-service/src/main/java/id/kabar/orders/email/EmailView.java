@@ -21,10 +21,14 @@ record EmailView(
     @Nullable String orderNumber,
     @Schema(description = "The request's language; null if it had none") @Nullable String locale,
     @Nullable JsonNode data,
-    @Schema(description = "Whether the data was removed after orders.emails.retention")
+    @Schema(
+            description =
+                "Whether the data was removed after orders.emails.retention, or is secret")
         boolean dataExpired,
     List<AttachmentView> attachments,
-    Instant createdAt) {
+    Instant createdAt,
+    @Nullable Instant expiresAt,
+    @Schema(description = "If true, data and attachments are not shown") boolean secret) {
 
   static EmailView of(EmailRequest email, @Nullable Order order, List<AttachmentView> files) {
     return new EmailView(
@@ -38,7 +42,9 @@ record EmailView(
         email.locale,
         email.data,
         email.dataExpired,
-        files,
-        email.createdAt);
+        email.secret ? List.of() : files,
+        email.createdAt,
+        email.expiresAt,
+        email.secret);
   }
 }

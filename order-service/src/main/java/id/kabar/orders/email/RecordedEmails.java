@@ -7,6 +7,8 @@ import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.security.Caller;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,16 +27,33 @@ public class RecordedEmails {
   private final EmailRequests emails;
   private final VisibleOrders orders;
   private final Attachments attachments;
+  private final Caller caller;
+  private final Clock clock;
 
-  RecordedEmails(EmailRequests emails, VisibleOrders orders, Attachments attachments) {
+  RecordedEmails(
+      EmailRequests emails,
+      VisibleOrders orders,
+      Attachments attachments,
+      Caller caller,
+      Clock clock) {
     this.emails = emails;
     this.orders = orders;
     this.attachments = attachments;
+    this.caller = caller;
+    this.clock = clock;
   }
 
   /** The event of the email that has this id, or whose event has it. */
   public Optional<EmailRequested> event(UUID id) {
     return emails.findByIdOrEventId(id).map(email -> email.toEvent(orderOf(email)));
+  }
+
+  Optional<SecretView> secret(UUID id) {
+    caller.requireSecrets();
+    return emails
+        .findByIdOrEventId(id)
+        .filter(email -> email.secret)
+        .map(email -> email.reveal(clock.instant()));
   }
 
   Optional<EmailView> find(UUID id) {

@@ -1,21 +1,27 @@
 package id.kabar.orders.email;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.api.SecretBodies;
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderEvents;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
@@ -40,6 +46,18 @@ class RequestedEmails {
           "to",
           "was replaced by a correction, so this order's emails go to its current address; an email without orderNumber reaches the old one");
 
+  private static final InvalidField EXPIRED =
+      new InvalidField(
+          "expiresAt",
+          "has passed, so no email is sent; check its time zone, or for a secret without it, the row's created_at");
+  private static final InvalidField UNPAID =
+      new InvalidField(
+          "kind",
+          "is receipt, so the email confirms a payment, but the order is not paid; report the payment instead, or use another kind");
+  private static final InvalidField SECRET_REPEATED =
+      new InvalidField(
+          "key",
+          "already belongs to a secret email, so nothing was changed or sent again; each link or code needs a new key");
   private static final String UNCHANGED =
       "must be the same as in the first request with this kind and key; nothing was changed or sent again, so use a new key for another email";
 
@@ -47,6 +65,7 @@ class RequestedEmails {
   private final VisibleOrders orders;
   private final OrderEvents events;
   private final Attachments attachments;
+  private final EmailSettings settings;
   private final Clock clock;
 
   RequestedEmails(
@@ -54,16 +73,23 @@ class RequestedEmails {
       VisibleOrders orders,
       OrderEvents events,
       Attachments attachments,
+      EmailSettings settings,
       Clock clock) {
     this.emails = emails;
     this.orders = orders;
     this.events = events;
     this.attachments = attachments;
+    this.settings = settings;
     this.clock = clock;
   }
 
-  Recorded<AcceptedEmail> request(SendEmail request) {
-    return request(request, List.of());
+  /** Also records when a row with a secret must lose its payload. */
+  Recorded<AcceptedEmail> requestByRow(SendEmail request, String rowKey) {
+    Recorded<AcceptedEmail> email = request(request, List.of());
+    if (request.isSecret()) {
+      emails.addSecretRow(rowKey, secretExpiry(request, clock.instant()));
+    }
+    return email;
   }
 
   /** The response lists the given repairs before its own warnings. */
@@ -83,6 +109,9 @@ class RequestedEmails {
             : orders.lock(new OrderSelector(null, request.orderNumber(), null));
     var email =
         new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
+    if (request.isSecret()) {
+      email.keepSecretUntil(secretExpiry(request, email.createdAt));
+    }
     if (order != null) {
       email.joinOrder(order, events.advance(order, email.eventId, email.createdAt));
     }
@@ -91,17 +120,34 @@ class RequestedEmails {
     } else if (email.isRedirected(request, order)) {
       warnings.add(REDIRECTED);
     }
+    if (order != null && order.status() != OrderStatus.PAID && email.kind.equals("receipt")) {
+      warnings.add(UNPAID);
+    }
+    boolean expired = email.isExpired(email.createdAt);
+    if (expired) {
+      warnings.add(EXPIRED);
+    }
     emails.save(email);
-    events.append(email.toEvent(order), email.isErased(order) ? null : request.attachments());
+    events.append(
+        email.toEvent(order),
+        (email.isErased(order) || (email.secret && expired)) ? null : request.attachments());
     return AcceptedEmail.of(email, order, warnings);
+  }
+
+  /** No secret is kept for longer than other data. */
+  private Instant secretExpiry(SendEmail request, Instant now) {
+    Instant createdAt = requireNonNullElse(RowOrigin.timeOf(null), now);
+    return Collections.min(
+        List.of(
+            SecretBodies.expiry(request.expiresAt(), createdAt), now.plus(settings.retention())));
   }
 
   private Recorded<AcceptedEmail> repeat(
       EmailRequest email, SendEmail request, UUID namespace, List<InvalidField> warnings) {
     Order order = email.orderId == null ? null : orders.find(email.orderId);
     email.requireSameAs(request, order, namespace);
-    if (email.isErased(order)) {
-      warnings.add(ERASED);
+    if (email.isErased(order) || email.secret) { // a comparison would confirm a guessed code
+      warnings.add(email.isErased(order) ? ERASED : SECRET_REPEATED);
       return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
     }
     if (email.isRedirected(request, order)) {
@@ -124,6 +170,9 @@ class RequestedEmails {
     EmailRequest email = emails.findByIdOrEventId(id).orElse(null);
     if (email == null) {
       return false;
+    }
+    if (email.secret) {
+      throw new InvalidRequest("This email is secret, and never goes to another address.");
     }
     if (email.goesToCustomer() && !orders.find(requireNonNull(email.orderId)).isErased()) {
       throw new InvalidRequest(

@@ -3,12 +3,14 @@ package id.kabar.orders.email;
 import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.MayBeFuture;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.CustomerLocale;
 import id.kabar.orders.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -49,15 +51,36 @@ record SendEmail(
         @Nullable CustomerLocale locale,
     @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels")
         @Nullable JsonNode data,
-    @Nullable NewAttachments attachments)
+    @Nullable NewAttachments attachments,
+    @Schema(
+            description =
+                "The email is not sent after this time; for a secret, one hour by default")
+        @MayBeFuture
+        @Nullable Instant expiresAt,
+    @Schema(
+            description =
+                "Whether only the recipient may see the data and files, which are deleted at expiresAt. Requires to, and excludes orderNumber")
+        @Nullable Boolean secret)
     implements CrossChecked {
 
   @Override
   public void crossCheck(Fields fields) {
     fields.read("to", to, EmailAddress::asRecipient);
+    if (isSecret() && to == null) {
+      fields.reject("to", "is required for a secret email");
+    }
+    if (isSecret() && orderNumber != null) {
+      fields.reject(
+          "orderNumber",
+          "must be omitted from a secret email, because support can change an order's address");
+    }
     if (to == null && orderNumber == null && fields.areValid("orderNumber")) {
       fields.reject("to", "is required unless orderNumber names the customer's order");
     }
+  }
+
+  boolean isSecret() {
+    return Boolean.TRUE.equals(secret);
   }
 
   @Nullable String language() {

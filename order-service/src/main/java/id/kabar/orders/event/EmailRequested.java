@@ -2,17 +2,21 @@ package id.kabar.orders.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.orders.outbox.Outbox;
 import id.kabar.orders.receipt.Details;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The shop requested an email of one of its kinds.
  *
  * @param addressee has the email's recipient and language, also if they are not the order's
  * @param otherRecipient whether it has an order, but does not go to that order's customer
- * @param dataExpired whether it had data that is no longer stored, and so cannot be rendered
+ * @param dataExpired whether it had data that is no longer stored, and so cannot be rendered.
+ *     Always true for a secret, so that a consumer that knows no secrets sends nothing
+ * @param secret whether only notification-service may read its data, which no event has
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EmailRequested(
@@ -25,7 +29,9 @@ public record EmailRequested(
     @JsonUnwrapped EventPosition position,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean otherRecipient,
     @Nullable Details details,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean dataExpired)
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean dataExpired,
+    @Nullable Instant expiresAt,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secret)
     implements Event {
 
   public static final String TYPE = "EmailRequested";
@@ -33,6 +39,11 @@ public record EmailRequested(
   @Override
   public UUID aggregateId() {
     return addressee instanceof OrderSnapshot order ? order.orderId() : emailId;
+  }
+
+  @Override
+  public Outbox.Event toOutboxEvent(JsonMapper json, boolean personalFields) {
+    return Event.super.toOutboxEvent(json, personalFields && !secret);
   }
 
   /** Without the key, which is the shop's text. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.orders.api.BodyLimit;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.SecretBodies;
 import id.kabar.support.digest.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.MessageDigest;
@@ -53,6 +54,9 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
                   HEADER, "must be given once, with 1 to 255 visible ASCII characters")));
     }
     byte[] body = BodyLimit.bodyOf(request);
+    if (request.getRequestURI().startsWith("/emails")) {
+      body = SecretBodies.withoutSecret(body);
+    }
     return new KeyedRequest(
         keys.getFirst(), fingerprint(request, body), fingerprint(request, meaning(body)));
   }

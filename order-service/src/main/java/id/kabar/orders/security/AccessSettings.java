@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -37,6 +38,8 @@ record AccessSettings(
     }
     keys.forEach((name, key) -> key.check("orders.access.keys." + name));
     requireOneNamePerHash(keys);
+    keys = new HashMap<>(keys);
+    keys.computeIfPresent("notifications", (_, key) -> key.forNotificationService());
   }
 
   /** The decoder exists if an issuer or its public key is configured. */
@@ -77,6 +80,20 @@ record AccessSettings(
           .flatMap(SPACES::splitAsStream)
           .filter(word -> !word.isEmpty())
           .toList();
+    }
+
+    /**
+     * Adds the scope for secrets, unless the key can do more than notification-service needs. It is
+     * implied, because version 0.3.0 would not start with it after a rollback.
+     */
+    private Key forNotificationService() {
+      return Stream.of(Scope.READ, Scope.CORRECT, Scope.ALL)
+              .map(Scope::value)
+              .toList()
+              .containsAll(scopes)
+          ? new Key(
+              hashes, Stream.concat(scopes.stream(), Stream.of(Scope.SECRETS.value())).toList())
+          : this;
     }
 
     private void check(String setting) {

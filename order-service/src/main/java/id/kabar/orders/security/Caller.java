@@ -68,6 +68,15 @@ public class Caller {
     return own == null || own.isSameMailbox(address);
   }
 
+  /** Rejects everyone but notification-service, unless the API is open. */
+  public void requireSecrets() {
+    Authentication caller = SecurityContextHolder.getContext().getAuthentication();
+    if (caller != null && !Scope.SECRETS.isGrantedTo(caller)) {
+      throw Problem.NOT_ALLOWED.exception(
+          "The data and files of a secret email require the scope emails:secrets, which is only for notification-service.");
+    }
+  }
+
   /** Rejects customers' tokens. */
   public void requireWholeShop() {
     if (customer() != null) {

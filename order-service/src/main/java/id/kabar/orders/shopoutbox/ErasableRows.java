@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -55,6 +56,10 @@ record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
                 }
               });
     }
+  }
+
+  Optional<byte[]> payloadOf(long id) {
+    return read(List.of(id), maxPayloadBytes).values().stream().findAny();
   }
 
   /** Returns false if the row has changed. */

@@ -162,7 +162,7 @@ final class LostRows {
         });
   }
 
-  private static <T> T inKabar(Supplier<T> statement) {
+  static <T> T inKabar(Supplier<T> statement) {
     try {
       return statement.get();
     } catch (DataAccessException failure) {

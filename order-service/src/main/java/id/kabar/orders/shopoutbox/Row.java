@@ -34,6 +34,10 @@ record Row(
     return id + "@" + createdAt;
   }
 
+  static long idOf(String key) {
+    return Long.parseLong(key.substring(0, key.indexOf('@')));
+  }
+
   String key() {
     return key(id, createdAt);
   }

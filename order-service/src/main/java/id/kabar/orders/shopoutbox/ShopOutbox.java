@@ -201,7 +201,7 @@ public class ShopOutbox implements FailedRows {
   @Override
   public void dismissByKey(String rowKey) {
     if (isEnabled() && ROW_KEY.matcher(rowKey).matches()) {
-      long id = Long.parseLong(rowKey.substring(0, rowKey.indexOf('@')));
+      long id = Row.idOf(rowKey);
       if (keyOfFailedRow(id).filter(rowKey::equals).isPresent()) {
         deleteFailedRow(id);
       }

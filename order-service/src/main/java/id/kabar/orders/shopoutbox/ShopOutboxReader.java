@@ -38,6 +38,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final ShopOutboxSettings settings;
   private final Reports reports;
   private final RowErasures erasures;
+  private final SecretRows secrets;
   private final int workers;
   private final LargeRows largeRows = new LargeRows();
   private final OpenCorrections corrections = new OpenCorrections();
@@ -62,10 +63,12 @@ class ShopOutboxReader implements SmartLifecycle {
       RecoveryState recovery,
       Reports reports,
       RowErasures erasures,
+      SecretRows secrets,
       @Value("${spring.datasource.hikari.maximum-pool-size:10}") int poolSize) {
     this.settings = settings;
     this.reports = reports;
     this.erasures = erasures;
+    this.secrets = secrets;
     this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
     this.recovery = recovery;
     this.lost = new LostRows(recovery, reports, settings.retention());
@@ -175,7 +178,8 @@ class ShopOutboxReader implements SmartLifecycle {
     try {
       lost.confirm(shop);
       boolean morePayloads = Pruner.erasePayloads(shop, withPayload, settings.payloadRetention());
-      boolean more = morePayloads || Pruner.prune(shop, settings.retention());
+      boolean more =
+          secrets.eraseExpired(shop) || morePayloads || Pruner.prune(shop, settings.retention());
       pruning.end();
       if (more) {
         return true;

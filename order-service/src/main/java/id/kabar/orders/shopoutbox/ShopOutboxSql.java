@@ -97,7 +97,7 @@ final class ShopOutboxSql {
 
   static final String TAKE = "update kabar_outbox set warnings = :warnings where id = :id";
 
-  /** An erased row has an error. */
+  /** An erased or expired row has an error. */
   static final String DONE_AFTER =
       """
       select id, due_ms, EPOCH_MS[created_at] as created_ms, left(type, 100) as type, order_number,

@@ -2,6 +2,7 @@ package id.kabar.orders.email;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -10,10 +11,13 @@ import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.event.EventSchemas;
 import java.net.URLEncoder;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +58,90 @@ class RequestedEmailsIT {
     assertRebuiltAsPublished(id);
     assertThat(shop.get("/events/states?ids=" + email.text("eventId")).text("events/0/orderId"))
         .isEqualTo(id);
+  }
+
+  @Test
+  void secretIsInNoEventOrViewAndIsDeletedAtItsExpiry() {
+    Response email = send(secret("c0de-1"));
+    String path = "/emails/" + email.text("id");
+
+    assertThat(Instant.parse(email.text("expiresAt")))
+        .isEqualTo(Instant.parse(email.text("createdAt")).plusSeconds(3600));
+    assertThat(shop.payloadOf(email.text("id"))).doesNotContain("c0de", customer);
+    assertRebuiltAsPublished(email.text("id"));
+    for (String view : List.of(path, path + "/events", path + "/customer", "/emails?key=" + key)) {
+      assertThat(shop.get(view).body()).contains(customer).doesNotContain("c0de", "sha256");
+    }
+    assertThat(shop.report(path + "/recipients", "{'to': 'budi@example.com'}").status())
+        .isEqualTo(400);
+    expiry.pruneSecrets();
+    assertThat(shop.get(path + "/secret").text("details/data/code")).isEqualTo("c0de-1");
+
+    shop.sql().update("update email_request set expires_at = created_at where key = ?", key);
+    assertThat(shop.get(path + "/secret").body()).doesNotContain("c0de");
+    expiry.pruneSecrets();
+    await().untilAsserted(() -> assertThat(stored()).doesNotContain("c0de", "text/plain"));
+  }
+
+  @Test
+  void expiredSecretIsRecordedWithoutItsDataAndFiles() {
+    Response email = send(secret("c0de-1") + ", 'expiresAt': '2020-01-01 07:00:00+07'");
+
+    assertThat(email.text("warnings/0/field")).isEqualTo("expiresAt");
+    assertThat(shop.inOutbox(email.text("id"), "expiresAt"))
+        .containsExactly("2020-01-01T00:00:00Z");
+    assertThat(stored()).doesNotContain("c0de", "text/plain");
+  }
+
+  @Test
+  void repeatDoesNotRevealWhetherItHasTheSameSecret() {
+    Function<String, Response> keyed =
+        code ->
+            shop.post(
+                "/emails",
+                "{'kind': 'note', 'key': '%s', %s}".formatted(key, secret(code)).replace('\'', '"'),
+                "Idempotency-Key",
+                key);
+    Response first = keyed.apply("111111");
+
+    assertThat(keyed.apply("222222").body()).isEqualTo(first.body());
+    Response same = send(secret("111111"));
+    assertThat(warningsOf(same)).containsExactly("key");
+    assertThat(send(secret("222222")).body()).isEqualTo(same.body());
+  }
+
+  @Test
+  void secretNeedsItsOwnRecipientAndNoOrder() {
+    assertThat(send("'secret': true, 'orderNumber': 'A'").fieldsAtFault())
+        .containsExactly("to", "orderNumber");
+    assertThat(send("'to': 'ani@example.com', 'secret': 'yes', 'expiresAt': 600").fieldsAtFault())
+        .containsExactly("expiresAt", "secret");
+  }
+
+  @Test
+  void receiptForAnUnpaidOrderHasAWarning() {
+    final String receipt = "{'kind': 'receipt', 'key': '%s', 'orderNumber': '%s'}";
+    order("/orders", "");
+    assertThat(shop.report("/emails", receipt, key, number).text("warnings/0/field"))
+        .isEqualTo("kind");
+
+    order("/payments", "");
+    assertThat(shop.report("/emails", receipt, key + 2, number).body())
+        .contains("eventId")
+        .doesNotContain("warnings");
+  }
+
+  private String secret(String code) {
+    return "'to': '%s', 'secret': true, 'data': {'code': '%s'}, 'attachments': [{'name': '%s.txt', 'content': '%s'}]"
+        .formatted(customer, code, code, Base64.getEncoder().encodeToString(code.getBytes(UTF_8)));
+  }
+
+  private String stored() {
+    return shop.sql()
+        .queryForObject(
+            "select concat(e, a) from email_request e left join attachment a using (event_id) where key = ?",
+            String.class,
+            key);
   }
 
   @Test

@@ -140,7 +140,9 @@ class OrderTest {
         position,
         true,
         details,
-        true);
+        true,
+        CLOCK.instant(),
+        addressee instanceof Addressee.Standalone);
   }
 
   @Test

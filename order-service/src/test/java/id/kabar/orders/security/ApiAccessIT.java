@@ -255,6 +255,26 @@ class ApiAccessIT {
   }
 
   @Test
+  void secretDataAndFilesNeedTheirOwnScope() {
+    String[] ofShop =
+        token("orders:read orders:write orders:correct orders:all emails:send", Map.of());
+    String[] ofService = token("orders:read orders:all emails:secrets", Map.of());
+    String body =
+        """
+        {"kind": "login", "key": 1, "to": "ani@secret.example", "secret": true, "data": {"code": "c0de"},
+         "attachments": [{"name": "c0de.txt", "content": "YzBkZQ=="}]}
+        """;
+    String event = shop.post("/emails", body, ofShop).text("eventId");
+    String files = "/events/" + event + "/attachments";
+
+    for (String path : List.of("/emails/" + event + "/secret", files, files + "/0")) {
+      assertThat(shop.get(path).status()).isEqualTo(401);
+      assertThat(shop.get(path, ofShop).text("detail")).contains("emails:secrets");
+      assertThat(shop.get(path, ofService).body()).contains("c0de");
+    }
+  }
+
+  @Test
   void nobodyGetsAnothersAnswerUnderHisKey() {
     String[] ani = of("ani@two.example");
     String order = order("ani@two.example", ani).text("id");

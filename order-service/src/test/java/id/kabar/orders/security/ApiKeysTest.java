@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -147,5 +148,21 @@ class ApiKeysTest {
             "orders.access",
             Bindable.of(AccessSettings.class),
             new KeySettingNames().apply(BindHandler.DEFAULT));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "notifications, orders:read orders:correct, true",
+    "notifications, orders:read emails:send, false",
+    "notifications, orders:read orders:write, false",
+    "reports, orders:read orders:correct, false"
+  })
+  void onlyTheKeyOfNotificationServiceReadsSecretsWithoutTheScope(
+      String name, String scopes, boolean reads) {
+    var key = new AccessSettings.Key(List.of("sha256:" + "0".repeat(64)), List.of(scopes));
+
+    var settings = new AccessSettings(false, Map.of(name, key), null, true);
+
+    assertThat(settings.keys().get(name).scopes().contains("emails:secrets")).isEqualTo(reads);
   }
 }

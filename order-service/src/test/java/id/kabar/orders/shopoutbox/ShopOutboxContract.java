@@ -181,6 +181,36 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void secretsLeaveDoneAndFailedRowsAnHourAfterTheirCreation() {
+    String secret =
+        STANDALONE_EMAIL.replace("}", ", \"secret\": true, \"data\": {\"code\": \"c0de\"}}");
+    String lasting = secret.replace("true", "true, \"expiresAt\": \"2999-01-01T00:00:00Z\"");
+    insert("email", "done", secret);
+    insert("email", "invalid", secret.replace("true", "1"));
+    insert("emial", "malformed", secret.replace("}}", ""));
+    insert("email", "twice", '"' + secret.replace("\"", "\\\"") + '"');
+    insert("email", "lasting", lasting);
+    insert("email", "lasting-invalid", lasting.replace("@", ""));
+    insert("payment", "gift", "{\"orderNumber\": \"#\", \"data\": {\"secret\": true}}");
+    shop.execute("update kabar_outbox set created_at = created_at - interval '61' minute");
+    insert("email", "new", secret);
+    insert("email", "new-invalid", secret.replace("@", ""));
+    List<String> statuses = drain();
+
+    assertThat(secrets().eraseExpired(connection)).isFalse();
+
+    assertThat(column("payload").subList(0, 4)).containsOnlyNulls();
+    assertThat(column("payload").subList(4, 9)).doesNotContainNull();
+    assertThat(column("status")).isEqualTo(statuses).startsWith("done", "failed");
+    assertThat(column("error")).startsWith("expired").asString().doesNotContain("c0de");
+    assertThat(column("warnings").getFirst()).startsWith("expiresAt has passed");
+    assertThat(api.get("/rejected-reports").body()).doesNotContain("c0de");
+    for (long id = 1; id <= statuses.size(); id++) {
+      outbox.dismiss(id); // other tests count the reports without a key
+    }
+  }
+
+  @Test
   void failedEmailIsARejectedReportUntilItIsFixed() {
     insert("email", "A", STANDALONE_EMAIL.replace("@", ""));
     assertThat(drain()).containsExactly("failed");
@@ -1123,9 +1153,13 @@ abstract class ShopOutboxContract {
 
   private ShopOutboxReader reader(ShopOutboxSettings settings) {
     ShopOutboxReader replica =
-        new ShopOutboxReader(settings, recovery, reports, erasures(kabar), 10);
+        new ShopOutboxReader(settings, recovery, reports, erasures(kabar), secrets(), 10);
     closing(replica::stop);
     return replica;
+  }
+
+  private SecretRows secrets() {
+    return new SecretRows(JdbcClient.create(api.sql()), reports);
   }
 
   ShopOutbox outbox(Database database) {

@@ -73,7 +73,9 @@ record TestIssuer(Path folder) {
     String token =
         sign(
             claims(
-                "notification-service", "orders:read orders:correct orders:all", SERVICE_LIFETIME));
+                "notification-service",
+                "orders:read orders:correct orders:all emails:secrets",
+                SERVICE_LIFETIME));
     try {
       return Files.writeString(folder.resolve("notification-service.token"), token);
     } catch (IOException e) {

@@ -28,7 +28,8 @@ public record ApiKey(String name, List<String> scopes, String secret) {
           "orders:pay",
           "orders:correct",
           "orders:all",
-          "emails:send");
+          "emails:send",
+          "emails:secrets");
 
   private static final String ALPHABET =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";

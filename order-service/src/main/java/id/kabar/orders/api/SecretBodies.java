@@ -1,0 +1,64 @@
+package id.kabar.orders.api;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/** Recognizes the request of a secret email before it is validated, or after it was rejected. */
+public final class SecretBodies {
+
+  private static final Duration LIFETIME = Duration.ofHours(1);
+
+  /** Also in JSON that is malformed, or was encoded twice. */
+  private static final Pattern FLAG =
+      Pattern.compile("(?i)secret[\\\\\"']{0,4}\\s*+:\\s*+[\\\\\"']{0,4}(true|1|yes)");
+
+  private SecretBodies() {}
+
+  /** When a secret expires. */
+  public static Instant expiry(@Nullable Instant requested, Instant createdAt) {
+    return requested == null ? createdAt.plus(LIFETIME) : requested;
+  }
+
+  /** Empty unless the body was meant to be secret. An invalid time counts as absent. */
+  public static Optional<Instant> expiryOf(byte[] body, Instant createdAt) {
+    JsonNode json = parse(body);
+    boolean secret =
+        json.isObject() ? isSecret(json) : FLAG.matcher(new String(body, ISO_8859_1)).find();
+    Instant requested = new Fields().read("expiresAt", json.get("expiresAt"), ScalarFields::time);
+    return secret ? Optional.of(expiry(requested, createdAt)) : Optional.empty();
+  }
+
+  /** A short code could be guessed from a digest of the whole body. Others stay as they are. */
+  public static byte[] withoutSecret(byte[] body) {
+    JsonNode json = parse(body);
+    return isSecret(json)
+        ? json.asObject().remove(List.of("data", BoundedBody.FIELD)).toString().getBytes(UTF_8)
+        : body;
+  }
+
+  private static boolean isSecret(JsonNode json) {
+    return json.propertyStream()
+        .filter(field -> field.getValue().isValueNode())
+        .anyMatch(
+            field -> FLAG.matcher(field.getKey() + ":" + field.getValue().asString()).matches());
+  }
+
+  private static JsonNode parse(byte[] body) {
+    try {
+      return JsonMapper.shared().readTree(body);
+    } catch (JacksonException | NumberFormatException malformed) {
+      return MissingNode.getInstance();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package id.kabar.orders.shopoutbox;
+
+import id.kabar.orders.api.SecretBodies;
+import id.kabar.orders.report.Reports;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.jdbc.core.namedparam.SimplePropertySqlParameterSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Erases the payloads of secret emails when they expire. Kabar's database lists the done rows, and
+ * recovery completes that list after a restore. Failed rows are not recovered, so each is read
+ * once. Only the reader's thread uses it.
+ */
+@Component
+class SecretRows {
+
+  private static final int BATCH_SIZE = 100;
+
+  /** A retry, which may replace the payload, changes {@code processedMs}. */
+  record Version(long id, String status, long createdMs, long processedMs) {
+
+    String key() {
+      return Row.key(id, createdMs);
+    }
+  }
+
+  /** {@link Instant#MAX} for a row without a secret. */
+  private final Map<Version, Instant> expiryOfFailed = new HashMap<>();
+
+  private final JdbcClient kabar;
+  private final Reports reports;
+
+  SecretRows(JdbcClient kabar, Reports reports) {
+    this.kabar = kabar;
+    this.reports = reports;
+  }
+
+  /** Returns whether more rows may have expired. */
+  boolean eraseExpired(ShopConnection shop) {
+    return eraseDone(shop) || eraseFailed(shop);
+  }
+
+  private boolean eraseDone(ShopConnection shop) {
+    Set<String> keys =
+        LostRows.inKabar(
+            () ->
+                kabar
+                    .sql(SecretRowSql.EXPIRED)
+                    .param(BATCH_SIZE)
+                    .query((row, _) -> row.getString(1))
+                    .set());
+    if (keys.isEmpty()) {
+      return false;
+    }
+    String[] finished = shop.inTransaction(_ -> eraseDone(shop, keys)).toArray(String[]::new);
+    LostRows.inKabar(() -> kabar.sql(SecretRowSql.FINISH).param("keys", finished).update());
+    return keys.size() == BATCH_SIZE && finished.length > 0;
+  }
+
+  /** Returns the keys without those of rows that are locked, or not marked yet. */
+  private static Set<String> eraseDone(ShopConnection shop, Set<String> keys) {
+    List<Version> rows =
+        shop.sql(SecretRowSql.BY_IDS)
+            .param("ids", keys.stream().map(Row::idOf).toList())
+            .query(Version.class)
+            .list();
+    List<Version> erased =
+        erase(
+            shop,
+            rows.stream()
+                .filter(row -> keys.contains(row.key()) && !row.status().equals("waiting"))
+                .toList());
+    Set<String> finished = new HashSet<>(keys);
+    rows.stream().filter(row -> !erased.contains(row)).map(Version::key).forEach(finished::remove);
+    return finished;
+  }
+
+  private boolean eraseFailed(ShopConnection shop) {
+    Set<Version> failed =
+        shop.inTransaction(_ -> shop.sql(SecretRowSql.FAILED).query(Version.class).set());
+    expiryOfFailed.keySet().retainAll(failed);
+    List<Version> unread =
+        failed.stream().filter(row -> !expiryOfFailed.containsKey(row)).limit(BATCH_SIZE).toList();
+    unread.forEach(row -> expiryOfFailed.put(row, expiryOf(shop, row)));
+    if (expiryOfFailed.values().stream().anyMatch(Instant.MAX::isAfter)) {
+      shop.inTransaction(now -> erase(shop, failedAndExpired(Instant.ofEpochMilli(now))));
+    }
+    return unread.size() == BATCH_SIZE;
+  }
+
+  private List<Version> failedAndExpired(Instant now) {
+    return expiryOfFailed.entrySet().stream()
+        .filter(row -> !row.getValue().isAfter(now))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private Instant expiryOf(ShopConnection shop, Version row) {
+    // A shop may write local time.
+    Instant createdAt = Instant.ofEpochMilli(Math.min(row.createdMs(), row.processedMs()));
+    return new ErasableRows(shop, reports.maxPayloadBytes())
+        .payloadOf(row.id())
+        .flatMap(payload -> SecretBodies.expiryOf(payload, createdAt))
+        .orElse(Instant.MAX);
+  }
+
+  /** Returns the rows that no other transaction holds. */
+  private static List<Version> erase(ShopConnection shop, List<Version> rows) {
+    Set<Long> ids = Set.copyOf(shop.lock(rows.stream().map(Version::id).toList()));
+    List<Version> locked = rows.stream().filter(row -> ids.contains(row.id())).toList();
+    shop.batch(
+        SecretRowSql.BLANK, locked.stream().map(SimplePropertySqlParameterSource::new).toList());
+    return locked;
+  }
+}
