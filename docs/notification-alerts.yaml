@@ -58,7 +58,12 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "Lost events could not be recovered"}
-      # These two use timestamps: increase() would miss what happens between a start and the first scrape.
+      # These three use timestamps: increase() would miss what happens between a start and the first scrape.
+      - alert: EmailsExpired
+        expr: time() - max(notification_last_expiry_seconds > 0) < 3600
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Emails expired in the last hour, so their recipients may have got none"}
       - alert: EventsRecovered
         expr: time() - max(notification_reconciliation_last_recovery_seconds > 0) < 3600
         labels: {severity: warning}

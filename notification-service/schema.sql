@@ -267,6 +267,22 @@ begin
     return cardinality(locked);
 end $$;
 
+CREATE FUNCTION public.email_expiry(payload bytea) RETURNS timestamp with time zone
+    LANGUAGE plpgsql IMMUTABLE STRICT
+    AS $_$
+begin
+	if position('"expiresAt"' in payload) = 0 then
+		return null;
+	end if;
+	begin
+		return (select substring(event ->> 'expiresAt' from '^\d{4}-\d\d-\d\dT[\d:.]+Z$')::timestamptz
+		        from cast(convert_from(payload, 'UTF8') as json) event
+		        where event ->> 'emailId' is not null and event ->> 'kind' is not null);
+	exception when data_exception or statement_too_complex then
+		return null;
+	end;
+end $_$;
+
 CREATE FUNCTION public.email_status(email uuid) RETURNS TABLE(status text)
     LANGUAGE sql STABLE
     AS $$
@@ -302,6 +318,21 @@ CREATE FUNCTION public.expected_event_status(event uuid) RETURNS TABLE(status te
                and coalesce(r.original_id = x.event_id, x.type = 'id.kabar.OrderPaid.v1') -- no original id: the receipt
              offset 0)))
 $$;
+
+CREATE FUNCTION public.expire_dead_letters(events uuid[]) RETURNS integer
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+begin
+	-- A forced replay that came too late has not removed the doubt.
+	update processed_event
+	set unknown_since = overridden_unknown_since, unknown_provider = 'unknown'
+	where event_id = any(events) and unknown_since is null and overridden_unknown_since is not null;
+
+	update dead_letter set expired_at = now() where event_id = any(events);
+	return discard_dead_letters(
+		array(select id from dead_letter where event_id = any(events)), 'notification-service', 'the email expired', withdrawn => true);
+end $$;
 
 -- Emails whose records a restore may have lost, with the earliest time at which each can have been queued.
 CREATE TABLE public.unrecorded_event (
@@ -343,6 +374,16 @@ CREATE FUNCTION public.is_resent(email uuid) RETURNS boolean
             offset 0) later
         where later.at > coalesce(own.at, '-infinity'))
 $$;
+
+CREATE FUNCTION public.is_secret_email(payload bytea) RETURNS boolean
+    LANGUAGE plpgsql IMMUTABLE STRICT
+    AS $$
+begin
+	if position('"secret"' in payload) = 0 or public.email_expiry(payload) is null then
+		return false;
+	end if;
+	return convert_from(payload, 'UTF8')::json ->> 'secret' is not distinct from 'true';
+end $$;
 
 -- The ledger: each email's claim and outcome. Its primary key removes duplicates.
 CREATE TABLE public.processed_event (
@@ -474,6 +515,7 @@ CREATE TABLE public.dead_letter (
     email_type text,
     email_received_at timestamp with time zone,
     reason text,
+    expired_at timestamp with time zone,
     CONSTRAINT dead_letter_state CHECK ((state = ANY (ARRAY['OPEN'::text, 'REPLAYED'::text, 'RESOLVED'::text, 'DISCARDED'::text])))
 );
 
@@ -1307,7 +1349,11 @@ CREATE INDEX dead_letter_by_email_time ON public.dead_letter USING btree (email_
 
 CREATE INDEX dead_letter_by_event ON public.dead_letter USING btree (event_id) WHERE (event_id IS NOT NULL);
 
+CREATE INDEX dead_letter_by_expiry ON public.dead_letter USING btree (public.email_expiry(payload)) WHERE ((state = 'OPEN'::text) AND (public.email_expiry(payload) IS NOT NULL));
+
 CREATE INDEX dead_letter_by_order ON public.dead_letter USING btree (order_id) WHERE (order_id IS NOT NULL);
+
+CREATE INDEX dead_letter_expired ON public.dead_letter USING btree (expired_at) WHERE (expired_at IS NOT NULL);
 
 CREATE INDEX dead_letter_open_by_age ON public.dead_letter USING btree (last_failed_at) WHERE (state = 'OPEN'::text);
 
@@ -1333,6 +1379,8 @@ CREATE INDEX expected_event_pending ON public.expected_event USING btree (status
 
 CREATE INDEX inbox_by_email ON public.inbox USING btree (public.requested_email_id(payload)) WHERE (public.requested_email_id(payload) IS NOT NULL);
 
+CREATE INDEX inbox_by_expiry ON public.inbox USING btree (public.email_expiry(payload)) WHERE (public.email_expiry(payload) IS NOT NULL);
+
 CREATE INDEX inbox_by_type_and_time ON public.inbox USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), since) WHERE (NOT reported);
 
 CREATE INDEX inbox_due ON public.inbox USING btree (due_at, large);
@@ -1342,6 +1390,8 @@ CREATE INDEX inbox_large_due ON public.inbox USING btree (due_at) WHERE large;
 CREATE INDEX inbox_of_job ON public.inbox USING btree (job_id) WHERE (job_id IS NOT NULL);
 
 CREATE INDEX inbox_of_order ON public.inbox USING btree (order_id, arrived);
+
+CREATE INDEX inbox_secret_due ON public.inbox USING btree (due_at, large) WHERE public.is_secret_email(payload);
 
 CREATE INDEX processed_event_by_type_and_time ON public.processed_event USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), COALESCE(received_at, created_at)) WHERE (owner IS NULL);
 

@@ -49,6 +49,14 @@ begin
 	return null;
 end $$;
 
+CREATE FUNCTION public.erase_secret() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+	new.secret_data := null;
+	return new;
+end $$;
+
 CREATE FUNCTION public.event_feed_add() RETURNS trigger
     LANGUAGE plpgsql SECURITY DEFINER
     AS $$
@@ -130,6 +138,9 @@ CREATE TABLE public.email_request (
     previous_event_id uuid,
     previous_event_at timestamp with time zone,
     created_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone,
+    secret boolean DEFAULT false NOT NULL,
+    secret_data json,
     CONSTRAINT email_request_has_recipient CHECK (((order_id IS NOT NULL) OR (recipient IS NOT NULL)))
 );
 
@@ -671,6 +682,12 @@ CREATE TABLE public.rejected_row (
     attempts integer DEFAULT 1 NOT NULL
 );
 
+-- The accepted rows of the shop's outbox that still hold a secret.
+CREATE TABLE public.secret_row (
+    row_key text NOT NULL,
+    expires_at timestamp with time zone NOT NULL
+);
+
 -- The erasures that have yet to reach the shop's outbox, each with a digest of its address.
 CREATE TABLE public.shop_erasure (
     id uuid NOT NULL,
@@ -769,6 +786,9 @@ ALTER TABLE ONLY public.rejected_row
 ALTER TABLE ONLY public.row_comparison
     ADD CONSTRAINT row_comparison_pkey PRIMARY KEY (only_row);
 
+ALTER TABLE ONLY public.secret_row
+    ADD CONSTRAINT secret_row_pkey PRIMARY KEY (row_key);
+
 ALTER TABLE ONLY public.shipment
     ADD CONSTRAINT shipment_once_per_reference UNIQUE (order_id, reference);
 
@@ -805,6 +825,8 @@ CREATE INDEX email_request_of_recipient ON public.email_request USING btree (low
 CREATE INDEX email_request_with_data ON public.email_request USING btree (created_at) WHERE (data IS NOT NULL);
 
 CREATE INDEX email_request_with_international_address ON public.email_request USING btree (id) WHERE ((recipient || lower(recipient)) ~ '[^ -~]'::text);
+
+CREATE INDEX email_request_with_secret ON public.email_request USING btree (expires_at) WHERE (secret_data IS NOT NULL);
 
 CREATE INDEX erased_order_by_time ON public.erased_order USING btree (erased_at);
 
@@ -859,6 +881,8 @@ CREATE TRIGGER redirect_erased AFTER UPDATE OF recipient ON public.email_request
 CREATE TRIGGER refused_event_goes_on AFTER UPDATE OF attempts, parked_at ON public.outbox_event FOR EACH ROW WHEN (((old.attempts > 0) AND ((new.attempts = 0) OR ((old.parked_at IS NOT NULL) AND (new.parked_at IS NULL))))) EXECUTE FUNCTION public.outbox_release();
 
 CREATE TRIGGER refused_event_leaves AFTER DELETE ON public.outbox_event FOR EACH ROW WHEN ((old.attempts > 0)) EXECUTE FUNCTION public.outbox_release();
+
+CREATE TRIGGER secret_erased BEFORE UPDATE OF recipient ON public.email_request FOR EACH ROW WHEN ((new.recipient = 'erased@kabar.invalid'::text)) EXECUTE FUNCTION public.erase_secret();
 
 ALTER TABLE ONLY public.address_confirmation
     ADD CONSTRAINT address_confirmation_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;

@@ -35,6 +35,7 @@
  * @property {number | null} deadLetter
  * @property {string | null} resendOf
  * @property {string | null} copyOf
+ * @property {boolean} secret
  * @property {boolean} redirected
  * @property {string | null} replacedBy
  */

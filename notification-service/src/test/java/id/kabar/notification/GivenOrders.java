@@ -263,6 +263,21 @@ public final class GivenOrders {
     }
   }
 
+  /** Records a secret email, and removes its address and data from the event for Kafka. */
+  public void requestedAsSecret(GivenRequestedEmail email) {
+    serve(
+        "/emails/" + email.eventId + "/secret",
+        email.event.deepCopy().retain("customerEmail", "details"));
+    email
+        .event
+        .put("secret", true)
+        .put("dataExpired", true)
+        .put("expiresAt", "2999-01-01T00:00:00Z")
+        .remove("details");
+    requested(email);
+    email.event.put("customerEmail", OrderService.WITHHELD);
+  }
+
   private void serve(String path, Object body) {
     server.stubFor(get(path).willReturn(okJson(JsonMapper.shared().writeValueAsString(body))));
   }

@@ -12,6 +12,11 @@ enum Alert {
       "Emails need an operator",
       "Open the dead letters, and replay or discard each one.",
       "No email needs an operator"),
+  EMAILS_EXPIRED(
+      1,
+      "Emails expired, so their recipients may have got none",
+      "Run `kabar emails --state EXPIRED`. The history of each shows the cause, such as a misspelt kind.",
+      "No email has expired for an hour"),
   SENDING_SUSPENDED(
       2,
       "Sending is suspended",

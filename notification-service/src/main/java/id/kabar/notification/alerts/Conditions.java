@@ -72,6 +72,11 @@ class Conditions {
         new Observation(
             Alert.LEDGER_NOT_VERIFIED, ledger.state() == LedgerState.UNVERIFIED, waiting));
     found.add(counted(Alert.EVENTS_MISSING, "Missing events", events.missing()));
+    found.add(
+        counted(
+            Alert.EMAILS_EXPIRED,
+            "Expired in the last hour",
+            deadLetters.countExpiredInLastHour()));
     try {
       found.add(
           counted(

@@ -1,6 +1,7 @@
 package id.kabar.notification.content;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
@@ -78,11 +79,17 @@ public class EmailComposer {
         || corrected.isErased(requested ? event.id("emailId") : null, original)) {
       return Optional.empty();
     }
-    if (requested && event.raw("dataExpired").booleanValue(false)) {
+    if (new StoredEvent(json).isSecret()) {
+      if (!original.equals(envelope.eventId())) { // version 0.3.0 may have queued a copy
+        throw new UnreadableRecord("a secret email has no copy and no resend; discard this one");
+      }
+      json.setAll(orders.secretFields(original));
+    } else if (requested && event.raw("dataExpired").booleanValue(false)) {
       throw new UnreadableRecord(
           "the data of this email has expired; request the email again with a new key");
+    } else {
+      updatePersonalFields(json, envelope, original);
     }
-    updatePersonalFields(json, envelope, original);
     return event.address("customerEmail").equals(OrderService.ERASED)
         ? Optional.empty()
         : Optional.of(renderer.render(kind, event));

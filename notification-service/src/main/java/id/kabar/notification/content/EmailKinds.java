@@ -203,7 +203,7 @@ public class EmailKinds {
       return Optional.empty();
     }
     ObjectNode event = EventJson.parse(original.data());
-    if (event.has(COPY_OF)) {
+    if (event.has(COPY_OF) || original.isSecret()) {
       return Optional.empty();
     }
     event.put(COPY_OF, original.eventId().toString()).put(COPY_TO, recipient);

@@ -32,6 +32,8 @@ public class DeadLetterQueries {
   private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
   private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
 
+  private static final String EXPIRED =
+      "select count(*) from dead_letter where expired_at between now() - interval '1 hour' and now()";
   private static final String CONTENT =
       "select record_key, payload, headers from dead_letter where id = :id";
 
@@ -90,6 +92,10 @@ public class DeadLetterQueries {
   /** Counts the emails and unreadable records on which a person must act. */
   public long countNeedingPerson() {
     return statements.query(NEEDING_PERSON, rules, (row, _) -> row.getLong(1)).getFirst();
+  }
+
+  public long countExpiredInLastHour() {
+    return statements.query(EXPIRED, Map.of(), (row, _) -> row.getLong(1)).getFirst();
   }
 
   public Optional<DeadLetter> find(long id) {

@@ -15,7 +15,7 @@ public enum Refusal {
   ALREADY_RESENT("The email has been sent again since; the dead letter is now closed."),
 
   RECIPIENT_UNKNOWN(
-      "The recipient or the content is no longer known: the customer was erased, the data has expired, or this was the shop's copy or went"
+      "The recipient or the content is no longer known: the customer was erased, the data has expired, the email is secret or has expired, or this was the shop's copy or went"
           + " to a one-off address. The support page shows what can be done; otherwise discard the dead letter."),
   ALREADY_SENT("The email has been sent in the meantime; the dead letter is now resolved."),
   TOO_MANY_REPLAYS(

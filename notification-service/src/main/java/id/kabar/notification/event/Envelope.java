@@ -13,4 +13,8 @@ import java.util.UUID;
  * @param data the event as JSON
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Envelope(UUID eventId, UUID orderId, String type, byte[] data) {}
+public record Envelope(UUID eventId, UUID orderId, String type, byte[] data) {
+  public boolean isSecret() {
+    return StoredEvent.of(data).isSecret();
+  }
+}

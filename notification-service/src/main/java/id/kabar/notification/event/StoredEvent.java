@@ -66,6 +66,11 @@ public record StoredEvent(JsonNode json) {
     return json.path("otherRecipient").booleanValue(false);
   }
 
+  /** Whether this is a requested email whose content only its recipient may see. */
+  public boolean isSecret() {
+    return isStandalone() && json.path("secret").booleanValue(false);
+  }
+
   /** The number of files that came with its request. */
   public int attachmentCount() {
     return Math.max(0, json.path("attachmentCount").intValue(0));

@@ -78,6 +78,7 @@ public class Claims {
 
   private final QueueStatements statements;
   private final Results results;
+  private final ExpiredEmails expired;
   private final QueueMetrics metrics;
   private final LedgerCheckpoints checkpoints;
   private final Duration lifetime;
@@ -86,6 +87,7 @@ public class Claims {
   Claims(
       QueueStatements statements,
       Results results,
+      ExpiredEmails expired,
       QueueMetrics metrics,
       LedgerCheckpoints checkpoints,
       EmailProviders providers,
@@ -93,6 +95,7 @@ public class Claims {
       NotificationSettings settings) {
     this.statements = statements;
     this.results = results;
+    this.expired = expired;
     this.metrics = metrics;
     this.checkpoints = checkpoints;
     this.lifetime = providers.claimLifetime();
@@ -212,6 +215,9 @@ public class Claims {
                       row.getString("status"),
                       row.getBoolean("reported")));
       claimed.addAll(sendable(rows));
+      if (rows.stream().anyMatch(row -> row.status().equals("EXPIRED"))) {
+        expired.closeBatch(); // at once, because later emails of their orders wait
+      }
       if (rows.size() < window) {
         break;
       }

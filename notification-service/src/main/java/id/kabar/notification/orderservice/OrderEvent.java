@@ -61,4 +61,13 @@ public record OrderEvent(
   public int attachmentCount() {
     return new StoredEvent(data).attachmentCount();
   }
+
+  public boolean isSecret() {
+    return new StoredEvent(data).isSecret();
+  }
+
+  /** Null unless it is a requested email that expires. */
+  public @Nullable Instant expiresAt() {
+    return emailId() == null ? null : new StoredEvent(data).time("expiresAt");
+  }
 }

@@ -72,11 +72,31 @@ public class OrderService {
                 Optional.ofNullable(stored.text("orderNumber"))
                     .flatMap(number -> reportedAgain(number, event))
                     .flatMap(newId -> personalFields("orders", newId, event)))
-        .orElseThrow(
-            () ->
-                new OrderLookupFailed(
-                    "order-service has no such order or email; if it was lost in a failover or restore, the shop must report it again",
-                    true));
+        .orElseThrow(OrderService::lost);
+  }
+
+  /** Returns the recipient and the data of a secret email. They must reach only the provider. */
+  public ObjectNode secretFields(UUID event) {
+    ObjectNode fields =
+        find(ObjectNode.class, SEND_TIMEOUT, "/emails/{event}/secret", event)
+            .orElseThrow(() -> secretNotFound(event));
+    if (!fields.has("details") && !fields.path("customerEmail").asString("").equals(ERASED)) {
+      // The clocks differ, and the next claim finds it expired too.
+      throw new OrderLookupFailed("the secret has expired in order-service", false);
+    }
+    return fields;
+  }
+
+  private OrderLookupFailed secretNotFound(UUID event) {
+    return find(RequestedEmail.class, SEND_TIMEOUT, "/emails/{event}", event).isPresent()
+        ? new OrderLookupFailed("secret emails require order-service 0.4.0; upgrade it", false)
+        : lost();
+  }
+
+  private static OrderLookupFailed lost() {
+    return new OrderLookupFailed(
+        "order-service has no such order or email; if it was lost in a failover or restore, the shop must report it again",
+        true);
   }
 
   /** An order that was lost in a failover and reported again has a new id. */
@@ -136,9 +156,9 @@ public class OrderService {
     }
   }
 
-  /** Lists the request attachments of an event, in the order of the request. */
+  /** Lists the request attachments of an event, in the order of the request; none of a secret. */
   public List<AttachmentSummary> attachments(OrderEvent event) {
-    if (event.eventId() == null || event.attachmentCount() == 0) {
+    if (event.eventId() == null || event.attachmentCount() == 0 || event.isSecret()) {
       return List.of();
     }
     return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event.eventId())

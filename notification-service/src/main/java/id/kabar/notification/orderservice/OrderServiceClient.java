@@ -224,7 +224,8 @@ public class OrderServiceClient {
     String advice =
         switch (status) {
           case 401 -> "; " + adviceOnToken();
-          case 403 -> "; an API key needs the scope orders:read, and a token also orders:all";
+          case 403 ->
+              "; an API key needs the scope orders:read, and a token also orders:all; secret emails need emails:secrets too";
           default -> "";
         };
     return new OrderServiceException(

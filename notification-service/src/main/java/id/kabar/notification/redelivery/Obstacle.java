@@ -6,6 +6,9 @@ public enum Obstacle {
   NO_SUCH_EMAIL,
   NO_RECEIPT,
   ERASED,
+  /** Nobody sees or repeats it. An operator can replay its stored record, to the same address. */
+  SECRET,
+  EXPIRED,
   DATA_EXPIRED,
   ATTACHMENTS_EXPIRED,
   /** The shop's copy can only be replayed, to its own address. */

@@ -95,6 +95,12 @@ public final class RedeliveryPolicy {
     if (email.isErased()) {
       return Obstacle.ERASED;
     }
+    if (email.isSecret()) {
+      return Obstacle.SECRET;
+    }
+    if (email.isExpired()) {
+      return Obstacle.EXPIRED;
+    }
     if (email.hasExpiredData()) {
       return Obstacle.DATA_EXPIRED;
     }

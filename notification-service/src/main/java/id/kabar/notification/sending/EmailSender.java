@@ -248,7 +248,10 @@ class EmailSender {
   /** The exception's message may contain customer data, so it is not stored. */
   private Outcome unexpected(
       ClaimedEmail email, Route route, RuntimeException e, boolean mayBeSent) {
-    log.error("Unexpected error while sending event {}", email.eventId(), e);
+    log.error(
+        "Unexpected error while sending event {}",
+        email.eventId(),
+        email.envelope().isSecret() ? SecretFailures.withoutMessage(e) : e);
     String detail =
         "Internal error ("
             + e.getClass().getSimpleName()

@@ -4,6 +4,7 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.failure.Call;
@@ -138,7 +139,11 @@ class ProviderCalls {
         route.state().onSuccess(call);
         return messageId;
       } catch (EmailNotSent e) {
-        Failure failure = route.state().onFailure(call, e.report());
+        FailureReport report =
+            claimed.envelope().isSecret()
+                ? SecretFailures.withoutContent(e.report(), email)
+                : e.report();
+        Failure failure = route.state().onFailure(call, report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       }

@@ -113,6 +113,20 @@ public record EmailFacts(
         || (event != null && event.recipient().equals(OrderService.ERASED));
   }
 
+  public boolean isSecret() {
+    return event != null && event.isSecret();
+  }
+
+  public @Nullable Instant expiresAt() {
+    return event == null ? null : event.expiresAt();
+  }
+
+  /** Whether it is too late to send it, or to send it again. */
+  public boolean isExpired() {
+    Instant expiry = expiresAt();
+    return progress.state() == EmailState.EXPIRED || (expiry != null && !expiry.isAfter(readAt));
+  }
+
   public boolean hasExpiredData() {
     return event != null && event.isDataExpired();
   }

@@ -10,6 +10,7 @@ public enum EmailState {
   DEAD_LETTER,
   MISSING,
   DISCARDED,
+  EXPIRED,
   ERASED,
   PRUNED
 }

@@ -98,7 +98,11 @@ public class EmailStatuses {
               ? failed(deadLetter)
               : accepted(email, records).orElse(new Progress(EmailState.PRUNED, received));
       case DISCARDED ->
-          accepted(email, records).orElse(new Progress(EmailState.DISCARDED, received));
+          accepted(email, records)
+              .orElse(
+                  email.expiredAt() == null
+                      ? new Progress(EmailState.DISCARDED, received)
+                      : new Progress(EmailState.EXPIRED, email.expiredAt()));
       case ERASED ->
           new Progress(EmailState.ERASED, requireNonNullElse(email.erasedAt(), received));
       case null -> new Progress(EmailState.PRUNED, received);

@@ -34,6 +34,9 @@ public enum Situation {
   ADDRESS_IN_DOUBT,
   REPLACED,
   DISCARDED,
+  EXPIRED,
+  /** It has expired, and an earlier attempt may have been accepted. */
+  EXPIRED_IN_DOUBT,
   ERASED,
   PRUNED;
 
@@ -62,6 +65,7 @@ public enum Situation {
     return switch (email.progress().state()) {
       case SENT -> email.hasComplaint() ? COMPLAINED : email.confirmedBy() == null ? SENT : ARRIVED;
       case DELIVERED -> email.hasComplaint() ? COMPLAINED : DELIVERED;
+      case EXPIRED -> email.mayHaveArrived() ? EXPIRED_IN_DOUBT : EXPIRED;
       case ERASED -> ERASED;
       case PRUNED -> PRUNED;
       default -> DISCARDED;

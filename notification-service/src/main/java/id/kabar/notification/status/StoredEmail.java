@@ -39,6 +39,7 @@ public record StoredEmail(
     @Nullable String provider,
     @Nullable String messageId,
     @Nullable Instant erasedAt,
+    @Nullable Instant expiredAt,
     @Nullable Instant resentAt,
     @Nullable UUID originalId,
     @Nullable String operator,

@@ -15,7 +15,9 @@ public final class QueueMetrics {
   private final MeterRegistry meters;
   private final Clock clock;
   private final Counter duplicates;
+  private final Counter expired;
   private volatile Instant lastFinished;
+  private volatile long lastExpiry;
 
   public QueueMetrics(MeterRegistry meters, Clock clock) {
     this.meters = meters;
@@ -28,6 +30,11 @@ public final class QueueMetrics {
             TimeUnit.MILLISECONDS,
             metrics -> metrics.lastFinished.toEpochMilli())
         .description("When an event was last sent, skipped or dead-lettered")
+        .register(meters);
+    this.expired = meters.counter("notification.expired");
+    TimeGauge.builder(
+            "notification.last_expiry", this, TimeUnit.MILLISECONDS, metrics -> metrics.lastExpiry)
+        .description("When an expired email was last closed; 0 if none was")
         .register(meters);
     for (Cause cause : Cause.values()) {
       deadLettered(cause, 0); // alerts miss the first increment of a counter that did not exist
@@ -43,6 +50,12 @@ public final class QueueMetrics {
       duplicates.increment((double) count);
       finished();
     }
+  }
+
+  public void expired(int count) {
+    expired.increment(count);
+    lastExpiry = clock.millis();
+    finished();
   }
 
   public void finished() {

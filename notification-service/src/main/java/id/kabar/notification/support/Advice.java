@@ -64,6 +64,8 @@ record Advice(String summary, List<EmailAction> actions) {
           email.mayHaveArrived()
               ? "It may have arrived, and an operator decided not to send it again."
               : "It was not delivered, and an operator decided that it need not be.";
+      case EXPIRED -> "It expired before it could be sent; the shop must request a new email.";
+      case EXPIRED_IN_DOUBT -> "It may have arrived, and is not sent again because it has expired.";
       case ERASED -> "It was not sent, because the customer's data was erased.";
       default ->
           email.mayHaveArrived()
@@ -159,6 +161,8 @@ record Advice(String summary, List<EmailAction> actions) {
   private static @Nullable String obstacle(EmailFacts email) {
     return switch (RedeliveryPolicy.obstacleToSendingAgain(email)) {
       case ERASED -> "the customer's data was erased";
+      case SECRET -> "it is secret; the recipient can request a new one from the shop";
+      case EXPIRED -> "it has expired";
       case DATA_EXPIRED -> "its data has expired; the shop must request a new email";
       case ATTACHMENTS_EXPIRED -> "its attachments have expired; the shop must request a new email";
       case COPY_NOT_REPLAYABLE -> "it is only the shop's copy";
@@ -192,7 +196,8 @@ record Advice(String summary, List<EmailAction> actions) {
       case OUTCOME_UNKNOWN -> List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
       case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED, DISCARDED ->
           List.of(EmailAction.SEND_AGAIN);
-      case WAITING, TEMPLATES_MISSING, COMPLAINED, REPLACED, ERASED -> List.of();
+      case WAITING, TEMPLATES_MISSING, COMPLAINED, REPLACED, EXPIRED, EXPIRED_IN_DOUBT, ERASED ->
+          List.of();
     };
   }
 }

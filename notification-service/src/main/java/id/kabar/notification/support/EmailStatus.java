@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherRecipient the address that it was requested for, if that is not the order's
  *     customer's
  * @param attachments the files that came with its request
+ * @param secret whether it has no preview and no resend, and lists no files
  * @param at when it reached this state
  * @param nextAttemptAt when it is retried automatically, if that is known
  * @param deadLetter the id of its dead letter, if it has one
@@ -45,6 +46,8 @@ record EmailStatus(
     @Nullable String key,
     @Nullable String otherRecipient,
     List<AttachmentSummary> attachments,
+    boolean secret,
+    @Nullable Instant expiresAt,
     EmailState state,
     Instant at,
     @Nullable Instant nextAttemptAt,
@@ -78,6 +81,8 @@ record EmailStatus(
         origin.key(),
         origin.otherRecipient(),
         origin.attachments(),
+        email.isSecret(),
+        email.expiresAt(),
         now.state(),
         now.at(),
         now.until(),

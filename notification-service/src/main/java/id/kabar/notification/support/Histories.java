@@ -165,7 +165,8 @@ class Histories {
     }
     String subject =
         "The " + email.kind() + " email " + (email.key() == null ? "" : "'" + email.key() + "' ");
-    if (email.situation() == Situation.OUTCOME_UNKNOWN) {
+    if (email.situation() == Situation.OUTCOME_UNKNOWN
+        || email.situation() == Situation.EXPIRED_IN_DOUBT) {
       return subject + "may have arrived; check with the recipient or the provider.";
     }
     if (email.situation() == Situation.ARRIVED) {

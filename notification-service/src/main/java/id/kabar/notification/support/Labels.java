@@ -27,6 +27,8 @@ public final class Labels {
       case ADDRESS_IN_DOUBT -> "Address in doubt";
       case REPLACED -> "Sent again";
       case DISCARDED -> "Discarded";
+      case EXPIRED -> "Expired";
+      case EXPIRED_IN_DOUBT -> "Expired; may have arrived";
       case ERASED -> "Customer erased";
       case PRUNED -> "No longer recorded";
     };
@@ -43,6 +45,7 @@ public final class Labels {
       case DEAD_LETTER -> "failed";
       case MISSING -> "was lost before it was queued, and is being recovered";
       case DISCARDED -> "was discarded by an operator";
+      case EXPIRED -> "expired before it could be sent";
       case ERASED -> "was not sent because the customer was erased";
       case PRUNED -> "is older than the retained history";
     };

@@ -41,6 +41,9 @@ class Previews {
             .of(aggregate, events)
             .eventOf(emailId, events)
             .orElseThrow(() -> SupportProblems.of(Obstacle.NO_SUCH_EMAIL));
+    if (event.isSecret()) {
+      throw SupportProblems.of(Obstacle.SECRET);
+    }
     if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
       throw SupportProblems.of(Obstacle.DATA_EXPIRED);
     }

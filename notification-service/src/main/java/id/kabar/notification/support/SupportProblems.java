@@ -50,6 +50,14 @@ class SupportProblems {
               "The order has no receipt to resend: it is not paid, or was recorded without one. Name another email of it.");
       case ERASED ->
           conflict("customer-erased", "The customer was erased, so no email can be sent.");
+      case SECRET ->
+          conflict(
+              "secret-email",
+              "This email is secret, so it cannot be shown or sent again. The recipient can request a new one from the shop.");
+      case EXPIRED ->
+          conflict(
+              "email-expired",
+              "This email has expired, so it cannot be sent again. The shop must request a new one with a new key.");
       case DATA_EXPIRED ->
           conflict(
               "data-expired",

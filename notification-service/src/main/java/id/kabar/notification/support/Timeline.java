@@ -178,6 +178,7 @@ final class Timeline {
         ("".equals(email.messageId()) ? "no message id" : "message " + email.messageId())
             + suffix(", provider ", email.provider()),
         "Accepted by the email provider");
+    add(email.expiredAt(), "EXPIRED", name + " expired", id, null, "Expired");
     add(
         email.erasedAt(),
         "ERASED",
@@ -259,7 +260,7 @@ final class Timeline {
 
   private void deadLetter(DeadLetter deadLetter, OrderRecords records) {
     if (deadLetter.cause() == Cause.WITHDRAWN) {
-      return; // the operator's discard is its only step
+      return; // the discard or the expiry is its only step
     }
     Instant at =
         deadLetter.cause().isReported() && deadLetter.eventId() != null
@@ -312,6 +313,10 @@ final class Timeline {
       return;
     }
     boolean discard = action.action().equals("DISCARD");
+    if (discard
+        && records.emails().stream().anyMatch(each -> action.at().equals(each.expiredAt()))) {
+      return; // the expiry has a step of its own
+    }
     // A resend discards what it replaces in the same transaction, and has a step of its own.
     boolean byResend =
         records.emails().stream().anyMatch(each -> action.at().equals(each.resentAt()));

@@ -1,22 +1,38 @@
 -- Locks the emails of one lane that have been due longest, decides the status of each, and claims those that are ready.
 with due as materialized (
+    with permitted as materialized (
+        select from provider_permission
+        where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
+          and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
+    ), urgent as materialized ( -- secret emails go first, unless they keep failing: they would take every turn
+        select *
+        from inbox i
+        where is_secret_email(payload) and due_at <= now() and large = :large
+          and :mode in ('ACTIVE', 'FALLBACK') and exists (select from permitted)
+          and not exists (select from processed_event where event_id = i.event_id and attempts >= 5 offset 0)
+        order by due_at
+        limit :window
+        for update skip locked
+    ), ordinary as (
+        select *
+        from inbox
+        where due_at between cast(:dueFrom as timestamptz) and now()
+          and large = :large -- replaced by a literal
+          and event_id <> all(array(select event_id from urgent)) and exists (select from permitted)
+        order by due_at
+        limit :window - (select count(*) from urgent)
+        for update skip locked
+    )
     select *,
            case when :fixedBytes <> '{}' or position('"attachmentBytes"' in payload) > 0 -- saves the call
                 then attachment_bytes(payload, type, cast(:fixedBytes as jsonb))
            end as attachment_bytes
-    from inbox
-    where due_at between cast(:dueFrom as timestamptz) and now()
-      and large = :large -- replaced by a literal
-      and (select case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
-           from provider_permission)
-      and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
-    order by due_at
-    limit :window
-    for update skip locked
+    from (select *, true as urgent from urgent union all select *, false from ordinary) locked
 ), inspected as materialized (
     select i.*, p.claim_expires_at, p.last_failed_at,
            case when p.state in ('SENT', 'ERASED') then 'FINISHED'
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
+                when email_expiry(i.payload) <= now() then 'EXPIRED'
                 when not i.large and i.attachment_bytes > :maxSmallBytes then 'LARGE'
                 when :withoutAttachments and i.attachment_bytes is not null then 'BLOCKED'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
@@ -39,7 +55,7 @@ with due as materialized (
     select *
     from inspected
     where status = 'READY' and (:mode in ('ACTIVE', 'FALLBACK') or exists (select from probe))
-    order by last_failed_at nulls first, due_at
+    order by urgent desc, last_failed_at nulls first, due_at
     limit :limit
 ), postponed as ( -- so that the next claim does not read them again
     update inbox i
@@ -47,7 +63,7 @@ with due as materialized (
                                      else now() + least(greatest((now() - since) / 8, interval '200 ms'), interval '15 s')
                          end
                   from inspected where event_id = i.event_id)
-    where event_id = any(array(select event_id from inspected where status in ('HELD', 'BLOCKED')))
+    where event_id = any(array(select event_id from inspected where status in ('HELD', 'BLOCKED', 'EXPIRED')))
 ), moved as (
     update inbox
     set large = true
@@ -63,7 +79,7 @@ with due as materialized (
  from ready
  join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
    on c.event = event_id
- order by last_failed_at nulls first, due_at)
+ order by urgent desc, last_failed_at nulls first, due_at)
 union all
 select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected

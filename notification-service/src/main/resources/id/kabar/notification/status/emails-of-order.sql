@@ -15,7 +15,9 @@ select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.
        p.sent_at, p.provider, p.provider_message_id as message_id, p.closed_at as erased_at,
        r.at as resent_at, r.original_id, r.operator, r.reason, r.recipient, r.redirected,
        is_resent(event_id) as superseded,
-       p.unknown_since is not null as outcome_unknown, p.confirmed_by
+       case when d.state = 'DISCARDED' then d.expired_at end as expired_at,
+       p.unknown_since is not null or (d.expired_at is not null and p.state is null) as outcome_unknown, -- or is pruned
+       p.confirmed_by
 from (select event_id from processed_event where order_id = :order or event_id = any(:events)
       union select event_id from inbox where order_id = :order or event_id = any(:events)
       union select event_id from dead_letter where (order_id = :order or event_id = any(:events)) and event_id is not null

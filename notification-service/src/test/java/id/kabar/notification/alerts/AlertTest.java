@@ -22,6 +22,7 @@ class AlertTest {
         switch (alert) {
           case DEAD_LETTERS_OPEN -> rule("notification", "DeadLettersOpen");
           case SENDING_SUSPENDED -> rule("notification", "ProviderNotCalled");
+          case EMAILS_EXPIRED -> rule("notification", "EmailsExpired");
           case LEDGER_NOT_VERIFIED -> rule("notification", "LedgerNotVerified");
           case EVENTS_MISSING -> rule("notification", "EventsMissing");
           case RECONCILIATION_FAILING -> rule("notification", "ReconciliationFailing");

@@ -69,16 +69,18 @@ class ConditionsTest {
     when(ledger.state()).thenReturn(LedgerState.UNVERIFIED);
     when(events.missing()).thenReturn(2L);
     when(deadLetters.countNeedingPerson()).thenReturn(3L);
+    when(deadLetters.countExpiredInLastHour()).thenReturn(5L);
 
     assertThat(conditions.ofEmails())
         .containsExactlyInAnyOrder(
             holds(Alert.SENDING_SUSPENDED, "The provider rejects the account. Waiting emails: 7."),
             holds(Alert.LEDGER_NOT_VERIFIED, "Waiting emails: 7."),
             holds(Alert.EVENTS_MISSING, "Missing events: 2."),
+            holds(Alert.EMAILS_EXPIRED, "Expired in the last hour: 5."),
             holds(Alert.DEAD_LETTERS_OPEN, "Emails that need attention: 3."));
 
     when(deadLetters.countNeedingPerson()).thenThrow(new QueryTimeoutException("too many"));
-    assertThat(conditions.ofEmails()).hasSize(3);
+    assertThat(conditions.ofEmails()).hasSize(4);
   }
 
   @Test

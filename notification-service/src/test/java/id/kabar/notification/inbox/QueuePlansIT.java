@@ -130,6 +130,14 @@ class QueuePlansIT {
   }
 
   @Test
+  void searchForExpiredEmailsReadsNoOthers() {
+    planOnEmptyTables(store.expired::closeBatch);
+    fill(20_000);
+
+    assertReadsAtMost(20, store.expired::closeBatch);
+  }
+
+  @Test
   void searchForErasedEmailsReadsOnlyTheirRows() {
     UUID email = UUID.randomUUID();
     List<UUID> found = new ArrayList<>();
@@ -210,8 +218,7 @@ class QueuePlansIT {
                case when n % 2 = 1 then lpad((n - 1)::text, 32, '0')::uuid end, repeat('x', 400)::bytea, '[]', ?
         from generate_series(0, ? - 1) n
         """,
-        lane == Lane.LARGE,
-        rows);
+        lane == Lane.LARGE, rows);
     store.run(
         """
         with ledger as (

@@ -13,6 +13,7 @@ import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.ExpiredEmails;
 import id.kabar.notification.inbox.Expiry;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
@@ -60,6 +61,7 @@ public final class GivenStore implements AutoCloseable {
   public final Claims claims;
   public final Results results;
   public final Expiry expiry;
+  public final ExpiredEmails expired;
   public final WaitingEmails waiting;
   public final Pruning pruning;
   public final PossiblySentEmails possiblySent;
@@ -93,6 +95,7 @@ public final class GivenStore implements AutoCloseable {
     checkpoints = create(LedgerCheckpoints.class);
     inbox = create(Inbox.class);
     results = create(Results.class);
+    expired = create(ExpiredEmails.class);
     claims = create(Claims.class);
     expiry = create(Expiry.class);
     waiting = create(WaitingEmails.class);

@@ -118,6 +118,7 @@ class AdviceTest {
             null,
             null,
             null,
+            null,
             false,
             circumstance.equals("unknown"),
             null);

@@ -208,6 +208,55 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void secretEmailIsShownAsSentButHasNoPreviewAndNoResend() {
+    GivenRequestedEmail secret = standalone(key);
+    ORDERS.requestedAsSecret(secret);
+    secret.publishTo(records());
+    awaitSent(secret.eventId);
+    String emails = "/orders/" + secret.id + "/emails";
+    String again =
+        "{\"key\": \"" + resendId + "\", \"reason\": \"lost\", \"to\": \"budi@example.com\"}";
+
+    JsonNode shown = get("/orders/" + secret.id).at("/emails/0");
+    assertThat(shown.get("state").asString()).isEqualTo("SENT");
+    assertThat(shown.get("secret").asBoolean()).isTrue();
+    assertThat(shown.get("actions")).isEmpty();
+    assertThat(
+            List.of(
+                operator().call("GET", preview(secret), null),
+                post(emails, again),
+                post(emails + "/" + secret.eventId + "/send-again", again)))
+        .allSatisfy(response -> assertThat(response.expect(409).text()).contains("secret-email"));
+  }
+
+  @Test
+  void expiredEmailIsFinishedListedAndNotSentAgain() {
+    GivenRequestedEmail late = standalone(key);
+    late.event.put("expiresAt", "2001-01-01T00:00:00Z");
+    ORDERS.requested(late);
+    late.publishTo(records());
+    awaitDeadLetter(late.eventId, "DISCARDED WITHDRAWN");
+
+    JsonNode history = get("/orders/" + late.id);
+    assertThat(history.get("verdict").asString()).endsWith("expired before it could be sent.");
+    assertThat(texts(history, "emails", "nextActor")).containsExactly("NOBODY");
+    assertThat(texts(history, "steps", "step")).contains("EXPIRED").doesNotContain("OPERATED");
+    assertThat(texts(get("/emails?state=EXPIRED"), "emails", "id"))
+        .contains(late.eventId.toString());
+    assertThat(post("/orders/" + late.id + "/emails", "{\"reason\": \"late\"}").expect(409).text())
+        .contains("email-expired");
+
+    jdbc.sql("update processed_event set unknown_since = now() where event_id = ?")
+        .param(late.eventId)
+        .update();
+    assertThat(texts(get("/orders/" + late.id), "emails", "label"))
+        .containsExactly("Expired; may have arrived");
+    // It would raise the alert in other tests.
+    jdbc.sql("delete from dead_letter where event_id = ?").param(late.eventId).update();
+    jdbc.sql("delete from processed_event where event_id = ?").param(late.eventId).update();
+  }
+
+  @Test
   void bounceWhoseDataHasExpiredIsNotReplayed() {
     GivenRequestedEmail stock = sent(standalone(key));
     report("r" + stock.eventId, "bounced", messageOf(stock.eventId));

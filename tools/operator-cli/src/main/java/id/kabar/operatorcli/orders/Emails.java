@@ -41,7 +41,7 @@ public final class Emails implements Runnable {
     @Option(
         names = "--state",
         description =
-            "Filter by state: WAITING, SENDING, SENT, DELIVERED, BOUNCED, DEAD_LETTER, MISSING, DISCARDED, ERASED or PRUNED.")
+            "Filter by state: WAITING, SENDING, SENT, DELIVERED, BOUNCED, DEAD_LETTER, MISSING, DISCARDED, EXPIRED, ERASED or PRUNED.")
     @Nullable String state;
 
     @Option(names = "--kind", description = "Filter by kind of email, such as receipt.")

@@ -1,0 +1,42 @@
+package id.kabar.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.provider.BounceReason;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.FailureClassifier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretFailuresTest {
+
+  private static final Email EMAIL =
+      new Email(
+          "shop@example.com",
+          "ani@example.com",
+          "Your code is 482 913",
+          "Open https://shop.example/reset?key=QwErTyUi. Is your mailbox full, or is this spam?",
+          "");
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "5.7.1 spam URL https://shop.example/reset?key=QwErTyUi",
+        "5.7.1 listed: reset%3Fkey%3DQwErTyUi",
+        "5.7.1 listed: key=qwerty...",
+        "mailbox of ani@example.com is full; subject: Your code is 482 913"
+      })
+  void replyLosesWhatItQuotesAndKeepsItsMeaning(String reply) {
+    FailureReport report = FailureReport.smtp(Stage.END_OF_DATA, 554, reply);
+
+    FailureReport stored = SecretFailures.withoutContent(report, EMAIL);
+
+    assertThat(stored.describe())
+        .startsWith("SMTP 554")
+        .doesNotContainIgnoringCase("qwerty", "482", "913", "ani@");
+    assertThat(FailureClassifier.classify(stored)).isEqualTo(FailureClassifier.classify(report));
+    assertThat(BounceReason.of(stored.masked())).isEqualTo(BounceReason.of(report.masked()));
+  }
+}
