@@ -100,8 +100,9 @@ class ReleasedServerIT {
         """
         cp -Rp '%1$s/server/.' .
         docker compose down --volumes --timeout 0 # after an interrupted run
-        docker compose up --detach --wait orders-db notifications-db
+        docker compose up --detach orders-db notifications-db
         for name in orders notifications; do
+          until docker compose exec -T $name-db pg_isready --host=127.0.0.1 </dev/null; do sleep 1; done
           docker compose exec -T $name-db pg_restore --username=postgres --dbname=$name --schema=public --single-transaction <'%1$s'/$name.dump
         done
         docker compose exec -T notifications-db psql --username=postgres --command="update ledger_checkpoint set server = 'moved'" notifications </dev/null

@@ -5,6 +5,7 @@ import static id.kabar.relay.outbox.OutboxIT.confirmed;
 import static id.kabar.relay.outbox.OutboxIT.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import id.kabar.relay.outbox.Claim.Event;
 import id.kabar.relay.outbox.Outbox.Confirmed;
@@ -102,6 +103,13 @@ class MarkingIT {
       Claim claim = claim(outbox, 8, 500);
       outbox.rollback(); // or its snapshot would keep the row's place
       given.execute("delete from outbox_event where position = 2");
+      await("no snapshot, such as that of an automatic analyze, keeps the row")
+          .until(
+              () ->
+                  given
+                      .texts(
+                          "select pid from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid() and backend_xmin is not null")
+                      .isEmpty());
       given.execute("vacuum outbox_event");
       UUID other = given.append("other");
       assertThat(given.texts("select ctid from outbox_event where id = '%s'".formatted(other)))

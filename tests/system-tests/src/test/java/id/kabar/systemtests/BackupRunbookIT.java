@@ -87,6 +87,7 @@ class BackupRunbookIT {
     Instant from = Instant.now();
     List<Purchase> orders = new ArrayList<>(emails.buy(2));
     kabar.awaitConsumed();
+    Kabar.patiently("the reader has polled").until(kabar.databases()::hasNotedAReportOverHttp);
     execute(kabar, "Back up");
 
     kabar.scale(Kabar.RELAY, 0);

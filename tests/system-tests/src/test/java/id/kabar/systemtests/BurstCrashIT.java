@@ -66,6 +66,7 @@ class BurstCrashIT {
         .pollInterval(Duration.ofMillis(20))
         .until(() -> kabar.provider().acceptedInAll() >= accepted + EMAILS / 3);
     // The calls end in waves, and a kill between two waves would interrupt none.
+    kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":2000}");
     Instant rampedUp = Instant.now();
     Kabar.patiently("the next calls are in flight")
         .pollInterval(Duration.ofMillis(20))

@@ -137,6 +137,10 @@ record Databases(Sources sources) {
         time.toString());
   }
 
+  boolean hasNotedAReportOverHttp() {
+    return number(sources.orders(), "select count(untraced_at) from row_comparison") > 0;
+  }
+
   /** Events that are neither published nor parked. */
   long unpublished() {
     return number(sources.orders(), "select count(*) from outbox_event where parked_at is null");

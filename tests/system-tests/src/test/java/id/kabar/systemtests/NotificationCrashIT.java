@@ -94,7 +94,7 @@ class NotificationCrashIT {
     kabar.provider().works();
     int accepted = kabar.provider().acceptedInAll();
 
-    assertThat(kabar.operator().replay("REJECTED", 8)).isGreaterThanOrEqualTo(purchases.size());
+    assertThat(kabar.operator().replay("REJECTED", 3)).isGreaterThanOrEqualTo(purchases.size());
     Kabar.patiently("the replay is under way")
         .until(() -> kabar.provider().acceptedInAll() >= accepted + 4);
     kabar.kill(NOTIFICATION);

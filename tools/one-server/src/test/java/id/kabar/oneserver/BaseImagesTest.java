@@ -21,7 +21,7 @@ class BaseImagesTest {
 
   @Test
   void pullsEachBaseImageOnceAndWaitsForASlowDownload() throws IOException {
-    assertThat(callsOf("echo Pulling; case $2 in postgres:*) sleep 1.5 ;; esac"))
+    assertThat(callsOf("echo Pulling; case $2 in postgres:*) sleep 3.5 ;; esac"))
         .map(call -> call.replaceAll("[\\d.]+", "N"))
         .containsExactly(
             "pull postgres:N-alpine",
@@ -41,7 +41,7 @@ class BaseImagesTest {
         Files.writeString(
             folder.resolve("docker"), "#!/bin/sh\necho \"$*\" >>\"$0.calls\"\n" + script);
     Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
-    new BaseImages(docker.toString(), Duration.ofSeconds(1)).pull(Release.running());
+    new BaseImages(docker.toString(), Duration.ofSeconds(3)).pull(Release.running());
     return Files.readAllLines(folder.resolve("docker.calls"));
   }
 }
