@@ -33,18 +33,20 @@ final class Journal {
   private final OutputStream out;
   private final String run;
   private final List<String> deliveries;
-  private boolean resumed;
+  private final boolean resumed;
 
-  private Journal(@Nullable Path file, OutputStream out, String run, List<String> deliveries) {
+  private Journal(
+      @Nullable Path file, OutputStream out, String run, List<String> deliveries, boolean resumed) {
     this.file = file;
     this.out = out;
     this.run = run;
     this.deliveries = deliveries;
+    this.resumed = resumed;
   }
 
   /** Forgets everything at once. */
   static Journal none() {
-    return new Journal(null, OutputStream.nullOutputStream(), newRun(), List.of());
+    return new Journal(null, OutputStream.nullOutputStream(), newRun(), List.of(), false);
   }
 
   /**
@@ -63,11 +65,9 @@ final class Journal {
       content.truncate(whole.getBytes(UTF_8).length);
       OutputStream out = Files.newOutputStream(file, APPEND);
       if (!lines.isEmpty()) {
-        Journal earlier = new Journal(file, out, lines.getFirst(), lines.subList(1, lines.size()));
-        earlier.resumed = true;
-        return earlier;
+        return new Journal(file, out, lines.getFirst(), lines.subList(1, lines.size()), true);
       }
-      Journal journal = new Journal(file, out, newRun(), List.of());
+      Journal journal = new Journal(file, out, newRun(), List.of(), false);
       journal.write(journal.run);
       return journal;
     } catch (IOException e) {
