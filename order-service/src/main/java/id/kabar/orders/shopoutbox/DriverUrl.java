@@ -32,8 +32,12 @@ final class DriverUrl {
         case "sslmode" -> parameters.put(mode, mode(value, postgres));
         case "sslca", "sslrootcert", "serversslcert" -> parameters.put(authority, value);
         case "ssl", "tls", "requiressl", "sslaccept" -> {
-          if (!normalized(value).matches("false|0|off|no")) {
-            parameters.putIfAbsent(mode, "verify-full");
+          switch (normalized(value)) {
+            case "false", "0", "off", "no" -> {}
+            case "skipverify", "acceptinvalidcerts" ->
+                parameters.putIfAbsent(mode, mode("require", postgres));
+            case "prefer", "preferred" -> parameters.putIfAbsent(mode, mode(value, postgres));
+            default -> parameters.putIfAbsent(mode, "verify-full");
           }
         }
         default -> parameters.put(pair[0], value);

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.SocketFactory;
 
 /**
@@ -15,20 +16,34 @@ import javax.net.SocketFactory;
  */
 public final class GreetingSockets extends SocketFactory {
 
-  static final ScopedValue<AtomicBoolean> GREETED = ScopedValue.newInstance();
+  enum Greeting {
+    NONE,
+    /** The server has accepted the connection, and stayed silent. */
+    TIMED_OUT,
+    RECEIVED
+  }
+
+  static final ScopedValue<AtomicReference<Greeting>> GREETING = ScopedValue.newInstance();
 
   @Override
   public Socket createSocket() {
-    AtomicBoolean greeted = GREETED.orElse(new AtomicBoolean());
+    var greeting = GREETING.orElse(new AtomicReference<>(Greeting.NONE));
     return new Socket() {
       @Override
       public InputStream getInputStream() throws IOException {
         return new FilterInputStream(super.getInputStream()) {
           @Override
           public int read(byte[] buffer, int offset, int length) throws IOException {
-            int bytes = super.read(buffer, offset, length);
-            greeted.compareAndSet(false, bytes > 0);
-            return bytes;
+            try {
+              int bytes = super.read(buffer, offset, length);
+              if (bytes > 0) {
+                greeting.set(Greeting.RECEIVED);
+              }
+              return bytes;
+            } catch (SocketTimeoutException silence) {
+              greeting.compareAndSet(Greeting.NONE, Greeting.TIMED_OUT);
+              throw silence;
+            }
           }
         };
       }

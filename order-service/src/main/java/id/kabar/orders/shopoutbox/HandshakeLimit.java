@@ -1,12 +1,13 @@
 package id.kabar.orders.shopoutbox;
 
+import id.kabar.orders.shopoutbox.GreetingSockets.Greeting;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class HandshakeLimit {
 
   private final LongSupplier nanoTime;
   private int failures;
+  private int timeouts;
   private long pausedUntil;
   private @Nullable Fault fault;
 
@@ -44,16 +46,20 @@ final class HandshakeLimit {
 
   Connection connect(ShopOutboxSettings settings) {
     rejectIfPaused();
-    var greeted = new AtomicBoolean();
+    var greeting = new AtomicReference<>(Greeting.NONE);
     try {
       Connection connection =
-          ScopedValue.where(GreetingSockets.GREETED, greeted)
+          ScopedValue.where(GreetingSockets.GREETING, greeting)
               .call(() -> Dialect.of(settings.url()).connect(settings));
       reset();
       return connection;
     } catch (SQLException failure) {
       Fault cause = Fault.ofConnecting(failure);
-      throw new Fault.Diagnosed(greeted.get() && !isRejection(failure) ? count(cause) : cause);
+      if (greeting.get() == Greeting.TIMED_OUT) {
+        slowDown(cause);
+      }
+      throw new Fault.Diagnosed(
+          greeting.get() == Greeting.RECEIVED && !isRejection(failure) ? count(cause) : cause);
     }
   }
 
@@ -65,6 +71,7 @@ final class HandshakeLimit {
 
   private synchronized void reset() {
     failures = 0;
+    timeouts = 0;
     fault = null;
   }
 
@@ -74,10 +81,23 @@ final class HandshakeLimit {
         .anyMatch(code -> code > 0 && !HANDSHAKE_ERRORS.contains(code));
   }
 
-  private synchronized Fault count(Fault cause) {
-    long seconds = Math.min(FIRST_PAUSE_SECONDS << failures, MAX_PAUSE_SECONDS);
+  /** A slow server counts these too. They never stop the reader, because an outage must heal. */
+  private synchronized void slowDown(Fault cause) {
+    if (++timeouts > MAX_FAILURES && failures < MAX_FAILURES) {
+      pauseAfter(timeouts - MAX_FAILURES);
+      fault = cause;
+    }
+  }
+
+  private long pauseAfter(int attempts) {
+    long seconds =
+        (long) Math.min(FIRST_PAUSE_SECONDS * Math.pow(2, attempts - 1), MAX_PAUSE_SECONDS);
     pausedUntil = nanoTime.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
-    failures++;
+    return seconds;
+  }
+
+  private synchronized Fault count(Fault cause) {
+    long seconds = pauseAfter(++failures);
     String pause =
         "; failed handshake %s of at most %s, followed by a pause of %s s"
             .formatted(failures, MAX_FAILURES, seconds);

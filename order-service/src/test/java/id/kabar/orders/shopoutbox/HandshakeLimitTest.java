@@ -23,6 +23,7 @@ class HandshakeLimitTest {
   @AutoClose private final ServerSocket server;
 
   private final AtomicInteger connections = new AtomicInteger();
+  private String parameters = "sslMode=verify-full";
   private long now;
   private final HandshakeLimit limit = new HandshakeLimit(() -> now);
 
@@ -46,6 +47,17 @@ class HandshakeLimitTest {
 
     assertThat(attempts(30, Duration.ZERO)).containsOnly(Fault.Kind.UNAVAILABLE);
     assertThat(connections).hasValue(30);
+  }
+
+  @Test
+  void silentServerIsRetriedSlowlyWithoutLimit() {
+    parameters = "connectTimeout=40";
+    attempts(2 * HandshakeLimit.MAX_FAILURES, Duration.ZERO);
+    parameters = "connectTimeout=5000";
+    respondWith("\22\0\0\0\377\151\4Host is blocked");
+
+    assertThat(attempts(1, Duration.ZERO)).containsExactly(Fault.Kind.UNAVAILABLE);
+    assertThat(attempts(1, Duration.ofSeconds(5))).containsExactly(Fault.Kind.HOST_BLOCKED);
   }
 
   @Test
@@ -77,7 +89,7 @@ class HandshakeLimitTest {
   }
 
   private List<Fault.Kind> attempts(int count, Duration interval) {
-    String url = "jdbc:mysql://127.0.0.1:" + server.getLocalPort() + "/shop?sslMode=verify-full";
+    String url = "jdbc:mysql://127.0.0.1:" + server.getLocalPort() + "/shop?" + parameters;
     ShopOutboxSettings settings = ShopOutboxContract.settings(new Database(url, "kabar", "kabar"));
     return Stream.generate(
             () -> {
