@@ -57,10 +57,11 @@ public class Replacements {
                       email ->
                           email.situation() == Situation.ADDRESS_IN_DOUBT
                               || (email.situation().isRejection() && email.wasCorrectedSince()))
-                  .filter(email -> email.records().email(correctionKey(order, email)).isEmpty())
                   .map(email -> RedeliveryPolicy.decide(email, Intent.REPLACE, null))
                   .filter(Decision.SendNew.class::isInstance)
                   .map(Decision.SendNew.class::cast)
+                  .filter(
+                      each -> each.email().records().email(correctionKey(order, each)).isEmpty())
                   .toList();
           if (!due.isEmpty()) {
             // Checked once, or an order with more such emails than the limit could never be fixed.
@@ -68,8 +69,7 @@ public class Replacements {
           }
           for (Decision.SendNew each : due) {
             var request =
-                new RedeliveryRequest(
-                    order, correctionKey(order, each.email()), null, operator, reason);
+                new RedeliveryRequest(order, correctionKey(order, each), null, operator, reason);
             enqueue(each, request, each.email().progress().at());
           }
         });
@@ -121,8 +121,12 @@ public class Replacements {
   /**
    * The same until the next correction, so a repeated request does not resend a resend that failed.
    */
-  private static UUID correctionKey(UUID order, EmailFacts email) {
-    OrderEvent event = requireNonNull(email.event());
+  private static UUID correctionKey(UUID order, Decision.SendNew due) {
+    EmailFacts email = due.email();
+    OrderEvent event = due.event();
+    if (email.situation() == Situation.ADDRESS_IN_DOUBT) { // confirming an address is no correction
+      return UUID.nameUUIDFromBytes(("confirmation:" + email.id()).getBytes(UTF_8));
+    }
     Object source = event.type().equals(EmailKinds.RECEIPT_TYPE) ? order : event.eventId();
     String name = "correction:" + email.activity().corrections().size() + ":" + source;
     return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));

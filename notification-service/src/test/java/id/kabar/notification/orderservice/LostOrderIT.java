@@ -157,11 +157,32 @@ class LostOrderIT extends RunningService {
   void failedCorrectionWithholdsAnEmailThatIsAlreadyPublished() {
     ORDERS.hasAddress(reportedAgain, OrderPaidRecords.ADDRESS, null, true);
     ORDERS.lists("failedCorrections", "\"INV/" + reportedAgain + "\"");
-    corrected.refresh();
+    readCorrections();
 
     publish(reportedAgain, OrderPaidRecords.ADDRESS);
 
     awaitAddressInDoubt();
+  }
+
+  @Test
+  void addressIsConfirmedAlthoughTheWithheldEventIsLost() {
+    ORDERS.hasAddress(reportedAgain, OrderPaidRecords.ADDRESS, null, true);
+    ORDERS.lists("failedCorrections", "\"INV/" + reportedAgain + "\"");
+    readCorrections();
+    String json =
+        OrderPaidRecords.json(event, reportedAgain)
+            .replace("paidAt", "occurredAt")
+            .replace("}", ",\"orderNumber\":\"INV/" + reportedAgain + "\"}");
+    OrderPaidRecords.to(settings.topics().orderEvents())
+        .value(reportedAgain.toString(), json, "id.kabar.OrderCancelled.v1");
+    awaitDeadLetter(event, "OPEN UNEXPECTED");
+
+    post(
+            "/orders/" + reportedAgain + "/corrections",
+            "{\"to\":\"siti@right.example\",\"sendFailed\":true}")
+        .expect(200);
+
+    assertThat(ORDERS.correctionsOf(reportedAgain)).hasSize(1);
   }
 
   @Test
@@ -182,13 +203,23 @@ class LostOrderIT extends RunningService {
     assertThat(get("/dead-letters?orderId=" + reportedAgain).toString())
         .contains("<" + event + "@kabar.id>", "RECORD_LOST");
     assertThat(get("/orders/" + reportedAgain).toString())
-        .contains("in a restore")
+        .contains("in a restore", "[\"SEND_AGAIN\",\"CONFIRM_ARRIVED\"]")
         .doesNotContain("did not confirm");
   }
 
   private void listAddress(String address, Instant confirmedAt) {
     ORDERS.lists("addresses", ORDERS.hasAddress(reportedAgain, address, confirmedAt, false));
-    corrected.refresh();
+    readCorrections();
+  }
+
+  /** A request that times out is only logged. */
+  private void readCorrections() {
+    eventually()
+        .until(
+            () -> {
+              corrected.refresh();
+              return corrected.mayBeCorrected("INV/" + reportedAgain);
+            });
   }
 
   private void awaitAddressInDoubt() {

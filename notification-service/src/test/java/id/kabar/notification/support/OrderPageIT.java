@@ -145,15 +145,15 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void unknownOutcomeLeadsWithItArrived() throws IOException {
+  void doubtAfterARestoreOffersItArrivedWithoutSuggestingIt() throws IOException {
     UUID order = orderWithUnknownOutcome();
     browser.size(360, 740);
     open("#/orders/" + order, "agent");
 
     browser.shows("#emails .summary", "so it may have arrived or never been sent");
-    assertThat(browser.text("#emails .main")).isEqualTo("It arrived");
+    assertThat(browser.text("#emails .main")).isEqualTo("Send again");
     browser.assertAccessible("order-unknown-phone");
-    browser.click("#emails .main");
+    browser.click("#emails .arrived");
     browser.click("#act-do");
 
     browser.shows("#emails .summary", "agent confirmed that it arrived");
