@@ -547,6 +547,13 @@ CREATE TABLE public.event_id_namespace (
     id uuid NOT NULL
 );
 
+-- The headers that show whether a lost server can have mailed a row's event, for when the event is rebuilt.
+CREATE TABLE public.event_origin (
+    event_id uuid NOT NULL,
+    headers json NOT NULL,
+    stored_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 -- The response to each request with an Idempotency-Key, written in that request's transaction.
 CREATE TABLE public.idempotent_answer (
     key text NOT NULL COLLATE pg_catalog."C",
@@ -647,12 +654,6 @@ ALTER TABLE public.outbox_replay ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTIT
     CACHE 1
 );
 
--- The events of lost rows that were applied again, with the earliest time at which each can have been mailed.
-CREATE TABLE public.recovered_event (
-    event_id uuid NOT NULL,
-    earliest timestamp with time zone NOT NULL
-);
-
 -- The shop's reports that were rejected, and neither repeated successfully nor dismissed.
 CREATE TABLE public.rejected_report (
     id bigint NOT NULL,
@@ -738,6 +739,9 @@ ALTER TABLE ONLY public.event_feed
 ALTER TABLE ONLY public.event_id_namespace
     ADD CONSTRAINT event_id_namespace_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY public.event_origin
+    ADD CONSTRAINT event_origin_pkey PRIMARY KEY (event_id);
+
 ALTER TABLE ONLY public.idempotent_answer
     ADD CONSTRAINT idempotent_answer_pkey PRIMARY KEY (key);
 
@@ -767,9 +771,6 @@ ALTER TABLE ONLY public.outbox_replay_event
 
 ALTER TABLE ONLY public.outbox_replay
     ADD CONSTRAINT outbox_replay_pkey PRIMARY KEY (id);
-
-ALTER TABLE ONLY public.recovered_event
-    ADD CONSTRAINT recovered_event_pkey PRIMARY KEY (event_id);
 
 ALTER TABLE ONLY public.refund
     ADD CONSTRAINT refund_once_per_reference UNIQUE (order_id, reference);
@@ -833,6 +834,8 @@ CREATE INDEX erased_order_by_time ON public.erased_order USING btree (erased_at)
 CREATE INDEX event_feed_discarded ON public.event_feed USING btree (order_id) WHERE discarded;
 
 CREATE INDEX event_feed_intake_in_order ON public.event_feed_intake USING btree (outbox_position);
+
+CREATE INDEX event_origin_by_age ON public.event_origin USING btree (stored_at);
 
 CREATE INDEX idempotent_answer_expired ON public.idempotent_answer USING btree (expires_at);
 

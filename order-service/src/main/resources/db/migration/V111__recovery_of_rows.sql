@@ -5,10 +5,13 @@ create table applied_row (
 
 create index applied_row_by_age on applied_row (done_ms);
 
-create table recovered_event (
-	event_id uuid primary key,
-	earliest timestamptz not null
+create table event_origin (
+	event_id  uuid primary key,
+	headers   json not null,
+	stored_at timestamptz not null default now()
 );
+
+create index event_origin_by_age on event_origin (stored_at);
 
 create table row_comparison (
 	only_row         boolean primary key default true check (only_row),

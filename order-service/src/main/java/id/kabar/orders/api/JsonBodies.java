@@ -1,7 +1,6 @@
 package id.kabar.orders.api;
 
 import java.util.List;
-import java.util.function.Consumer;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponseException;
@@ -9,10 +8,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads JSON that does not arrive in a request, with the limit and rules of {@link ValidBody}. */
 @Component
 public class JsonBodies {
+
+  /** The field in which an erasure leaves the digests of the addresses that it has replaced. */
+  public static final String ERASED_ADDRESSES = "kabarErasedAddresses";
+
+  /**
+   * A valid payload.
+   *
+   * @param warnings the fields that were repaired or dropped
+   */
+  public record Body<T>(T request, List<InvalidField> warnings, List<String> erasedAddresses) {}
 
   private final JsonMapper json;
   private final RequestReader reader;
@@ -27,16 +37,18 @@ public class JsonBodies {
   /**
    * Returns the valid record.
    *
-   * @param warnings receives the fields that were repaired or dropped
    * @throws ErrorResponseException with the problem that the API would return
    */
-  public <T> T read(
-      byte[] body, Class<T> type, Consumer<List<InvalidField>> warnings, String... alsoRequired) {
+  public <T> Body<T> read(byte[] body, Class<T> type, String... alsoRequired) {
     BoundedBody bounded = BoundedBody.of(body, maxBytes(), json);
-    RequestReader.Result<T> result =
-        reader.read(bounded.withFiles(parse(bounded.json())), type, alsoRequired);
-    warnings.accept(result.warnings());
-    return result.request();
+    JsonNode tree = parse(bounded.json());
+    List<String> erased =
+        tree.path(ERASED_ADDRESSES).valueStream().map(it -> it.stringValue("")).toList();
+    if (tree instanceof ObjectNode fields) {
+      fields.remove(ERASED_ADDRESSES);
+    }
+    RequestReader.Result<T> result = reader.read(bounded.withFiles(tree), type, alsoRequired);
+    return new Body<>(result.request(), result.warnings(), erased);
   }
 
   public int maxBytesWithFiles() {

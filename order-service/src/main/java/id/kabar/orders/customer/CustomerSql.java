@@ -1,6 +1,6 @@
 package id.kabar.orders.customer;
 
-/** The condition by which both search and erasure find a customer's orders. */
+/** The statements about a customer's addresses that several packages share. */
 public final class CustomerSql {
 
   /**
@@ -19,6 +19,16 @@ public final class CustomerSql {
       select email_id
       from email_redirect
       where exists (select from unnest(former_emails || recipient) address where address ~ :pattern)
+      """;
+
+  /** The first address stays first, because the order's event ids are derived from it. */
+  public static final String ADD_ERASED_ADDRESS =
+      """
+      update orders
+      set former_emails = coalesce(former_emails, array[customer_email]) || cast(:stored as text)
+      where order_number = :number and :digest ~ '^[0-9a-f]{64}$'
+        and not exists (select from erased_order where order_id = orders.id)
+        and not exists (select from unnest(former_emails) former where starts_with(former, :digest))
       """;
 
   private CustomerSql() {}

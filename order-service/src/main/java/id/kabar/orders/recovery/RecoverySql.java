@@ -39,10 +39,19 @@ final class RecoverySql {
       where row_key = any(array(select row_key from applied_row where done_ms < :before order by done_ms limit 100000))
       """;
 
-  static final String ADD_RECOVERED =
-      "insert into recovered_event (event_id, earliest) values (?, ?) on conflict do nothing";
+  static final String ADD_ORIGIN =
+      """
+      insert into event_origin (event_id, headers)
+      values (?, json_object(cast(? as text[]), cast(? as text[])))
+      on conflict do nothing
+      """;
 
-  static final String RECOVERED = "select earliest from recovered_event where event_id = ?";
+  static final String ORIGIN =
+      "select key, value from event_origin, json_each_text(headers) where event_id = ?";
+
+  /** By then the ledger has expired too, so reconciliation no longer recovers the event. */
+  static final String PRUNE_ORIGINS =
+      "delete from event_origin where stored_at < now() - interval '45 days'";
 
   static final String UNCHECKED =
       """
@@ -51,6 +60,12 @@ final class RecoverySql {
       where action = 'restore' and not table_has_all_reports(at) and at > now() - interval '45 days'
         and at > all (select at from outbox_audit where action = 'accept-restore')
       having count(*) > 0
+      """;
+
+  static final String IS_COMPARED =
+      """
+      select coalesce(compared_at, '-infinity') >= all (select at from outbox_audit where action = 'restore')
+      from row_comparison
       """;
 
   static final String ACCEPT =

@@ -3,8 +3,7 @@ package id.kabar.orders.recovery;
 import id.kabar.orders.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +29,11 @@ public class RecoveryState {
   private final JdbcClient jdbc;
   private final Clock clock;
 
-  /** Stored by the reader, so that a request needs no statement for it. */
+  /** Stored later, so that a request needs no statement for it. */
   private volatile boolean reportedOverHttp;
+
+  /** No server that was lost can have seen a later row. */
+  private volatile Instant serverChangedAt = Instant.MAX;
 
   RecoveryState(JdbcClient jdbc, Clock clock) {
     this.jdbc = jdbc;
@@ -44,14 +46,23 @@ public class RecoveryState {
   }
 
   public Server server() {
+    storeNotedReport();
+    return jdbc.sql(RecoverySql.SERVER).query(Server.class).single();
+  }
+
+  /** Keeps {@link #noteReport} across a restart. */
+  public void storeNotedReport() {
     if (reportedOverHttp) {
       recordUntracedReport();
       reportedOverHttp = false;
     }
-    return jdbc.sql(RecoverySql.SERVER).query(Server.class).single();
   }
 
-  /** For a report that may have no event. */
+  public void noteServerChange() {
+    serverChangedAt = clock.instant();
+  }
+
+  /** Notes a report that arrived over HTTP. */
   public void noteReport() {
     if (RowOrigin.current().isEmpty()) {
       reportedOverHttp = true;
@@ -89,37 +100,48 @@ public class RecoveryState {
         .set();
   }
 
-  public void pruneApplied(long beforeShopTime) {
+  public void prune(long beforeShopTime) {
     jdbc.sql(RecoverySql.PRUNE).param("before", beforeShopTime).update();
+    jdbc.sql(RecoverySql.PRUNE_ORIGINS).update();
   }
 
   /** Adds the headers of the current row to a new event, in its transaction. */
   public Outbox.Event withOrigin(Outbox.Event event) {
+    noteReport();
     RowOrigin row = RowOrigin.current().orElse(null);
     if (row == null) {
-      reportedOverHttp = true;
       return event;
     }
-    if (RowOrigin.isRecovering()) {
-      jdbc.sql(RecoverySql.ADD_RECOVERED)
-          .params(event.id(), row.takenAt().atOffset(ZoneOffset.UTC))
+    Map<String, String> headers = row.headers();
+    if (RowOrigin.isRecovering() || row.createdAt().isBefore(serverChangedAt)) {
+      jdbc.sql(RecoverySql.ADD_ORIGIN)
+          .param(event.id())
+          .param(headers.keySet().toArray(String[]::new))
+          .param(headers.values().toArray(String[]::new))
           .update();
     }
-    return event.withHeaders(row.headers());
+    return event.withHeaders(headers);
   }
 
-  /** A recovered event stays in doubt if Kafka loses it and it is rebuilt. */
+  /** For an event that is rebuilt because Kafka has lost it. */
   public Outbox.Event withStoredOrigin(Outbox.Event event) {
-    return jdbc.sql(RecoverySql.RECOVERED)
+    Map<String, String> headers = new HashMap<>();
+    jdbc.sql(RecoverySql.ORIGIN)
         .param(event.id())
-        .query(OffsetDateTime.class)
-        .optional()
-        .map(at -> event.withHeaders(Map.of(RowOrigin.RECOVERED, at.toInstant().toString())))
-        .orElse(event);
+        .query(
+            row -> {
+              headers.put(row.getString("key"), row.getString("value"));
+            });
+    return event.withHeaders(headers);
   }
 
   public Optional<UncheckedPeriod> unchecked() {
     return jdbc.sql(RecoverySql.UNCHECKED).query(UncheckedPeriod.class).optional();
+  }
+
+  /** Whether the shop's table has been compared since the latest restore. */
+  public boolean isCompared() {
+    return jdbc.sql(RecoverySql.IS_COMPARED).query(Boolean.class).single();
   }
 
   public void acceptRestore(String operator) {

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowOrigin {
 
-  static final String RECOVERED = "kabar-recovered-from";
-
   private static final ScopedValue<RowOrigin> CURRENT = ScopedValue.newInstance();
 
   private final Instant createdAt;
@@ -59,13 +57,13 @@ public final class RowOrigin {
     return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
   }
 
-  Instant takenAt() {
-    return takenAt;
+  Instant createdAt() {
+    return createdAt;
   }
 
   Map<String, String> headers() {
     Map<String, String> headers = new HashMap<>();
-    headers.put(recovered ? RECOVERED : "kabar-taken-at", takenAt.toString());
+    headers.put(recovered ? "kabar-recovered-from" : "kabar-taken-at", takenAt.toString());
     if (timeIsNoEvidence) {
       headers.put("kabar-ignore-reported-time", "true");
     }

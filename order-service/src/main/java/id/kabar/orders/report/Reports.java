@@ -8,6 +8,8 @@ import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ProblemMapper;
 import id.kabar.orders.api.TypedText;
+import id.kabar.orders.customer.CustomerSql;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.rejection.RejectedReports;
@@ -82,7 +84,7 @@ public class Reports {
       String rowKey,
       boolean mayWait,
       RelatedRow... related) {
-    String name = TypedText.trimmed(requireNonNullElse(type, "")).toLowerCase(Locale.ROOT);
+    String name = nameOf(type);
     ReportType<?> known = types.get(name);
     byte[] body = requireNonNullElse(json, EMPTY);
     if (known == null) {
@@ -97,6 +99,11 @@ public class Reports {
           ? new Outcome.Early(EARLY)
           : new Outcome.Rejected(rejected.add(Report.ofRow(name, body), problem, rowKey));
     }
+  }
+
+  /** The type of a row, however the shop has padded or capitalized it. */
+  public static String nameOf(@Nullable String type) {
+    return TypedText.trimmed(requireNonNullElse(type, "")).toLowerCase(Locale.ROOT);
   }
 
   /** The order number as the API would read it, even from JSON that is malformed after it. */
@@ -128,7 +135,7 @@ public class Reports {
 
   /** Records a lost row that has no payload as a rejected report, and returns its error. */
   public String rejectLost(String type, @Nullable String orderNumber, String rowKey) {
-    String name = TypedText.trimmed(type).toLowerCase(Locale.ROOT);
+    String name = nameOf(type);
     return rejected.add(
         new Report(types.containsKey(name) ? name : UNKNOWN_TYPE, null, orderNumber, null),
         Problem.NOT_FOUND.detail(
@@ -138,21 +145,33 @@ public class Reports {
 
   private <T> Outcome accept(
       ReportType<T> type, byte[] body, String rowKey, List<RelatedRow> related) {
-    List<InvalidField> warnings = new ArrayList<>();
     String[] alsoRequired = type.needsOrder() ? new String[] {"orderNumber"} : new String[0];
-    T request = bodies.read(body, type.body(), warnings::addAll, alsoRequired);
+    JsonBodies.Body<T> read = bodies.read(body, type.body(), alsoRequired);
+    T request = read.request();
+    List<InvalidField> warnings = new ArrayList<>(read.warnings());
+    Report report = Report.ofRow(type.name(), body);
     return transaction.execute(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
           Recorded<?> result =
               corrections.applyBefore(
                   request, () -> type.useCase().apply(request, rowKey), related);
-          rejected.resolve(Report.ofRow(type.name(), body), result.created(), rowKey);
+          read.erasedAddresses().forEach(erased -> keepMatching(report, erased));
+          rejected.resolve(report, result.created(), rowKey);
           keepRejected(related); // an older correction has resolved the report that they share
           warnings.addAll(Warnings.of(result));
           return new Outcome.Accepted(
               warnings.stream().map(InvalidField::sentence).toList(), Warnings.isErased(result));
         });
+  }
+
+  /** The shop's later reports may still have the address that an erasure replaced in this row. */
+  private void keepMatching(Report report, String erased) {
+    jdbc.sql(CustomerSql.ADD_ERASED_ADDRESS)
+        .param("number", report.orderNumber())
+        .param("digest", erased)
+        .param("stored", new ErasedAddress(erased, List.of()).stored())
+        .update();
   }
 
   private Optional<ProblemDetail> problemOf(RuntimeException failure) {

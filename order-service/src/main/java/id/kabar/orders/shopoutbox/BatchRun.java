@@ -104,7 +104,9 @@ final class BatchRun {
       }
       pending.remove(row);
       if (result != Result.FINISHED) {
-        holdBehind(row, pending);
+        if (marks.containsKey(row.id())) { // otherwise all stay as they are
+          holdBehind(row, pending);
+        }
         return;
       }
     }
@@ -139,9 +141,8 @@ final class BatchRun {
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
       if (Fault.of(failure).kind() == Fault.Kind.LOCKED) {
-        mark(
-            clock.postpone(
-                row, "The order is locked in Kabar's database. Kabar retries automatically."));
+        postponeUnlessLost(
+            row, "The order is locked in Kabar's database. Kabar retries automatically.");
         return Result.FAULTY;
       }
       return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
@@ -192,10 +193,15 @@ final class BatchRun {
   private Result postponeForOutage(Row row, Throwable failure) {
     outage = Fault.of(failure).detail();
     clock.fellBehind();
-    if (row.dueAt() != LostRows.FIRST) { // a lost row stays ahead of the rows that may repeat it
-      mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
-    }
+    postponeUnlessLost(row, "Kabar's database is unavailable. Kabar retries automatically.");
     return Result.FAULTY;
+  }
+
+  /** A lost row stays ahead of the rows that may repeat it. */
+  private void postponeUnlessLost(Row row, String reason) {
+    if (row.dueAt() != LostRows.FIRST) {
+      mark(clock.postpone(row, reason));
+    }
   }
 
   private Result retryOrFail(Row row, Throwable failure) {

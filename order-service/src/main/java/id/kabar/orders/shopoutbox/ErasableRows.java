@@ -2,9 +2,9 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.orders.api.TypedText;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.rejection.Report;
+import id.kabar.orders.report.Reports;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -81,7 +81,11 @@ record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   /** Returns false if the row has changed. */
   boolean readdress(Stored row, EmailAddress former, EmailAddress current) {
     return read(List.of(row.id()), maxPayloadBytes).values().stream()
-        .map(payload -> Ascii.escape(new PayloadAddresses(payload).replace(former, current)))
+        .map(
+            payload ->
+                Ascii.escape(
+                    new PayloadAddresses(payload)
+                        .replace(former, current, row.report().orderNumber())))
         .allMatch(
             text ->
                 shop.inTransaction(
@@ -135,6 +139,6 @@ record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
         row.getLong("created_ms"),
         row.getLong("due_ms"),
         row.getString("status").toLowerCase(Locale.ROOT),
-        Report.ofRow(TypedText.trimmed(type).toLowerCase(Locale.ROOT), payload));
+        Report.ofRow(Reports.nameOf(type), payload));
   }
 }

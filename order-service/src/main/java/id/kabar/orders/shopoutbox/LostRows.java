@@ -60,6 +60,7 @@ final class LostRows {
       if (server.id().equals(comparedServer)) {
         return server.tableHasAllReports();
       }
+      state.noteServerChange();
       compare(shop, server);
       comparedServer = server.id();
       recovering = true; // another instance may have reopened them
@@ -141,7 +142,7 @@ final class LostRows {
   void confirm(ShopConnection shop) {
     long now = shop.inTransaction(time -> time);
     recordComparison(comparedServer, now, false);
-    runInKabar(() -> state.pruneApplied(now - retention - DAY));
+    runInKabar(() -> state.prune(now - retention - DAY));
   }
 
   private void recordComparison(String server, long now, boolean olderVersion) {

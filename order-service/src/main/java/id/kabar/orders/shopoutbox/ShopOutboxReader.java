@@ -92,8 +92,18 @@ class ShopOutboxReader implements SmartLifecycle {
       } catch (RuntimeException | Error failure) {
         reading.record(Fault.of(failure));
         clock.fellBehind();
+        storeNotedReport();
         pause(AFTER_FAILURE);
       }
+    }
+  }
+
+  /** A shop may turn to HTTP just while its table cannot be read. */
+  private void storeNotedReport() {
+    try {
+      recovery.storeNotedReport();
+    } catch (DataAccessException failure) {
+      logOutage(Optional.of(Fault.of(failure).detail()));
     }
   }
 

@@ -692,7 +692,9 @@ abstract class ShopOutboxContract {
     insert("shipment", "A", SHIPMENT.replace("}", ", \"shippedAt\": \"2026-01-01T00:00:00Z\"}"));
 
     assertThat(recovery.unchecked()).isPresent();
+    assertThat(recovery.isCompared()).isFalse();
     assertThat(drain()).containsOnly("done");
+    assertThat(recovery.isCompared()).isTrue();
 
     assertThat(accepted).containsExactly(3L, 4L, 1L, 5L);
     assertThat(recipients("A")).containsExactly("budi", "budi");
@@ -748,13 +750,47 @@ abstract class ShopOutboxContract {
   }
 
   @Test
-  void recoveredRowStaysAheadOfItsRepeatDuringAnOutage() {
+  void rebuiltEventOfARowFromBeforeARestoreKeepsItsOrigin() {
+    insert("payment", "lost", PAID);
+    drainOnAServerThatIsLost();
+    insert("payment", "new", PAID);
+    shop.execute("update kabar_outbox set created_at = '2026-02-15 12:00:00' where id = 2");
+    drain();
+
+    assertThat(rebuiltEvent("lost")).contains("kabar-recovered-from");
+    assertThat(rebuiltEvent("new")).contains("kabar-taken-at", "kabar-ignore-reported-time");
+
+    api.sql().update("update event_origin set stored_at = now() - interval '46 days'");
+    recovery.prune(0);
+    assertThat(rebuiltEvent("new")).doesNotContain("kabar-taken-at");
+  }
+
+  private String rebuiltEvent(String order) {
+    String id =
+        api.sql()
+            .queryForObject(
+                "select id::text from outbox_event where payload ->> 'orderNumber' = ?",
+                String.class,
+                prefix + order);
+    return await()
+        .until(
+            () -> {
+              api.get("/events"); // adds a page of new events to the feed
+              return api.get("/events/" + id).json().path("headers");
+            },
+            headers -> !headers.isMissingNode())
+        .toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"refused, 08001", "locked, 55P03"})
+  void recoveredRowStaysAheadOfItsRepeatAfterAFailure(String cause, String sqlState) {
     insert("email", "A", STANDALONE_EMAIL);
     drainOnAServerThatIsLost();
     insert("email", "A", STANDALONE_EMAIL);
     interceptor =
         _ -> {
-          throw new CannotCreateTransactionException("down", new SQLException("refused", "08001"));
+          throw new CannotCreateTransactionException("down", new SQLException(cause, sqlState));
         };
     reader.poll(connection);
     interceptor = _ -> null;
@@ -1053,6 +1089,12 @@ abstract class ShopOutboxContract {
     assertThat(drain()).containsOnly("done");
     assertThat(events("A")).hasSize(2);
     assertThat(events("B")).singleElement().asString().contains("right@");
+
+    String refund = REFUND.replace("}", ", \"customerEmail\": \"%s@example.com\"}");
+    insert("refund", "B", refund.formatted("stranger"));
+    insert("refund", "B", refund.formatted(prefix + "x"));
+    assertThat(drain()).endsWith("failed", "done");
+    assertThat(recipients("B")).containsExactly("right", "right");
   }
 
   @Test

@@ -57,6 +57,8 @@ enum Action {
   /** And the erasures. */
   REPEAT_CORRECTIONS(Theme.RESTORES, 1),
   ABANDON_LOST_ORDERS(Theme.RESTORES, 1),
+  /** Possibly before the shop has repeated its reports. */
+  ACCEPT_RESTORE(Theme.RESTORES, 1),
 
   /** The documented move to a new database server and an empty Kafka. */
   MOVE(Theme.INFRASTRUCTURE, 3),

@@ -75,6 +75,14 @@ final class Operator {
     }
   }
 
+  void acceptRestore() {
+    if (world.link.up) {
+      require(world.orderService.post("/shop-outbox/accept-restore", Map.of()));
+      JsonNode backlog = world.orderService.get("/shop-outbox");
+      Guarantee.NOTHING_WAITS_FOREVER.require(!backlog.hasNonNull("unchecked"), backlog::toString);
+    }
+  }
+
   List<Report> failedRows() {
     return world.link.up ? shop.reports(State.FAILED_ROW) : List.of();
   }
@@ -133,12 +141,13 @@ final class Operator {
         customer.add(
             Report.Type.ERASURE_OF_FORMER_ADDRESS,
             null,
-            Map.of("address", customer.formerAddress().orElseThrow(), "formerOnly", true)));
+            Map.of("address", customer.formerAddress().orElseThrow())));
   }
 
   void erase(Report erasure) {
     world.relay.publish();
-    JsonNode erased = require(world.orderService.post("/erasures", erasure.body));
+    String route = erasure.type == Report.Type.ERASURE ? "/erasures" : "/erasures/former-only";
+    JsonNode erased = require(world.orderService.post(route, erasure.body));
     List<JsonNode> ids =
         Stream.of("orderIds", "emailIds")
             .flatMap(field -> erased.required(field).valueStream())

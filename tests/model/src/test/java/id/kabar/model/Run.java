@@ -236,6 +236,7 @@ final class Run {
       case REPEAT_LOST_ORDERS -> runbook.repeatReports();
       case REPEAT_CORRECTIONS -> runbook.repeatCorrectionsAndErasures();
       case ABANDON_LOST_ORDERS -> runbook.abandonLostOrders();
+      case ACCEPT_RESTORE -> operator.acceptRestore();
 
       case REPORT_DELIVERY -> webhooks.report(step, ReportKind.DELIVERED);
       case REPORT_FAILURE -> webhooks.report(step, ReportKind.FAILED);

@@ -69,8 +69,9 @@ record CorrectionsFirst(
   }
 
   private <T> T read(RelatedRow row, Class<T> type) {
-    return bodies.read(
-        requireNonNullElse(row.payload().get(), new byte[0]), type, _ -> {}, "orderNumber");
+    return bodies
+        .read(requireNonNullElse(row.payload().get(), new byte[0]), type, "orderNumber")
+        .request();
   }
 
   private void requireResolved(RelatedRow row) {

@@ -110,6 +110,10 @@ class ShopOutboxController {
   @ApiResponse(responseCode = "200", description = "The backlog, now without that period")
   @PostMapping("/accept-restore")
   BacklogView acceptRestore(Principal operator) {
+    if (outbox.isEnabled() && !recovery.isCompared()) {
+      throw Problem.DATABASE_UNAVAILABLE.exception(
+          "Kabar has not compared the shop's outbox since the restore, so it does not know yet what is lost. Make the table readable (see `kabar doctor`), then repeat this.");
+    }
     recovery.acceptRestore(operator.getName());
     return getShopOutbox();
   }
