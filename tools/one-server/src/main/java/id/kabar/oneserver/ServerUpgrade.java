@@ -63,9 +63,9 @@ public final class ServerUpgrade {
   private Path prepare(Release release) throws IOException {
     try {
       containers.startDatabases();
+      pull.accept(release); // it can take minutes, by which the backup would be outdated
       Path saved = backup.writeComplete(Occasion.UPGRADE);
       Terminal.good("Wrote %s", saved);
-      pull.accept(release);
       containers.build(release, backups.work());
       return saved;
     } catch (ServerFailed e) {

@@ -28,9 +28,9 @@ class ServerUpgradeTest {
     assertThat(server.steps)
         .containsExactly(
             "start databases",
+            "pull",
             "pg_dump notifications-db",
             "pg_dump orders-db",
-            "pull",
             "build",
             "start");
     assertThat(server.folder.release()).isEqualTo(server.release("1.10.0"));

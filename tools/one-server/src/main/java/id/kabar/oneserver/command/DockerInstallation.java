@@ -1,5 +1,6 @@
 package id.kabar.oneserver.command;
 
+import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
@@ -8,12 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds what would make the first start fail with an obscure error. Needs no running engine. */
 final class DockerInstallation {
 
   private DockerInstallation() {}
+
+  static void warn(Map<String, String> environment) {
+    problems(environment.getOrDefault("PATH", ""))
+        .forEach(problem -> Terminal.error("warning: %s", problem));
+  }
 
   static List<String> problems(String searchPath) {
     return Stream.of(searchPath.split(File.pathSeparator, -1))

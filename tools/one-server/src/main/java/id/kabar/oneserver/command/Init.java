@@ -165,8 +165,7 @@ public final class Init implements Runnable {
       print(created, folder.release());
     }
     addresses.ports().forEach(Init::warnIfInUse);
-    DockerInstallation.problems(environment.getOrDefault("PATH", ""))
-        .forEach(problem -> Terminal.error("warning: %s", problem));
+    DockerInstallation.warn(environment);
   }
 
   private int port(@Nullable Integer chosen, int standard) {

@@ -65,6 +65,7 @@ public final class Restore implements Callable<Integer> {
     // Never a server folder further up, whose data the user may not mean to replace.
     Path folder = SharedOptions.of(command).folder().named().orElse(Path.of(""));
     var restore = new ServerRestore(file, folder, Release.running());
+    DockerInstallation.warn(System.getenv());
     Terminal.caution("%s", restore.plan());
     if (!confirmed && !confirm()) {
       Terminal.error("Nothing was changed.");
@@ -103,6 +104,7 @@ public final class Restore implements Callable<Integer> {
            confirmations, cancellations, tracking numbers and requested emails. "notify": false records a payment or an order without its email.
         3. Resolve the emails that may have been sent: ./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN
            Discard those whose Message-ID is in the mail server's log, and replay the others with --force.
+           An API provider assigns its own Message-ID: search its log by recipient and time instead.
         4. Run `./kabar backup` and `./kabar doctor --strict`. On a new server, set up the reverse proxy and the scheduled backup.
         """,
         backedUpAt);

@@ -50,6 +50,7 @@ public final class ReconciliationWatch {
         if (runs.size() > 2
             && isBalanced(report)
             && report.at("/balance/unread").asLong() == 0
+            && !report.path("shopOutbox").isNull()
             && !new ShopBacklog(report.path("shopOutbox")).isStalled()) {
           return true;
         }

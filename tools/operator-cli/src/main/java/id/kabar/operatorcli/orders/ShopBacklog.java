@@ -22,11 +22,16 @@ public record ShopBacklog(JsonNode json) {
   /** A sentence for each reason why a committed report has caused no email. */
   public List<String> faults() {
     List<String> faults = new ArrayList<>();
-    if (json.hasNonNull("unchecked")) {
+    if (json.hasNonNull("unchecked")
+        && !json.hasNonNull("problem")) { // or the table may yet have them
       faults.add(
           "A restore may have lost reports from %s to %s that Kabar cannot check, such as those over HTTP. Have the shop report that period again, then run `kabar reconcile --accept-restore`."
               .formatted(
                   json.at("/unchecked/from").asString(), json.at("/unchecked/to").asString()));
+    }
+    if (json.isNull()) {
+      faults.add(
+          "order-service did not respond, so the shop's outbox and earlier restores were not checked. Repeat this when it is available.");
     }
     if (json.hasNonNull("problem")) {
       faults.add("The shop's outbox cannot be checked: " + json.get("problem").asString());

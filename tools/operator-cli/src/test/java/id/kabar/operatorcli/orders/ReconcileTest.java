@@ -44,7 +44,7 @@ class ReconcileTest {
       delimiter = '|',
       textBlock =
           """
-          null                                                      | 0 | No event is missing
+          null                                                      | 1 | were not checked
           {"enabled":false}                                         | 0 | No event is missing
           {"enabled":true,"waiting":3,"oldestWaitingSeconds":180}   | 0 | (oldest: 3 min)
           {"unchecked":{"from":"Monday","to":"Friday"}}             | 1 | from Monday to Friday
