@@ -74,6 +74,7 @@
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<test.processes>1</test.processes>
 		<slow-test.processes>1</slow-test.processes>
+		<jsoup.version>1.24.1</jsoup.version>
 		<greenmail.version>2.1.8</greenmail.version>
 		<wiremock.version>3.13.2</wiremock.version>
 		<nimbus-jose-jwt.version>10.9.1</nimbus-jose-jwt.version> <!-- as in Spring Security -->
@@ -238,6 +239,11 @@
 				<version>${aws-sdk.version}</version>
 				<type>pom</type>
 				<scope>import</scope>
+			</dependency>
+			<dependency>
+				<groupId>org.jsoup</groupId>
+				<artifactId>jsoup</artifactId>
+				<version>${jsoup.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.standardwebhooks</groupId>

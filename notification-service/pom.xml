@@ -97,6 +97,10 @@
 			<artifactId>jmustache</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.jsoup</groupId>
+			<artifactId>jsoup</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>com.standardwebhooks</groupId>
 			<artifactId>standardwebhooks</artifactId>
 		</dependency>

@@ -6,7 +6,7 @@ import { RequestFailed, request } from '../session.js';
 
 /**
  * @typedef {{name: string, languages: string[], withoutExample: string[], templateError?: string}} Kind
- * @typedef {{from: string, replyTo?: string, subject: string, text: string, html: string, language: string, attachments: {name: string}[]}} Email
+ * @typedef {{from: string, replyTo?: string, subject: string, text: string, html: string, language: string, attachments: {name: string}[], warnings: string[]}} Email
  * @typedef {{kind: string, language: string, width: string}} Selection
  * @typedef {{kinds: Kind[], selection: Selection, email?: Email, problems: string[]}} View
  */
@@ -64,7 +64,7 @@ async function preview(get, kind, selection) {
     if (kind.withoutExample.includes(email.language)) {
       problems.push('This preview has no example data. Save the body of a request as example.json in the kind’s folder.');
     }
-    return { email, problems };
+    return { email, problems: [...problems, ...email.warnings.map(warning => `Warning: ${warning}`)] };
   } catch (problem) {
     if (problem instanceof RequestFailed && problem.status === 400) return { problems: [...problems, problem.message] };
     throw problem;

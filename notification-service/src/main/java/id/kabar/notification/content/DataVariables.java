@@ -97,7 +97,9 @@ final class DataVariables {
       }
       case ARRAY -> value.valueStream().map(DataVariables::plain).toList();
       case BOOLEAN -> value.booleanValue();
-      case STRING, NUMBER -> value.asString();
+      case STRING -> value.asString();
+      case NUMBER ->
+          value.isIntegralNumber() ? value.asString() : new ValueFormats.Decimal(value.asString());
       default -> "";
     };
   }

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.UnreadableRecord;
@@ -73,6 +74,7 @@ class EmailController {
    * @param language of the templates that were used
    * @param fallback whether the kind has no templates in the requested language
    * @param attachments the kind's fixed attachments
+   * @param warnings mistakes in the templates or the data that do not stop the email
    */
   record ExamplePreview(
       String from,
@@ -86,7 +88,8 @@ class EmailController {
       String language,
       @Nullable String requestedLocale,
       boolean fallback,
-      List<FixedAttachment> attachments) {}
+      List<FixedAttachment> attachments,
+      List<String> warnings) {}
 
   /**
    * A file from the kind's folder.
@@ -118,7 +121,8 @@ class EmailController {
       summary = "Render an email from the given fields")
   @PostMapping("/preview")
   ExamplePreview previewFields(@RequestBody ExampleRequest request) {
-    Example example = render(request);
+    var warnings = new RenderWarnings();
+    Example example = warnings.during(() -> render(request));
     Email email = example.email();
     Locale requested = example.requested();
     return new ExamplePreview(
@@ -136,7 +140,8 @@ class EmailController {
         email.attachments().stream()
             .map(
                 file -> new FixedAttachment(file.name(), file.contentType(), file.content().length))
-            .toList());
+            .toList(),
+        warnings.list());
   }
 
   @Operation(operationId = "sendTestEmail", summary = "Send a test email")
@@ -209,6 +214,7 @@ class EmailController {
       }
       Locale requested = EmailRenderer.locale(data);
       Templates.Selection selection = templates.select(kind, requested);
+      selection.template().warnings().forEach(RenderWarnings::add);
       Email email = renderer.render(kind, data, selection);
       return new Example(kind.name(), email, requested, selection.template().language());
     } catch (UnreadableRecord | RenderFailed e) {

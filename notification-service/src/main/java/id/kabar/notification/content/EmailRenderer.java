@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import com.samskivert.mustache.MustacheException;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.store.FailureReason;
@@ -50,13 +51,30 @@ class EmailRenderer {
   Email render(EmailKind kind, EventData event, Templates.Selection selection) {
     EmailTemplate template = selection.template();
     Map<String, Object> context = context(kind, event, template);
+    Object given = context.getOrDefault("data", "");
+    context.put("data", ExpectedData.of(given, template));
+    try {
+      return render(kind, event, selection, context);
+    } catch (RenderFailed e) {
+      // The example's types must not cost an email that renders without them.
+      context.put("data", given);
+      Email email = render(kind, event, selection, context);
+      RenderWarnings.add(
+          "the types in example.json were not applied to the data: " + e.getMessage());
+      return email;
+    }
+  }
+
+  private Email render(
+      EmailKind kind, EventData event, Templates.Selection selection, Map<String, Object> context) {
+    EmailTemplate template = selection.template();
     String folder = template.language().toLanguageTag() + "/" + kind.name() + "/";
     var email =
         new Email(
             settings.from(),
             event.address("customerEmail"),
             subject(execute(template.subject(), context, folder + "subject.txt")),
-            execute(template.text(), context, folder + "body.txt"),
+            execute(template.text(), context, folder + template.textFile()),
             execute(template.html(), context, folder + "body.html"),
             branding.replyTo(),
             HEADERS,
@@ -97,7 +115,12 @@ class EmailRenderer {
       output = template.execute(context);
     } catch (ValueFormats.NotFormattable e) {
       throw RenderFailed.permanently(
-          FailureReason.TEMPLATE_FAILED, "Template " + file + " failed: " + e.getMessage());
+          FailureReason.TEMPLATE_FAILED,
+          "Template "
+              + file
+              + " failed: "
+              + e.getMessage()
+              + ". A request with corrected data needs a new key");
     } catch (MustacheException e) {
       throw new RenderFailed("Template " + file + " failed: " + e.getMessage());
     }

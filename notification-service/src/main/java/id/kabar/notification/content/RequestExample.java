@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param body the fields other than {@code data}
  */
 record RequestExample(ObjectNode body, ObjectNode data) {
+
+  /** In a {@link #shape}, stands for a URL. */
+  static final String LINK = "https://shop.example";
 
   static RequestExample of(ObjectNode json) {
     if (!json.path("data").isObject() && !(json.has("kind") && json.has("key"))) {
@@ -68,6 +72,10 @@ record RequestExample(ObjectNode body, ObjectNode data) {
     }
     if (values.stream().anyMatch(JsonNode::isBoolean)) {
       return true;
+    }
+    if (values.stream()
+        .anyMatch(value -> !Links.httpUrl(value.isString() ? value.stringValue() : "").isEmpty())) {
+      return LINK;
     }
     return values.stream().anyMatch(value -> value.isString() || value.isNumber())
         ? "example"

@@ -2,7 +2,9 @@ package id.kabar.notification.content;
 
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.FormatTags.Format;
+import id.kabar.notification.content.templates.RenderWarnings;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -62,6 +64,21 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
     }
   }
 
+  /** A JSON number with a fraction or an exponent. Unlike such a string, it may be an amount. */
+  record Decimal(String text) {
+
+    /** Drops the noise of binary arithmetic, as in 19.99 * 100 = 1998.9999999999998. */
+    String plain() {
+      BigDecimal number = new BigDecimal(text, new MathContext(15)).stripTrailingZeros();
+      return number.scale() < -18 || number.scale() > 18 ? text : number.toPlainString();
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
   /** A field does not have the form that its format requires. The message omits the value. */
   static final class NotFormattable extends RuntimeException {
     NotFormattable(String field, String problem) {
@@ -97,6 +114,13 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
     if (text.isEmpty()) {
       throw new NotFormattable(
           field, "is missing; if it is optional, put it inside {{#" + field + "}}");
+    }
+    if (value instanceof Decimal number
+        && (format == Format.MONEY || !DECIMAL.matcher(text).matches())) {
+      if (text.matches(".*[1-9].*\\.00+")) {
+        RenderWarnings.add(field + " has decimal places, but was read as minor units");
+      }
+      text = number.plain();
     }
     return switch (format) {
       case MONEY -> money(field, text, currency);

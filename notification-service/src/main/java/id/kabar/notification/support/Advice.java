@@ -108,7 +108,7 @@ record Advice(String summary, List<EmailAction> actions) {
           case PROVIDER_UNAVAILABLE -> "the email provider was unavailable for too long";
           default ->
               requireNonNull(open).reason() == FailureReason.TEMPLATE_FAILED
-                  ? "its template has an error that the shop must fix first"
+                  ? "its data or its template has an error that the shop must fix first"
                   : "of an error that an operator should look at first";
         };
   }

@@ -1,6 +1,7 @@
 package id.kabar.notification.content.templates;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param labels the translated terms that shared partials use
  * @param example the {@code example.json} of a folder kind; must not be modified
+ * @param required the fields in its {@code required.txt}, such as {@code data.code}
+ * @param warnings mistakes that do not keep it from loading
  */
 public record EmailTemplate(
     Locale language,
@@ -18,11 +21,18 @@ public record EmailTemplate(
     Part subject,
     Part text,
     Part html,
-    @Nullable ObjectNode example) {
+    @Nullable ObjectNode example,
+    List<String> required,
+    List<String> warnings) {
 
   /** The subject or a body. */
   public interface Part {
     String execute(Map<String, Object> context);
+  }
+
+  /** The name of the file that the text part comes from. */
+  public String textFile() {
+    return text instanceof TextFromHtml ? KindFiles.HTML : KindFiles.TEXT;
   }
 
   /** Adds the variables that depend only on the template's language. */

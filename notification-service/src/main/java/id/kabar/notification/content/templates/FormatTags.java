@@ -177,7 +177,7 @@ public final class FormatTags {
 
   static @Nullable Object child(Object parent, String name) {
     return switch (parent) {
-      case Map<?, ?> map -> map.get(name);
+      case Map<?, ?> map when !Falsy.ABSENT.equals(map.get(name)) -> map.get(name);
       case List<?> list when name.matches("\\d{1,9}") && Integer.parseInt(name) < list.size() ->
           list.get(Integer.parseInt(name));
       default -> null;

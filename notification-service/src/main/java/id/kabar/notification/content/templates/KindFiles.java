@@ -9,11 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files that make up one kind's email in one language.
  *
+ * @param text null if it is derived from the HTML
  * @param html null if the text is shown in the layout
  * @param inEnglish the files that were taken from English because the language has none
  */
 record KindFiles(
-    TemplateFile subject, TemplateFile text, @Nullable TemplateFile html, List<String> inEnglish) {
+    TemplateFile subject,
+    @Nullable TemplateFile text,
+    @Nullable TemplateFile html,
+    @Nullable TemplateFile required,
+    List<String> inEnglish) {
 
   static final String SUBJECT = "subject.txt";
   static final String TEXT = "body.txt";
@@ -24,7 +29,7 @@ record KindFiles(
    * built-in templates in that language. A kind with built-in templates then falls back to English,
    * except for the HTML part of a translated text.
    *
-   * @throws InvalidTemplate if the subject or the text is missing
+   * @throws InvalidTemplate if the subject or both bodies are missing
    */
   static KindFiles of(KindFolder folder, TemplateFolder source, TemplateFolder builtIn) {
     var own = new Lookup(folder.language(), folder.kind(), source, builtIn);
@@ -40,8 +45,11 @@ record KindFiles(
     Lookup html = inEnglish.contains(HTML) ? english : own;
     return new KindFiles(
         subject.find(SUBJECT).orElseThrow(() -> missing(folder, SUBJECT)),
-        text.find(TEXT).orElseThrow(() -> missing(folder, TEXT)),
+        html.find(HTML).isPresent()
+            ? text.find(TEXT).orElse(null)
+            : text.find(TEXT).orElseThrow(() -> missing(folder, TEXT)),
         html.find(HTML).orElse(null),
+        source.required(folder).orElse(null),
         inEnglish);
   }
 

@@ -2,45 +2,40 @@ package id.kabar.notification.content.templates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.samskivert.mustache.Escapers;
-import com.samskivert.mustache.Mustache;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
-/**
- * Escapes variables inside links, where HTML escaping is not enough. A variable that is a whole
- * link must be an HTTP URL; a variable that is part of a link is percent-encoded.
- */
+/** Where a link begins and ends, and how a value continues one without changing its host. */
 public final class Links {
+
+  /** Ends a link in running text, also in scripts that put no space after it. */
+  static final Pattern END =
+      Pattern.compile(
+          "[\\s<>\"\\p{Z}]|[\\p{P}&&\\P{ASCII}&&\\P{Pd}]|(?<=\\p{Alnum})(?=[\\p{IsHan}\\p{IsHiragana}"
+              + "\\p{IsKatakana}\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]++(?![/?]))");
 
   private static final Pattern HTTP_URL =
       Pattern.compile("(?i)https?://[^\\s\\p{Cntrl}/][^\\p{Cntrl}]*");
+  private static final Pattern SCHEME = Pattern.compile("(?i)https?:/{2,}");
+  private static final Pattern ORIGIN = Pattern.compile("(?i)(https?:)?//[^/?#]+");
 
-  private static final Pattern IN_ATTRIBUTE =
-      Pattern.compile(
-          "(?i)\\s(?:href|src|action|background)\\s*=\\s*(\"[^\"]*|'[^']*|[^\\s\"'>]*)\\z");
-  private static final Pattern IN_TEXT_URL =
-      Pattern.compile("(?i)https?://[^\\s<>\"]*[/?#=&_-]\\z");
+  private static final Pattern LINK_NAME = Pattern.compile("(?i).*(url|link)");
+  private static final Pattern PATH_NAME =
+      Pattern.compile("(?i).*(path|pathname|route|uri|url|link)");
+  private static final Pattern QUERY_NAME = Pattern.compile("(?i).*(query_?(string)?|params)");
 
-  /** A link keeps its equals signs, for programs that extract it without decoding the entity. */
-  private static final Map<String, Mustache.Lambda> ESCAPERS =
-      Map.of(
-          "-url",
-          escaper(value -> Escapers.HTML.escape(httpUrl(value)).replace("&#x3D;", "=")),
-          "-urlPart",
-          escaper(value -> UriUtils.encode(value, UTF_8)),
-          "-mailbox",
-          escaper(value -> UriUtils.encode(value, UTF_8).replace("%40", "@")),
-          TextInLayout.LINK,
-          escaper(TextInLayout::asLink),
-          TextInLayout.NO_LINK,
-          escaper(TextInLayout::withoutLinks));
+  /** Unlike a Base64 token that happens to start with a slash. */
+  private static final Pattern LIKE_PATH =
+      Pattern.compile("(?s)/(?!(?=[^/]*[A-Z+])[A-Za-z0-9+/]{15,}=*$).*|\\?\\w+=.*");
+
+  /** As the encoders of PHP, JavaScript and Python write it, with at least one escape. */
+  private static final Pattern ENCODED =
+      Pattern.compile("(?=.*%)(?!.*%(?!\\p{XDigit}{2}))[\\w.~!*'()+/%-]+=*");
+
+  private static final Pattern NOT_IN_TOKEN = Pattern.compile("[^%+]+");
+  private static final Pattern NOT_IN_PATH =
+      Pattern.compile("[^\\w.~/?#&=+,;:@%-]+|%(?!\\p{XDigit}{2})");
 
   private Links() {}
 
@@ -50,47 +45,66 @@ public final class Links {
     return HTTP_URL.matcher(url).matches() ? url.replace(" ", "%20") : "";
   }
 
-  private static Mustache.Lambda escaper(UnaryOperator<String> escape) {
-    return (fragment, out) -> out.write(escape.apply(fragment.execute()));
+  /** Whether a field is named as a link, such as {@code payUrl}. */
+  public static boolean isLinkName(String field) {
+    return LINK_NAME.matcher(field).matches();
   }
 
-  static Mustache.@Nullable Lambda escaperNamed(String name) {
-    return ESCAPERS.get(name);
+  /** Returns the link that running text ends in, or an empty string. */
+  static String atEndOf(String text) {
+    String[] words = END.split(text, -1);
+    String last = words[words.length - 1];
+    Matcher scheme = SCHEME.matcher(last);
+    return scheme.find() ? last.substring(scheme.start()) : "";
   }
 
-  /** Returns the source of a valid template with each variable in a link wrapped in its escaper. */
-  static String escapeIn(TemplateFile file, boolean html) {
-    String text = file.text();
-    var source = new StringBuilder();
-    var output = new StringBuilder(); // what precedes a tag when rendered
-    Deque<Integer> sectionStarts = new ArrayDeque<>();
-    int position = 0;
-    for (Tag tag : Tag.scan(file)) {
-      source.append(text, position, tag.start());
-      output.append(text, position, tag.start());
-      String escaper = tag.type() == Tag.VARIABLE ? escaperAfter(output, html) : null;
-      source.append(
-          escaper == null ? text.substring(tag.start(), tag.end()) : tag.wrappedIn(escaper));
-      switch (tag.type()) {
-        case Tag.VARIABLE, '&' -> output.append('_');
-        case '#', '^', '<', '$' -> sectionStarts.push(output.length());
-        case '/' -> output.setLength(sectionStarts.pop()); // the section may not be rendered
-        default -> {}
-      }
-      position = tag.end();
+  /** Whether more text would become part of the link's host. */
+  static boolean endsInHost(String link) {
+    return ORIGIN.matcher(link).matches();
+  }
+
+  /**
+   * Returns what a field adds to a link: a path, a query, or else one encoded component.
+   *
+   * @param afterValue whether the template has no text between this field and the one before
+   */
+  static String continuation(String link, String field, String value, boolean afterValue) {
+    if (value.isEmpty() || SCHEME.matcher(link).matches()) {
+      return ""; // it must not stand in for a missing host
     }
-    return source.append(text, position, text.length()).toString();
+    if (link.equalsIgnoreCase("mailto:")) {
+      return encode(value).replace("%40", "@");
+    }
+    if (endsInHost(link)) {
+      boolean port = link.endsWith(":") && value.matches("\\d+");
+      return (port || "/?#".indexOf(value.charAt(0)) >= 0 ? "" : "/") + encode(NOT_IN_PATH, value);
+    }
+    if (!ORIGIN.matcher(link).lookingAt() || !httpUrl(value).isEmpty()) {
+      return component(value);
+    }
+    if (link.contains("?") || link.contains("=")) {
+      boolean query =
+          QUERY_NAME.matcher(field).matches()
+              && (link.matches(".*([?&]|&amp;)") || (afterValue && value.matches("[?&].*")));
+      return query ? encode(NOT_IN_PATH, value.replaceFirst("^\\?", "&")) : component(value);
+    }
+    boolean afterSlash = link.endsWith("/");
+    if (PATH_NAME.matcher(field).matches()
+        || ((afterValue || !afterSlash) && LIKE_PATH.matcher(value).matches())) {
+      return encode(NOT_IN_PATH, afterSlash && value.startsWith("/") ? value.substring(1) : value);
+    }
+    return component(value);
   }
 
-  private static @Nullable String escaperAfter(CharSequence output, boolean html) {
-    Matcher attribute = IN_ATTRIBUTE.matcher(output);
-    if (!html || !attribute.find()) {
-      return IN_TEXT_URL.matcher(output).find() ? "-urlPart" : null;
-    }
-    return switch (attribute.group(1).replaceFirst("^[\"']", "").strip()) {
-      case "" -> "-url";
-      case "mailto:" -> "-mailbox";
-      default -> "-urlPart";
-    };
+  private static String component(String value) {
+    return ENCODED.matcher(value).matches() ? encode(NOT_IN_TOKEN, value) : encode(value);
+  }
+
+  static String encode(String value) {
+    return UriUtils.encode(value, UTF_8);
+  }
+
+  static String encode(Pattern characters, String value) {
+    return characters.matcher(value).replaceAll(found -> encode(found.group()));
   }
 }

@@ -57,6 +57,16 @@ record Scope(Object value, @Nullable Scope parent) {
     return found;
   }
 
+  /** Whether an example has a field. The path may pass through lists, as in data.lines.name. */
+  static boolean hasField(Object example, String path) {
+    Object found = example;
+    for (String name : path.split("\\.", -1)) {
+      Object parent = found instanceof List<?> ? child(found, "0") : found;
+      found = parent == null || !name.matches("[\\p{L}\\w-]+") ? null : child(parent, name);
+    }
+    return found != null;
+  }
+
   private @Nullable Object lookUp(String name) {
     if (isFreeForm() && !names().contains(name) && similarTo(name).isPresent()) {
       return null;

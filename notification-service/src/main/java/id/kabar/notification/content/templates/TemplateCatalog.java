@@ -117,6 +117,7 @@ public final class TemplateCatalog {
         EmailTemplate template;
         try {
           template = compile(source, folder);
+          warnings.addAll(template.warnings());
         } catch (RuntimeException e) { // whatever a file contains, the other kinds must load
           errors.putIfAbsent(
               folder.kind(),

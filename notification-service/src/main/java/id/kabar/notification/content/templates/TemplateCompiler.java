@@ -1,9 +1,14 @@
 package id.kabar.notification.content.templates;
 
+import static java.util.Objects.requireNonNull;
+
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import com.samskivert.mustache.Template;
 import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -17,13 +22,15 @@ final class TemplateCompiler {
 
   private static final String TEXT = ".txt";
   private static final String HTML = ".html";
-  private static final Values VALUES = new Values();
 
   private final TemplateFolder shop;
   private final TemplateFolder builtIn;
   private final Labels sentences;
   private final Locale language;
   private final boolean folderKind;
+  private final Slots slots = new Slots();
+  private final Values values = new Values(slots);
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   TemplateCompiler(
       TemplateFolder shop, Translations translations, Locale language, boolean folderKind) {
@@ -44,12 +51,45 @@ final class TemplateCompiler {
     Map<String, String> labels = sentences.terms();
     Map<String, Object> context = EmailTemplate.context(variables, language, labels);
     Template subject = compilePart(files.subject(), TEXT, context);
-    Template text = compilePart(files.text(), TEXT, context);
-    EmailTemplate.Part html =
-        files.html() == null
-            ? inLayout(subject, files.text(), context)::execute
-            : compilePart(files.html(), HTML, context)::execute;
-    return new EmailTemplate(language, labels, subject::execute, text::execute, html, example);
+    EmailTemplate.Part text;
+    EmailTemplate.Part html;
+    if (files.text() == null) {
+      Template body = compilePart(requireNonNull(files.html()), HTML, context);
+      text = new TextFromHtml(subject, body);
+      html = body::execute;
+    } else {
+      text = compilePart(files.text(), TEXT, context)::execute;
+      html =
+          files.html() == null
+              ? inLayout(subject, files.text(), context)::execute
+              : compilePart(files.html(), HTML, context)::execute;
+    }
+    List<String> required =
+        files.required() == null ? List.of() : required(files.required(), context);
+    return new EmailTemplate(
+        language, labels, subject::execute, text, html, example, required, List.copyOf(warnings));
+  }
+
+  /** A mistake in this file must not dead-letter every email of the kind. */
+  private List<String> required(TemplateFile file, Map<String, Object> example) {
+    if (!folderKind) {
+      warnings.add(file.location() + " is not used: only a folder kind has required fields");
+      return List.of();
+    }
+    List<String> fields = new ArrayList<>();
+    for (String line : file.text().replaceAll("#.*|[{}]", "").split("[,\n]", -1)) {
+      String field = "data." + line.strip().replaceFirst("^data\\.", "");
+      if (Scope.hasField(example, field)) {
+        fields.add(field);
+      } else if (!line.isBlank()) {
+        warnings.add(
+            file.location()
+                + ": "
+                + field
+                + " is ignored; write one field of example.json per line");
+      }
+    }
+    return List.copyOf(fields);
   }
 
   private TextInLayout inLayout(Template subject, TemplateFile text, Map<String, Object> example) {
@@ -74,15 +114,14 @@ final class TemplateCompiler {
   }
 
   private String withMarkedLinks(TemplateFile file, Map<String, Object> example) {
-    return TextInLayout.markLinks(file.withText(Links.escapeIn(withFormats(file, example), false)));
+    return slots.insertInto(withFormats(file, example), Slot.Output.TEXT_IN_LAYOUT);
   }
 
   private Template compilePart(TemplateFile file, String extension, Map<String, Object> example) {
     validate(file, extension, example);
     try {
       Template template =
-          compiler(extension, example)
-              .compile(Links.escapeIn(withFormats(file, example), extension.equals(HTML)));
+          compiler(extension, example).compile(withSlots(withFormats(file, example), extension));
       boolean blank = template.execute(example).isBlank();
       if (blank && Tag.scan(file).stream().noneMatch(tag -> tag.type() == Tag.VARIABLE)) {
         throw file.invalidAt("", 0, "the template is empty");
@@ -100,7 +139,8 @@ final class TemplateCompiler {
                 sentences
                     .partial(name)
                     .or(() -> partial(name, extension).map(sentences::withPartials))
-                    .map(found -> withFormats(found, example)))
+                    .map(found -> withFormats(found, example)),
+            warnings)
         .validate(withFormats(sentences.withPartials(file), example), new Scope(example, null));
   }
 
@@ -108,14 +148,18 @@ final class TemplateCompiler {
     return Mustache.compiler()
         .escapeHTML(extension.equals(HTML))
         .defaultValue("") // for fields of data; all other names are validated
-        .withCollector(VALUES)
-        .withFormatter(VALUES)
+        .withCollector(values)
+        .withFormatter(values)
         .withLoader(name -> load(name, extension, example));
   }
 
   private StringReader load(String name, String extension, Map<String, Object> example) {
     TemplateFile file = withFormats(partial(name, extension).orElseThrow(), example);
-    return new StringReader(Links.escapeIn(file, extension.equals(HTML)));
+    return new StringReader(withSlots(file, extension));
+  }
+
+  private String withSlots(TemplateFile file, String extension) {
+    return slots.insertInto(file, extension.equals(HTML) ? Slot.Output.HTML : Slot.Output.TEXT);
   }
 
   private TemplateFile withFormats(TemplateFile file, Map<String, Object> example) {

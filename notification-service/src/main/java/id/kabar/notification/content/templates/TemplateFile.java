@@ -120,7 +120,10 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
   }
 
   InvalidTemplate invalidAt(String text, int offset, String problem) {
-    long line = 1 + text.chars().limit(offset).filter(c -> c == '\n').count();
-    return new InvalidTemplate(location + ", line " + line + ": " + problem);
+    return new InvalidTemplate(lineAt(text, offset) + ": " + problem);
+  }
+
+  String lineAt(String text, int offset) {
+    return location + ", line " + (1 + text.chars().limit(offset).filter(c -> c == '\n').count());
   }
 }

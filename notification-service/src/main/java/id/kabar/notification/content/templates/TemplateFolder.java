@@ -37,8 +37,10 @@ public final class TemplateFolder {
   private static final String ATTACHMENTS = "attachments";
   private static final Pattern LIKE_ATTACHMENTS = Pattern.compile("(?i)att?ache?ments?");
   private static final String EXAMPLE = "example.json";
+  private static final String REQUIRED = "required.txt";
 
-  private static final String PART = "(subject\\.txt|body\\.txt|body\\.html|example\\.json)";
+  private static final String PART =
+      "(subject\\.txt|body\\.txt|body\\.html|example\\.json|required\\.txt)";
   private static final Pattern OF_KIND = Pattern.compile(PART);
   private static final Pattern TEMPLATE =
       Pattern.compile(
@@ -249,11 +251,20 @@ public final class TemplateFolder {
 
   /** Returns the {@code example.json} of a folder, else that of another language of its kind. */
   Optional<TemplateFile> example(KindFolder folder) {
-    return file(folder.path() + EXAMPLE)
+    return inAnyLanguage(folder, EXAMPLE);
+  }
+
+  /** Likewise for {@code required.txt}. */
+  Optional<TemplateFile> required(KindFolder folder) {
+    return inAnyLanguage(folder, REQUIRED);
+  }
+
+  private Optional<TemplateFile> inAnyLanguage(KindFolder folder, String name) {
+    return file(folder.path() + name)
         .or(
             () ->
                 files.entrySet().stream()
-                    .filter(file -> file.getKey().endsWith("/" + folder.kind() + "/" + EXAMPLE))
+                    .filter(file -> file.getKey().endsWith("/" + folder.kind() + "/" + name))
                     .map(Map.Entry::getValue)
                     .findFirst());
   }
@@ -285,7 +296,8 @@ public final class TemplateFolder {
           String[] parts = path.split("/", -1);
           if (parts.length == MAX_DEPTH
               && !parts[1].equals(PARTIALS)
-              && !parts[2].equals(EXAMPLE)) {
+              && !parts[2].equals(EXAMPLE)
+              && !parts[2].equals(REQUIRED)) {
             String location =
                 file.location().substring(0, file.location().length() - parts[2].length());
             var folder = new KindFolder(Locale.forLanguageTag(parts[0]), parts[1], location);

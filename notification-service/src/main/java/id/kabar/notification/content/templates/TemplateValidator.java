@@ -1,7 +1,9 @@
 package id.kabar.notification.content.templates;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class TemplateValidator {
 
   private final Function<String, Optional<TemplateFile>> partials;
+  private final Set<String> warnings;
   private final Deque<TemplateFile> including = new ArrayDeque<>();
 
   /**
@@ -21,7 +24,8 @@ final class TemplateValidator {
    */
   private record Section(Tag tag, Scope scope, Set<String> blocks) {}
 
-  TemplateValidator(Function<String, Optional<TemplateFile>> partials) {
+  TemplateValidator(Function<String, Optional<TemplateFile>> partials, Set<String> warnings) {
+    this.warnings = warnings;
     this.partials = partials;
   }
 
@@ -31,6 +35,20 @@ final class TemplateValidator {
    * @throws InvalidTemplate for the first error
    */
   Set<String> validate(TemplateFile file, Scope outer) {
+    // Every kind and language includes the built-in partials.
+    Collection<String> foreign =
+        file.location().startsWith("classpath:") ? List.of() : ForeignSyntax.in(file);
+    warnings.addAll(foreign);
+    try {
+      return validateTags(file, outer);
+    } catch (InvalidTemplate e) {
+      throw foreign.isEmpty()
+          ? e
+          : new InvalidTemplate(String.join(". ", foreign) + ". " + e.getMessage());
+    }
+  }
+
+  private Set<String> validateTags(TemplateFile file, Scope outer) {
     including.push(file);
     Set<String> blocks = new TreeSet<>();
     Deque<Section> sections = new ArrayDeque<>();

@@ -1,34 +1,36 @@
 package id.kabar.notification.content.templates;
 
 import com.samskivert.mustache.Template;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
 /**
  * The HTML part of a kind without {@code body.html}: its text in the shared layout, under the
  * subject.
  *
- * @param text {@code body.txt} without the footer, which the layout has, prepared by {@link
- *     #markLinks} and escaped by {@link #withoutLinks}
+ * @param text {@code body.txt} without the footer, which the layout has, escaped by {@link
+ *     #withoutLinks}
  */
 record TextInLayout(Template subject, Template text, Template layout) {
 
   static final String SUBJECT = "-subject";
   static final String TEXT = "-text";
-  static final String LINK = "-link";
-  static final String NO_LINK = "-noLink";
 
-  private static final String BREAK = "\0";
-  private static final Pattern URL = Pattern.compile("(?i)https?://[^\\s<>\"\0]*[\\w/=#&%-]");
-  private static final Pattern LINK_NAME = Pattern.compile("(?i).*(url|link)");
+  /** Ends a link, and is not shown. */
+  static final String BREAK = "\0";
+
+  /** Keeps a URL from becoming a link, and is not shown. */
+  private static final String NO_LINK = ":" + BREAK + "//";
+
+  /** Follows a value, so that a final period or bracket of it stays in the link. Not shown. */
+  private static final String KEEP = "\1";
+
+  private static final Pattern URL = Pattern.compile("(?i)https?://[^\0]*[\\w/=#&%\1-]");
+  private static final Pattern MAY_END_LINK = Pattern.compile("[\\P{ASCII}<>\"]+");
   private static final Pattern SPACES = Pattern.compile("(?m)^ | (?= )");
 
   /** Returns the source of {@link #layout} for a layout with these blocks. */
@@ -47,52 +49,17 @@ record TextInLayout(Template subject, Template text, Template layout) {
 
   /** Keeps the URLs in a value as text, because a customer may have written them. */
   static String withoutLinks(String value) {
-    return value.replace("://", ":" + BREAK + "//");
+    return value.replace("://", NO_LINK);
   }
 
-  /** Lets a value become a link if all of it is a URL. */
+  /** Makes all of a value part of a link. */
   static String asLink(String value) {
-    return URL.matcher(value).matches() ? value : withoutLinks(value);
+    return value.isEmpty() ? "" : Links.encode(MAY_END_LINK, value) + KEEP;
   }
 
-  /**
-   * Returns the source with an escaper around each variable that is named as a link, and around
-   * each that would otherwise not be escaped.
-   */
-  static String markLinks(TemplateFile file) {
-    String text = file.text();
-    var source = new StringBuilder();
-    Deque<Tag> sections = new ArrayDeque<>();
-    int position = 0;
-    for (Tag tag : Tag.scan(file)) {
-      String escaper = null;
-      switch (tag.type()) {
-        case '#', '^', '<', '$' -> sections.push(tag);
-        case '/' -> sections.pop();
-        case Tag.VARIABLE, '&' -> escaper = escaperOf(tag, sections);
-        default -> {}
-      }
-      if (escaper != null) {
-        source.append(text, position, tag.start()).append(tag.wrappedIn(escaper));
-        position = tag.end();
-      }
-    }
-    return source.append(text, position, text.length()).toString();
-  }
-
-  /** <code>{{.}}</code> has the name of its section. */
-  private static @Nullable String escaperOf(Tag variable, Deque<Tag> sections) {
-    if (!sections.isEmpty() && Links.escaperNamed(sections.element().name()) != null) {
-      return null;
-    }
-    Stream<Tag> named =
-        Set.of(".", "this").contains(variable.name())
-            ? sections.stream().filter(it -> it.type() == '#' && !it.name().startsWith("-"))
-            : Stream.of(variable);
-    if (named.limit(1).anyMatch(it -> LINK_NAME.matcher(it.name()).matches())) {
-      return LINK;
-    }
-    return variable.type() == '&' ? NO_LINK : null;
+  /** Returns marked text as the text part has it. */
+  static String visible(String text) {
+    return text.replace(NO_LINK, "://").replace(KEEP, "").replace(BREAK, " ");
   }
 
   String execute(Map<String, Object> context) {
@@ -103,7 +70,8 @@ record TextInLayout(Template subject, Template text, Template layout) {
     return layout.execute(around);
   }
 
-  private static String html(String text) {
+  private static String html(String marked) {
+    String text = Links.END.matcher(marked).replaceAll(BREAK + "$0");
     var html = new StringBuilder();
     Matcher url = URL.matcher(text);
     int position = 0;
@@ -118,6 +86,6 @@ record TextInLayout(Template subject, Template text, Template layout) {
   }
 
   private static String escape(String text) {
-    return HtmlUtils.htmlEscape(text.replace(BREAK, ""), "UTF-8");
+    return HtmlUtils.htmlEscape(text.replace(BREAK, "").replace(KEEP, ""), "UTF-8");
   }
 }

@@ -15,15 +15,22 @@ import org.jspecify.annotations.Nullable;
 /** How templates see values: maps, lists and text, with no access to Java methods. */
 final class Values extends BasicCollector implements Mustache.Formatter {
 
+  private final Slots slots;
+
+  Values(Slots slots) {
+    this.slots = slots;
+  }
+
   @Override
   public @Nullable Iterator<?> toIterator(Object value) {
-    boolean empty = value.equals("") || (value instanceof Map<?, ?> map && map.isEmpty());
+    boolean empty =
+        value.equals("")
+            || value instanceof Falsy
+            || (value instanceof Map<?, ?> map && map.isEmpty());
     return empty ? Collections.emptyIterator() : super.toIterator(value);
   }
 
-  /**
-   * Escapers and formats are resolved first, so that a key in an order's data cannot replace one.
-   */
+  /** Slots and formats are resolved first, so that a key in an order's data cannot replace one. */
   @Override
   public Mustache.@Nullable VariableFetcher createFetcher(Object context, String name) {
     if (name.equals(FormatTags.VARIABLE)) {
@@ -32,8 +39,8 @@ final class Values extends BasicCollector implements Mustache.Formatter {
               ? formats
               : Template.NO_FETCHER_FOUND;
     }
-    Mustache.Lambda escaper = Links.escaperNamed(name);
-    return escaper == null ? super.createFetcher(context, name) : (_, _) -> escaper;
+    Slot slot = slots.named(name);
+    return slot == null ? super.createFetcher(context, name) : (_, _) -> slot;
   }
 
   @Override
@@ -45,7 +52,11 @@ final class Values extends BasicCollector implements Mustache.Formatter {
   public String format(Object value) {
     return switch (value) {
       case Map<?, ?> map -> format(map.values());
-      case Collection<?> list -> list.stream().map(this::format).collect(joining(", "));
+      case Collection<?> list ->
+          list.stream()
+              .filter(each -> !Falsy.ABSENT.equals(each))
+              .map(this::format)
+              .collect(joining(", "));
       default -> value.toString();
     };
   }

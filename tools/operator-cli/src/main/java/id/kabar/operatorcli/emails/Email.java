@@ -111,6 +111,7 @@ public final class Email {
           "%s has no templates for %s; this email uses those for %s.",
           text(email, "kind"), text(email, "requestedLocale"), text(email, "language"));
     }
+    email.path("warnings").forEach(warning -> Terminal.caution("%s", warning.asString()));
     Terminal.title("%s", text(email, "subject"));
     Terminal.info("%s", email.path("text").asString(""));
     for (JsonNode file : email.path("attachments")) {

@@ -1,0 +1,78 @@
+package id.kabar.notification.content.templates;
+
+import static java.util.stream.Collectors.joining;
+
+import com.samskivert.mustache.Template;
+import java.util.Map;
+import java.util.Set;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Node;
+import org.jsoup.nodes.TextNode;
+import org.jsoup.select.NodeVisitor;
+
+/** The text part of a kind without {@code body.txt}: the visible text and the links of its HTML. */
+record TextFromHtml(Template subject, Template html) implements EmailTemplate.Part {
+
+  private static final String HIDDEN = "[hidden], [style~=(?i)display\\s*:\\s*none]";
+  private static final Set<String> PARAGRAPHS =
+      Set.of("p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "hr", "blockquote");
+
+  @Override
+  public String execute(Map<String, Object> context) {
+    Element body = Jsoup.parse(html.execute(context)).body();
+    body.select(HIDDEN).remove();
+    var text = new Text(new StringBuilder());
+    body.traverse(text);
+    String lines = text.out().toString().lines().map(String::strip).collect(joining("\n")).strip();
+    return lines.isEmpty() ? subject.execute(context) : lines.replaceAll("\n{3,}", "\n\n") + "\n";
+  }
+
+  private record Text(StringBuilder out) implements NodeVisitor {
+
+    @Override
+    public void head(Node node, int depth) {
+      if (node instanceof TextNode text) {
+        Element parent = text.parent();
+        add(parent != null && parent.closest("pre") != null ? text.getWholeText() : text.text());
+      } else if (node instanceof Element element) {
+        separate(element);
+        switch (element.normalName()) {
+          case "br" -> out.append('\n');
+          case "li" -> add("- ");
+          case "img" -> add(element.attr("alt"));
+          default -> {}
+        }
+      }
+    }
+
+    @Override
+    public void tail(Node node, int depth) {
+      if (node instanceof Element element) {
+        String target = element.attr("href").strip().replaceFirst("^(mailto:|tel:|#.*)", "");
+        if (!target.isEmpty() && !element.text().equals(target)) {
+          add(" <" + target + ">"); // RFC 3986, appendix C
+        }
+        separate(element);
+      }
+    }
+
+    private void separate(Element element) {
+      if (element.nameIs("td") || element.nameIs("th")) {
+        add(" ");
+      } else if (PARAGRAPHS.contains(element.normalName())) {
+        out.append("\n\n");
+      } else if (element.isBlock() && !element.nameIs("br") && last() != '\n') {
+        out.append('\n');
+      }
+    }
+
+    private void add(String text) {
+      out.append(Character.isWhitespace(last()) ? text.stripLeading() : text);
+    }
+
+    private char last() {
+      return out.isEmpty() ? '\n' : out.charAt(out.length() - 1);
+    }
+  }
+}
