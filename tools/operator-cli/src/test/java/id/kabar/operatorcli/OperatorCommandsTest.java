@@ -104,8 +104,23 @@ class OperatorCommandsTest {
 
     assertThat(table.lines().map(line -> line.strip().replaceAll(" {2,}", "|")))
         .contains(
-            "ID|ORDER ID|CAUSE|ATTEMPTS|LAST FAILED AT", "7|o-1|REJECTED|6|2026-11-30 12:00:00");
-    assertThat(table).containsPattern("next +7");
+            "ID|STATE|CAUSE|LAST FAILED|KIND|ORDER OR KEY",
+            "7|-|REJECTED|2026-11-30 12:00:00|-|o-1");
+    assertThat(table).contains("--after 7");
+  }
+
+  @Test
+  void deadLettersFit120ColumnsAndKeepTheirMessageId() throws IOException {
+    String page =
+        """
+        {"letters":[{"id":123456789,"state":"DISCARDED","cause":"PROVIDER_UNAVAILABLE","lastFailedAt":"2026-11-30T12:00:00Z",
+          "kind":"LONG","orderNumber":"LONG","customer":"a***@example.com","detail":"LONG","messageId":"<e-1@shop.example>"}]}
+        """
+            .replace("LONG", "100%".repeat(50));
+
+    assertThat(output(page, "dead-letters", "list").lines())
+        .allMatch(line -> line.length() <= 120)
+        .contains("    Message-ID: <e-1@shop.example>");
   }
 
   @Test

@@ -241,7 +241,7 @@ public final class DeadLetters implements Callable<Integer> {
 
   @Command(description = "List dead letters, newest first.")
   void list(@Mixin OperatorCall call, @Mixin Page page) {
-    call.get(PATH + page.query());
+    call.get(PATH + page.query(), DeadLetterList::print);
   }
 
   @Command(description = "Count dead letters by cause and state.")

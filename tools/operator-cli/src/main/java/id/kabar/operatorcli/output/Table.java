@@ -47,12 +47,14 @@ public final class Table {
                 .map(field -> field.replaceAll("([A-Z])", " $1").toUpperCase(Locale.ROOT))
                 .toArray(String[]::new));
     for (JsonNode object : objects) {
-      table.row(
-          fields.stream()
-              .map(field -> TIME.matcher(text(object, field)).replaceFirst("$1 $2"))
-              .toArray());
+      table.row(fields.stream().map(field -> cell(object, field)).toArray());
     }
     return table;
+  }
+
+  /** A field as a table shows it. */
+  public static String cell(JsonNode object, String field) {
+    return TIME.matcher(text(object, field)).replaceFirst("$1 $2");
   }
 
   public void print() {
@@ -64,7 +66,7 @@ public final class Table {
     }
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     StringBuilder[] lines =
         rows.stream().map(_ -> new StringBuilder()).toArray(StringBuilder[]::new);
     for (int column = 0; column < rows.getFirst().size(); column++) {

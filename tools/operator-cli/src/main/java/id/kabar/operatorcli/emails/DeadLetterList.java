@@ -1,0 +1,61 @@
+package id.kabar.operatorcli.emails;
+
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import java.util.Iterator;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Prints a page of dead letters within 120 columns; {@code show} and {@code --json} omit nothing.
+ */
+final class DeadLetterList {
+
+  private static final int WIDTH = 120;
+
+  private DeadLetterList() {}
+
+  static void print(JsonNode page) {
+    JsonNode letters = page.path("letters");
+    Table table = new Table("ID", "STATE", "CAUSE", "LAST FAILED", "KIND", "ORDER OR KEY");
+    for (JsonNode letter : letters) {
+      String subject =
+          Stream.of("orderNumber", "key").filter(letter::hasNonNull).findFirst().orElse("orderId");
+      table.row(
+          Table.text(letter, "id"),
+          Table.text(letter, "state"),
+          Table.text(letter, "cause"),
+          Table.cell(letter, "lastFailedAt"),
+          shortened(Table.text(letter, "kind"), 17),
+          shortened(Table.text(letter, subject), 36));
+    }
+    Iterator<String> lines = table.lines().iterator();
+    Terminal.title(lines.next());
+    for (JsonNode letter : letters) {
+      Terminal.info(lines.next());
+      Terminal.info(
+          shortened(
+              "    "
+                  + letter.path("customer").stringValue("Unknown recipient")
+                  + ": "
+                  + Table.text(letter, "detail"),
+              WIDTH));
+      letter
+          .path("messageId")
+          .stringValueOpt()
+          .ifPresent(id -> Terminal.info("    Message-ID: %s", id));
+    }
+    if (letters.isEmpty()) {
+      Terminal.info("(none)");
+    } else if (page.hasNonNull("next")) {
+      Terminal.info("Next page: --after %s", Table.text(page, "next"));
+    }
+  }
+
+  private static String shortened(String text, int width) {
+    String line = text.replaceAll("\\p{Cc}+", " ");
+    return line.codePointCount(0, line.length()) <= width
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, width - 3)) + "...";
+  }
+}
