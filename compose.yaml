@@ -171,7 +171,7 @@ services:
 
   prometheus:
     extends: {file: compose.base.yaml, service: hardened}
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.2
     profiles: [observe]
     volumes:
       - ./observe/prometheus.yaml:/etc/prometheus/prometheus.yml:ro
@@ -185,7 +185,7 @@ services:
 
   grafana:
     extends: {file: compose.base.yaml, service: hardened}
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:13.3.1
     profiles: [observe]
     environment: # anonymous read access, no outbound requests
       GF_AUTH_ANONYMOUS_ENABLED: "true"

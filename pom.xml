@@ -69,6 +69,9 @@
 
 		<!-- Boot's own 4.2.2 lacks artifacts we need; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
 		<kafka.version>4.2.1</kafka.version>
+		<!-- Kafka's own versions of these two have published vulnerabilities -->
+		<lz4-java.version>1.14.1</lz4-java.version>
+		<zstd-jni.version>1.5.7-28</zstd-jni.version>
 		<selenium.version>4.52.0</selenium.version>
 		<springdoc.version>3.1.1</springdoc.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
@@ -352,6 +355,16 @@
 				<groupId>org.jspecify</groupId>
 				<artifactId>jspecify</artifactId>
 				<version>${jspecify.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>at.yawk.lz4</groupId>
+				<artifactId>lz4-java</artifactId>
+				<version>${lz4-java.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>com.github.luben</groupId>
+				<artifactId>zstd-jni</artifactId>
+				<version>${zstd-jni.version}</version>
 			</dependency>
 			<!-- One for all services, else a release's bill of materials would name another than they have -->
 			<dependency>
