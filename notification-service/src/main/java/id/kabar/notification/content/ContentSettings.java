@@ -35,7 +35,8 @@ record ContentSettings(
   /**
    * Settings of one kind of email, which {@link CopyRecipients} reads.
    *
-   * @param copyTo Address that receives a separate copy of each email of this kind.
+   * @param copyTo Addresses, separated by commas, that each receive a separate copy of every email
+   *     of this kind.
    */
   record Kind(@Nullable String copyTo) {}
 }

@@ -1,9 +1,9 @@
 package id.kabar.notification.content;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.operators.StoredAddress;
@@ -180,9 +180,12 @@ public class EmailKinds {
     return Set.copyOf(byName.keySet());
   }
 
-  /** The address that gets the shop's copies of this kind. */
-  public Optional<String> copyRecipient(String name) {
-    return copies.of(name);
+  /** The address of the shop's copy of an email, unless it is no longer configured. */
+  public Optional<String> copyRecipient(String name, UUID copy, UUID original) {
+    return copies.of(name).stream()
+        .filter(each -> each.copyId(original).equals(copy))
+        .map(CopyRecipients.Recipient::address)
+        .findFirst();
   }
 
   /** The types under which emails of a kind are stored: requested ones, and those of its event. */
@@ -194,21 +197,24 @@ public class EmailKinds {
     return named(name).map(EmailKind::eventType);
   }
 
-  /**
-   * Returns the shop's copy, if one is configured: a separate email with a stable id of its own.
-   */
-  public Optional<Envelope> shopCopy(Envelope original) {
-    String recipient = copies.of(nameOf(original.type())).orElse(null);
-    if (recipient == null) {
-      return Optional.empty();
-    }
+  /** Returns the shop's copies. Each is a separate email with a stable id of its own. */
+  public List<Envelope> shopCopies(Envelope original) {
+    return copies.of(nameOf(original.type())).stream()
+        .flatMap(recipient -> shopCopy(original, recipient).stream())
+        .toList();
+  }
+
+  private static Optional<Envelope> shopCopy(
+      Envelope original, CopyRecipients.Recipient recipient) {
     ObjectNode event = EventJson.parse(original.data());
     if (event.has(COPY_OF) || original.isSecret()) {
       return Optional.empty();
     }
-    event.put(COPY_OF, original.eventId().toString()).put(COPY_TO, recipient);
-    UUID id = UUID.nameUUIDFromBytes(("copy:" + original.eventId()).getBytes(UTF_8));
-    return Optional.of(derive(original, id, event));
+    event.put(COPY_OF, original.eventId().toString()).put(COPY_TO, recipient.address());
+    if (recipient.mark() != null) {
+      event.put(ReportKey.COPY_MARK, recipient.mark().toString());
+    }
+    return Optional.of(derive(original, recipient.copyId(original.eventId()), event));
   }
 
   /**

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReportKey {
 
+  /** Field that distinguishes the shop's copies of one email; the first copy has none. */
+  public static final String COPY_MARK = "copyMark";
+
   private ReportKey() {}
 
   /** Returns null for a resend, an order without a number, and a plugin's type of event. */
@@ -36,7 +39,10 @@ public final class ReportKey {
         || (number == null && !event.isStandalone())) {
       return null;
     }
-    String role = event.uuid("copyOf") == null ? "original" : "copy";
+    String role =
+        event.uuid("copyOf") == null
+            ? "original"
+            : "copy" + requireNonNullElse(event.text(COPY_MARK), "");
     String name = String.join("\n", role, email.type(), requireNonNullElse(number, ""), reference);
     return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
   }

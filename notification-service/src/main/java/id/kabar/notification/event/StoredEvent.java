@@ -33,6 +33,7 @@ public record StoredEvent(JsonNode json) {
           "amount",
           "refundedAmount",
           "copyOf",
+          ReportKey.COPY_MARK,
           "resendOf",
           "otherRecipient",
           "emailId",

@@ -18,13 +18,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Turns an event into the emails to enqueue: the customer's, and the shop's copy if configured. */
+/** Turns an event into the emails to enqueue: the customer's, and the shop's copies. */
 @Component
 public class NewEmails {
 
@@ -49,7 +50,7 @@ public class NewEmails {
     Envelope event =
         kinds.read(StoredHeaders.text(record.headers(), StoredHeaders.TYPE), record.value());
     followErasure(event);
-    return withCopy(email(event, record.key(), record.headers(), Origin.of(record)));
+    return withCopies(email(event, record.key(), record.headers(), Origin.of(record)));
   }
 
   /**
@@ -58,7 +59,7 @@ public class NewEmails {
    */
   public List<NewEmail> of(Envelope event, Headers headers, @Nullable Origin origin) {
     followErasure(event);
-    return withCopy(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
+    return withCopies(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
   }
 
   /** Returns an operator's resend, which has no copy and waits for no missing event. */
@@ -123,24 +124,24 @@ public class NewEmails {
     return Objects.requireNonNullElse(fields.uuid("previousEventId"), event.orderId());
   }
 
-  private List<NewEmail> withCopy(NewEmail original) {
-    Envelope copy = kinds.shopCopy(original.envelope()).orElse(null);
-    if (copy == null) {
-      return List.of(original);
-    }
+  private List<NewEmail> withCopies(NewEmail original) {
+    Stream<NewEmail> copies =
+        kinds.shopCopies(original.envelope()).stream().map(copy -> copyOf(original, copy));
+    return Stream.concat(Stream.of(original), copies).toList();
+  }
+
+  private static NewEmail copyOf(NewEmail original, Envelope copy) {
     var position =
         new OrderPosition(original.position().sequence(), null, original.envelope().eventId());
     Headers headers = typed(original.headers(), StoredHeaders.COPY_TYPE, copy);
-    return List.of(
-        original,
-        new NewEmail(
-            copy,
-            original.recordKey(),
-            headers,
-            original.origin(),
-            original.occurredAt(),
-            original.reportedAt(),
-            position));
+    return new NewEmail(
+        copy,
+        original.recordKey(),
+        headers,
+        original.origin(),
+        original.occurredAt(),
+        original.reportedAt(),
+        position);
   }
 
   private static Headers typed(Headers headers, String name, Envelope event) {

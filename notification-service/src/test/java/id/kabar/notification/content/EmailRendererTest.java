@@ -1,9 +1,11 @@
 package id.kabar.notification.content;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.provider.Email;
 import java.util.Collections;
 import java.util.List;
@@ -228,16 +230,47 @@ class EmailRendererTest {
   void shopCopyIsASeparateEmailWithAStableId() {
     var content = new GivenContent("kinds.refund.copy-to", "accounting@toko.example");
     Envelope refund = content.event("refund", "{}");
-    Envelope copy = content.kinds.shopCopy(refund).orElseThrow();
+    Envelope copy = content.kinds.shopCopies(refund).getFirst();
 
     assertThat(copy.eventId())
         .isNotEqualTo(refund.eventId())
-        .isEqualTo(content.kinds.shopCopy(refund).orElseThrow().eventId());
+        .isEqualTo(content.kinds.shopCopies(refund).getFirst().eventId());
     assertThat(content.email(copy).to()).isEqualTo("accounting@toko.example");
     assertThat(content.email(copy).subject())
         .isEqualTo("[Copy] " + content.email(refund).subject());
-    assertThat(content.kinds.shopCopy(copy)).isEmpty();
-    assertThat(content.kinds.shopCopy(content.event("receipt", "{}"))).isEmpty();
+    assertThat(content.kinds.shopCopies(copy)).isEmpty();
+    assertThat(content.kinds.shopCopies(content.event("receipt", "{}"))).isEmpty();
+  }
+
+  @Test
+  void eachAddressOfAListGetsACopyAndTheFirstKeepsItsId() {
+    var content =
+        new GivenContent(
+            "kinds.refund.copy-to",
+            "Toko, Inc. <a@toko.example>; b@toko.example (B, C), A@toko.example, D <d@toko.example>,");
+    var yaml =
+        new GivenContent(
+            "kinds.refund.copy-to[0]",
+            "a@toko.example",
+            "kinds.refund.copy-to[1]",
+            "d@toko.example");
+    Envelope refund = content.event("refund", "{}");
+
+    List<Envelope> copies = content.kinds.shopCopies(refund);
+
+    assertThat(copies)
+        .map(copy -> content.email(copy).to())
+        .containsExactly("a@toko.example", "b@toko.example", "d@toko.example");
+    assertThat(copies)
+        .map(Envelope::eventId)
+        .doesNotHaveDuplicates()
+        .startsWith(UUID.nameUUIDFromBytes(("copy:" + refund.eventId()).getBytes(UTF_8)));
+    assertThat(copies).map(ReportKey::of).doesNotHaveDuplicates();
+    assertThat(content.kinds.copyRecipient("refund", copies.getLast().eventId(), refund.eventId()))
+        .contains("d@toko.example");
+    assertThat(yaml.kinds.shopCopies(refund))
+        .map(copy -> yaml.email(copy).to())
+        .containsExactlyInAnyOrder("a@toko.example", "d@toko.example");
   }
 
   @Test

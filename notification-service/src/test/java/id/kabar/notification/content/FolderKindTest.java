@@ -325,7 +325,7 @@ class FolderKindTest {
               assertThat(file.contentType()).isEqualTo("application/pdf");
               assertThat(file.content()).asString(UTF_8).isEqualTo("terms");
             });
-    assertThat(content.email(content.kinds.shopCopy(german).orElseThrow()).attachments())
+    assertThat(content.email(content.kinds.shopCopies(german).getFirst()).attachments())
         .extracting(Attachment::name)
         .containsExactly("Terms.PDF");
     assertThat(content.email("refund", "{}").attachments()).isEmpty();
@@ -366,14 +366,18 @@ class FolderKindTest {
                 Map.of(
                     "EMAIL_KINDS_LOW_STOCK_COPY_TO", "a@example.com",
                     "EMAIL_KINDS_NOSHOW_COPYTO", "b@example.com")));
-    assertThat(new CopyRecipients(environment).of("low-stock")).contains("a@example.com");
-    assertThat(new CopyRecipients(environment).of("no_show")).contains("b@example.com");
+    assertThat(new CopyRecipients(environment).of("low-stock"))
+        .extracting(CopyRecipients.Recipient::address)
+        .containsExactly("a@example.com");
+    assertThat(new CopyRecipients(environment).of("no_show"))
+        .extracting(CopyRecipients.Recipient::address)
+        .containsExactly("b@example.com");
 
     GivenContent content = load("kinds.low-stock.copy-to", "a@example.com");
     assertThat(content.templates.run().toString()).contains("low-stock.copy-to names no kind");
     writeKind("en/low-stock", "Low", "Text");
     content.templates.reload();
-    Envelope copy = content.kinds.shopCopy(request(content, "low-stock", data(""))).orElseThrow();
+    Envelope copy = content.kinds.shopCopies(request(content, "low-stock", data(""))).getFirst();
     assertThat(content.email(copy).to()).isEqualTo("a@example.com");
   }
 

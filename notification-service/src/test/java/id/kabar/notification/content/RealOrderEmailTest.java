@@ -183,8 +183,8 @@ class RealOrderEmailTest {
         content.email(
             content
                 .kinds
-                .shopCopy(content.event("receipt", "{'customerLocale': 'en-US'}"))
-                .orElseThrow());
+                .shopCopies(content.event("receipt", "{'customerLocale': 'en-US'}"))
+                .getFirst());
 
     assertThat(copy.subject()).startsWith("[Salinan] Pembayaran");
     assertThat(copy.text())

@@ -77,7 +77,7 @@ class OrderServiceTest {
     Envelope refund = event("refund", OrderService.WITHHELD);
     EmailComposer composer = composer("good");
 
-    Email copy = CONTENT.kinds.shopCopy(refund).flatMap(composer::compose).orElseThrow();
+    Email copy = composer.compose(CONTENT.kinds.shopCopies(refund).getFirst()).orElseThrow();
     Email resent =
         composer.compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null)).orElseThrow();
 

@@ -95,8 +95,11 @@ class EmailRows {
         kind,
         order == null ? null : order.orderNumber(),
         request == null ? null : request.key(),
-        copy
-            ? kinds.copyRecipient(kind).map(MaskedAddress::of).orElse(null)
+        dispatch.copyOf() != null
+            ? kinds
+                .copyRecipient(kind, email.eventId(), dispatch.copyOf())
+                .map(MaskedAddress::of)
+                .orElse(null)
             : dispatch.recipient(order, request),
         selected.state(),
         selected.situation(),
