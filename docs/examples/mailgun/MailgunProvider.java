@@ -37,6 +37,11 @@ final class MailgunProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

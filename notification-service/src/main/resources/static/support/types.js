@@ -10,6 +10,7 @@
  * @property {string | null} orderNumber
  * @property {number | null} totalAmount
  * @property {string | null} currency
+ * @property {string | null} brand
  * @property {string | null} customer
  * @property {Email[]} emails
  * @property {Step[]} steps

@@ -1,4 +1,4 @@
-// The template gallery. Its URL holds the selection: #/KIND?language=id&width=phone
+// The template gallery. Its URL holds the selection: #/KIND?language=id&width=phone&brand=tee
 import { byId, definitions, element, link, messageOf, typedById } from '../dom.js';
 import { keepUpdated, refresh } from '../live.js';
 import { previewFrame } from '../preview.js';
@@ -7,10 +7,11 @@ import { RequestFailed, request } from '../session.js';
 /**
  * @typedef {{name: string, languages: string[], withoutExample: string[], templateError?: string}} Kind
  * @typedef {{from: string, replyTo?: string, subject: string, text: string, html: string, language: string, attachments: {name: string}[], warnings: string[]}} Email
- * @typedef {{kind: string, language: string, width: string}} Selection
- * @typedef {{kinds: Kind[], selection: Selection, email?: Email, problems: string[]}} View
+ * @typedef {{kind: string, language: string, width: string, brand: string}} Selection
+ * @typedef {{kinds: Kind[], brands: string[], selection: Selection, email?: Email, problems: string[]}} View
  */
 
+const brand = typedById('brand', HTMLSelectElement);
 const language = typedById('language', HTMLSelectElement);
 const width = typedById('width', HTMLSelectElement);
 const languageNames = new Intl.DisplayNames('en', { type: 'language' });
@@ -23,11 +24,11 @@ function selected(defaultLanguage) {
   const [kind, query] = location.hash.replace(/^#\/?/, '').split('?');
   const options = new URLSearchParams(query);
   const narrow = options.has('width') ? options.get('width') === 'phone' : matchMedia('(max-width: 44rem)').matches;
-  return { kind: kind || 'receipt', language: options.get('language') || defaultLanguage, width: narrow ? 'phone' : 'desktop' };
+  return { kind: kind || 'receipt', language: options.get('language') || defaultLanguage, width: narrow ? 'phone' : 'desktop', brand: options.get('brand') ?? '' };
 }
 
 /** @param {Selection} selection */
-const urlOf = ({ kind, ...options }) => `#/${kind}?${new URLSearchParams(options)}`;
+const urlOf = ({ kind, ...options }) => `#/${kind}?${new URLSearchParams(Object.entries(options).filter(([, value]) => value))}`;
 
 /** @param {string} tag */
 function nameOf(tag) {
@@ -57,7 +58,7 @@ async function preview(get, kind, selection) {
   }
   try {
     /** @type {Email} */
-    const email = await get('/email/preview?' + new URLSearchParams({ kind: kind.name, locale: selection.language }));
+    const email = await get('/email/preview?' + new URLSearchParams({ kind: kind.name, locale: selection.language, brand: selection.brand }));
     if (email.language.split('-')[0] !== selection.language.split('-')[0]) {
       problems.push(`This kind has no templates in ${nameOf(selection.language)}, so recipients get it in ${nameOf(email.language)}.`);
     }
@@ -74,22 +75,25 @@ async function preview(get, kind, selection) {
 /** @param {import('../live.js').Get} get */
 async function load(get) {
   const url = location.hash;
-  /** @type {{kinds: Kind[], defaultLanguage: string}} */
-  const { kinds, defaultLanguage } = await get('/email/kinds');
+  /** @type {{kinds: Kind[], defaultLanguage: string, brands?: string[]}} */
+  const { kinds, defaultLanguage, brands = [] } = await get('/email/kinds?' + new URLSearchParams({ brand: selected('').brand }));
   const selection = selected(defaultLanguage);
-  const view = { kinds, selection, ...await preview(get, kinds.find(kind => kind.name === selection.kind), selection) };
+  const view = { kinds, brands, selection, ...await preview(get, kinds.find(kind => kind.name === selection.kind), selection) };
   if (location.hash === url && JSON.stringify(view) !== JSON.stringify(shown)) show(view);
 }
 
 /** @param {View} view */
 function show(view) {
-  const { kinds, selection, email, problems } = view;
+  const { kinds, brands, selection, email, problems } = view;
   shown = view;
   showKinds(kinds, selection);
   byId('kind').textContent = selection.kind;
   const own = kinds.find(kind => kind.name === selection.kind)?.languages ?? [];
   language.replaceChildren(...[...new Set([...own, selection.language])].map(tag => new Option(nameOf(tag), tag)));
   language.value = selection.language;
+  brand.replaceChildren(...[...new Set(['', ...brands, selection.brand])].map(name => new Option(name || 'Default', name)));
+  brand.value = selection.brand;
+  byId('brand-option').hidden = brand.length === 1;
   width.value = selection.width;
   byId('problems').replaceChildren(...problems.length > 0 ? [element('div', 'problem', ...problems.map(text => element('p', '', text)))] : []);
   showTestResult('');
@@ -155,13 +159,13 @@ function showTestResult(text, bad = false) {
 }
 
 /** @param {Selection} selection */
-async function sendTest({ kind, language: locale }) {
+async function sendTest({ kind, language: locale, brand: name }) {
   const send = typedById('test-send', HTMLButtonElement);
   const to = typedById('test-to', HTMLInputElement).value.trim();
   send.disabled = true;
   showTestResult('');
   try {
-    const { accepted, answer, settings } = await request('POST', '/email/test', { to, kind, locale });
+    const { accepted, answer, settings } = await request('POST', '/email/test', { to, kind, locale, brand: name || undefined });
     if (accepted) showTestResult(`The provider accepted the ${kind} email for ${to}.`);
     else showTestResult(`The test failed: ${answer}.${settings ? ` Check ${settings}.` : ''}`, true);
   } catch (problem) {
@@ -173,7 +177,7 @@ async function sendTest({ kind, language: locale }) {
 }
 
 byId('options').addEventListener('change', () => {
-  if (shown) location.hash = urlOf({ kind: shown.selection.kind, language: language.value, width: width.value });
+  if (shown) location.hash = urlOf({ kind: shown.selection.kind, language: language.value, width: width.value, brand: brand.value });
 });
 byId('test').addEventListener('submit', event => {
   event.preventDefault();

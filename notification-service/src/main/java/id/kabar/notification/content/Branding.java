@@ -1,19 +1,28 @@
 package id.kabar.notification.content;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.EnumMap;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.stereotype.Component;
+import org.springframework.util.Assert;
 
-/** The shop's name, logo, color and contact addresses, validated at startup. */
+/** The validated settings of one brand. The bean is the default brand. */
 @Component
 class Branding {
 
@@ -22,61 +31,184 @@ class Branding {
   /** Above this relative luminance (WCAG 2), black text has more contrast than white. */
   private static final double LIGHT = 0.179;
 
-  private final Map<String, Object> variables;
-  private final @Nullable String replyTo;
+  /** Each key of {@code brand.properties}, with its setting for the default brand. */
+  private enum Key {
+    FROM("email.", "one sender, such as Toko Sari <no-reply@toko.example>"),
+    REPLY_TO("email.", "one address, such as help@shop.example"),
+    NAME("email.shop.", "text"),
+    LOGO_URL("email.shop.", "a public URL such as https://shop.example/logo.png"),
+    COLOR("email.shop.", "a hexadecimal color such as #0f766e"),
+    SUPPORT_EMAIL("email.shop.", "one address, such as help@shop.example"),
+    LEGAL_FOOTER("email.shop.", "text"),
+    LANGUAGE("email.", "one language tag, such as de or pt-BR"),
+    TIME_ZONE("email.", "a time zone such as Europe/Berlin");
 
-  Branding(ContentSettings settings, EmailSettings email) {
-    ContentSettings.Shop shop = settings.shop();
-    String logo = requireNonNullElse(shop.logoUrl(), "");
-    if (!logo.isEmpty() && Links.httpUrl(logo).isEmpty()) {
-      throw new InvalidConfigurationPropertyValueException(
-          "email.shop.logo-url", logo, "Use a public URL such as https://shop.example/logo.png.");
+    private final String prefix;
+    private final String expected;
+
+    Key(String prefix, String expected) {
+      this.prefix = prefix;
+      this.expected = expected;
     }
-    String support =
-        shop.supportEmail() == null
-            ? ""
-            : mailbox("email.shop.support-email", shop.supportEmail()).address();
-    String sender = mailbox("email.from", email.from()).name();
-    String color = color(shop.color());
-    String replies = settings.replyTo() != null ? settings.replyTo() : shop.supportEmail();
-    this.replyTo = replies == null ? null : mailbox("email.reply-to", replies).quoted();
+
+    /** Also reads the name of its setting or environment variable. */
+    static Key named(String text) {
+      String name = CopyRecipients.fold(text).replace(".", "").replaceFirst("^(email)?(shop)?", "");
+      return Stream.of(values())
+          .filter(key -> CopyRecipients.fold(key.name()).equals(name))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "unknown setting " + text + "; use one of " + List.of(values())));
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Values as they were written, in a brand's file or in the settings. */
+  private record Given(Map<Key, String> values, boolean inFile) {
+
+    <T> Optional<T> read(Key key, Function<String, T> parser) {
+      try {
+        return Optional.ofNullable(values.get(key)).map(parser);
+      } catch (IllegalArgumentException | DateTimeException e) {
+        throw inFile
+            ? new IllegalArgumentException(key + " is invalid; use " + key.expected, e)
+            : new InvalidConfigurationPropertyValueException(
+                key.prefix + key, values.get(key), "Use " + key.expected + ".");
+      }
+    }
+  }
+
+  private final String from;
+  private final @Nullable String replyTo;
+  private final Locale language;
+  private final List<Locale> languages;
+  private final ZoneId timeZone;
+  private final List<String> legalLines;
+  private final Map<String, Object> variables;
+
+  @Autowired
+  Branding(ContentSettings settings, EmailSettings email) {
+    this(given(settings, email.from()), email.language(), email.languages(), email.timeZone());
+  }
+
+  private Branding(Given given, Locale defaultLanguage, List<Locale> listed, ZoneId defaultZone) {
+    Mailbox sender =
+        given
+            .read(Key.FROM, Mailbox::parse)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "from is missing; set it to " + Key.FROM.expected));
+    Optional<Mailbox> support = given.read(Key.SUPPORT_EMAIL, Mailbox::parse);
+    Optional<Locale> own = given.read(Key.LANGUAGE, Branding::locale);
+    String color = given.read(Key.COLOR, Branding::color).orElse(color(ContentSettings.COLOR));
+    this.from = sender.quoted();
+    this.replyTo =
+        given
+            .read(Key.REPLY_TO, Mailbox::parse)
+            .or(() -> support)
+            .map(Mailbox::quoted)
+            .orElse(null);
+    this.language = own.orElse(defaultLanguage);
+    this.languages = Stream.concat(listed.stream(), own.stream()).distinct().toList();
+    this.timeZone = given.read(Key.TIME_ZONE, ZoneId::of).orElse(defaultZone);
+    this.legalLines =
+        given
+            .read(Key.LEGAL_FOOTER, text -> text.replace("\\n", "\n").lines().toList())
+            .orElse(List.of());
     this.variables =
         Map.of(
             "name",
-            requireNonNullElse(shop.name(), sender),
+            given.values().getOrDefault(Key.NAME, sender.name()),
             "logoUrl",
-            logo,
+            given.read(Key.LOGO_URL, Branding::url).orElse(""),
             "color",
             "#" + color,
             "contrastColor",
             luminance(color) > LIGHT ? "#000000" : "#ffffff",
             "supportEmail",
-            support);
+            support.map(Mailbox::address).orElse(""),
+            "legalLines",
+            legalLines);
   }
 
-  Map<String, Object> variables() {
-    return variables;
+  private static Given given(ContentSettings settings, String from) {
+    Map<Key, String> values =
+        new EnumMap<>(Map.of(Key.FROM, from, Key.COLOR, settings.shop().color()));
+    values.put(Key.REPLY_TO, settings.replyTo());
+    values.put(Key.NAME, settings.shop().name());
+    values.put(Key.LOGO_URL, settings.shop().logoUrl());
+    values.put(Key.SUPPORT_EMAIL, settings.shop().supportEmail());
+    values.put(Key.LEGAL_FOOTER, settings.shop().legalFooter());
+    values.values().removeIf(Objects::isNull);
+    return new Given(values, false);
+  }
+
+  /**
+   * Reads another brand's file. It inherits only the languages and the time zone, because any other
+   * value would identify this brand.
+   *
+   * @throws IllegalArgumentException if a value is missing, unknown or invalid
+   */
+  Branding ofBrand(Map<String, String> properties) {
+    Map<Key, String> values = new EnumMap<>(Key.class);
+    properties.forEach((name, value) -> values.put(Key.named(name), value));
+    values.values().removeIf(String::isBlank);
+    return new Branding(new Given(values, true), language, languages, timeZone);
+  }
+
+  String from() {
+    return from;
   }
 
   @Nullable String replyTo() {
     return replyTo;
   }
 
-  static Mailbox mailbox(String setting, String value) {
-    try {
-      return Mailbox.parse(value);
-    } catch (IllegalArgumentException e) {
-      throw new InvalidConfigurationPropertyValueException(
-          setting, value, "Use one address, such as help@shop.example.");
-    }
+  Locale language() {
+    return language;
+  }
+
+  /** The built-in languages that it uses besides English. */
+  List<Locale> languages() {
+    return languages;
+  }
+
+  boolean hasLanguagesOf(Branding other) {
+    return language.equals(other.language) && languages.equals(other.languages);
+  }
+
+  ZoneId timeZone() {
+    return timeZone;
+  }
+
+  List<String> legalLines() {
+    return legalLines;
+  }
+
+  Map<String, Object> variables() {
+    return variables;
+  }
+
+  private static Locale locale(String value) {
+    Assert.isTrue(value.matches("(?i)[a-z]{2,3}([-_][a-z0-9]{2,8})*"), "not a language tag");
+    return Locale.forLanguageTag(value.replace('_', '-'));
+  }
+
+  private static String url(String value) {
+    Assert.isTrue(value.isEmpty() || !Links.httpUrl(value).isEmpty(), "not a URL");
+    return value;
   }
 
   private static String color(String value) {
     Matcher color = COLOR.matcher(value);
-    if (!color.matches()) {
-      throw new InvalidConfigurationPropertyValueException(
-          "email.shop.color", value, "Use a hexadecimal color such as #0f766e.");
-    }
+    Assert.isTrue(color.matches(), "not a color");
     return color.group(1).length() == 3 ? color.group(1).replaceAll("\\w", "$0$0") : color.group(1);
   }
 

@@ -18,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record ContentSettings(
     @DefaultValue Shop shop, @Nullable String replyTo, @DefaultValue Map<String, Kind> kinds) {
 
+  static final String COLOR = "#0f766e";
+
   /**
    * The shop as the built-in templates show it.
    *
@@ -25,12 +27,15 @@ record ContentSettings(
    * @param logoUrl Public URL of a PNG or JPEG logo, shown 40 pixels high in place of the name.
    * @param color Brand color in hexadecimal notation; the leading # is optional.
    * @param supportEmail Address at which customers can contact the shop, shown in the footer.
+   * @param legalFooter Text at the end of every email, such as the company and its registration
+   *     number.
    */
   record Shop(
       @Nullable String name,
       @Nullable String logoUrl,
-      @DefaultValue("#0f766e") String color,
-      @Nullable String supportEmail) {}
+      @DefaultValue(COLOR) String color,
+      @Nullable String supportEmail,
+      @Nullable String legalFooter) {}
 
   /**
    * Settings of one kind of email, which {@link CopyRecipients} reads.

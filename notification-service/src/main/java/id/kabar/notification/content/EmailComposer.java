@@ -41,6 +41,11 @@ public class EmailComposer {
     this.corrected = corrected;
   }
 
+  /** Whether an email's sender is another than {@code email.from}. */
+  public boolean hasBrandSender(Email email) {
+    return templates.hasBrandSender(email);
+  }
+
   /** For each stored type with fixed attachments, their largest total size in any language. */
   public Map<String, Long> fixedAttachmentBytes() {
     Map<String, Long> byType = new HashMap<>();

@@ -21,12 +21,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -58,6 +60,7 @@ class EmailController {
    *
    * @param to the recipient; required for a test email
    * @param kind defaults to {@code receipt}
+   * @param brand defaults to that of the fields, else to the default brand
    * @param fields fields of an order or an event that replace those of the example; for a folder
    *     kind, the body of a request or only its data
    */
@@ -65,6 +68,7 @@ class EmailController {
       @Nullable String to,
       @Nullable String kind,
       @Nullable String locale,
+      @Nullable String brand,
       @Nullable Map<String, Object> fields) {}
 
   /**
@@ -98,7 +102,12 @@ class EmailController {
    */
   record FixedAttachment(String name, String contentType, int size) {}
 
-  private record Example(String kind, Email email, @Nullable Locale requested, Locale language) {}
+  private record Example(
+      @Nullable String brand,
+      String kind,
+      Email email,
+      @Nullable Locale requested,
+      Locale language) {}
 
   /**
    * The provider's response to a test email.
@@ -112,8 +121,9 @@ class EmailController {
   @GetMapping("/preview")
   ExamplePreview preview(
       @RequestParam(required = false) @Nullable String kind,
-      @RequestParam(required = false) @Nullable String locale) {
-    return previewFields(new ExampleRequest(null, kind, locale, null));
+      @RequestParam(required = false) @Nullable String locale,
+      @RequestParam(required = false) @Nullable String brand) {
+    return previewFields(new ExampleRequest(null, kind, locale, brand, null));
   }
 
   @Operation(
@@ -132,7 +142,7 @@ class EmailController {
         email.subject(),
         email.text(),
         email.html(),
-        templates.error(example.kind()).orElse(null),
+        templates.error(example.brand(), example.kind()).orElse(null),
         example.kind(),
         example.language().toLanguageTag(),
         requested == null ? null : requested.toLanguageTag(),
@@ -158,6 +168,9 @@ class EmailController {
               + providers.primary().name()
               + " cannot send",
           "email.provider");
+    }
+    if (templates.hasBrandSender(email) && !providers.primary().supportsBrands()) {
+      return new TestResult(false, providers.primary().withoutBrands(), "email.provider");
     }
     String key = TEST_KEY_PREFIX + UUID.randomUUID().toString().substring(TEST_KEY_PREFIX.length());
     try {
@@ -188,11 +201,19 @@ class EmailController {
     }
     ObjectNode fields =
         JsonMapper.shared().valueToTree(requireNonNullElse(request.fields(), Map.of()));
+    JsonNode body = kind instanceof FolderKind ? RequestExample.of(fields).body() : fields;
+    String brand =
+        StringUtils.hasText(request.brand())
+            ? request.brand().strip().toLowerCase(Locale.ROOT)
+            : EmailKinds.brandOf(kind, new EventData(body));
+    if (brand != null && templates.brands().find(brand).isEmpty()) {
+      throw Problems.badRequest("brand: " + templates.adviceForBrand(brand));
+    }
     String hint = "";
     try {
       ObjectNode event;
       if (kind instanceof FolderKind) {
-        ObjectNode example = templates.select(kind, locale).template().example();
+        ObjectNode example = templates.select(brand, kind, locale).template().example();
         if (example == null && fields.isEmpty()) {
           hint = ". A preview needs data: add example.json to the kind's folder";
         }
@@ -213,10 +234,10 @@ class EmailController {
         ItemVariables.requireValid(data);
       }
       Locale requested = EmailRenderer.locale(data);
-      Templates.Selection selection = templates.select(kind, requested);
+      Templates.Selection selection = templates.select(brand, kind, requested);
       selection.template().warnings().forEach(RenderWarnings::add);
       Email email = renderer.render(kind, data, selection);
-      return new Example(kind.name(), email, requested, selection.template().language());
+      return new Example(brand, kind.name(), email, requested, selection.template().language());
     } catch (UnreadableRecord | RenderFailed e) {
       throw Problems.badRequest(
           "Cannot render the " + kind.name() + " email: " + e.getMessage() + hint);

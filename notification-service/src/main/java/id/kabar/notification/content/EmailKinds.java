@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.ReportKey;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.operators.StoredAddress;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -242,6 +244,19 @@ public class EmailKinds {
   private static Envelope derive(Envelope original, UUID id, ObjectNode event) {
     byte[] data = EventJson.write(event.put("eventId", id.toString()));
     return new Envelope(id, original.orderId(), original.type(), data);
+  }
+
+  /** Returns the brand that a stored event names; null for the default brand. */
+  public @Nullable String brandOf(String type, StoredEvent event) {
+    return brandOf(byType.getOrDefault(type, new FolderKind("")), new EventData(event.json()));
+  }
+
+  /** The event of a plugin's kind may use the field for anything, such as a card's brand. */
+  static @Nullable String brandOf(EmailKind kind, EventData event) {
+    return event.has("brand")
+            && (isBuiltIn(kind) || kind instanceof FolderKind || event.isRequested())
+        ? EventData.singleLine(event.raw("brand").asString("")).toLowerCase(Locale.ROOT)
+        : null;
   }
 
   /** Returns the kind that renders an event. */

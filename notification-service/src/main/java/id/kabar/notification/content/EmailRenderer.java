@@ -5,7 +5,6 @@ import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.store.FailureReason;
 import java.util.Currency;
 import java.util.Locale;
@@ -30,17 +29,14 @@ class EmailRenderer {
   private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\R\\s*");
 
   private final Templates templates;
-  private final Branding branding;
-  private final EmailSettings settings;
 
-  EmailRenderer(Templates templates, Branding branding, EmailSettings settings) {
+  EmailRenderer(Templates templates) {
     this.templates = templates;
-    this.branding = branding;
-    this.settings = settings;
   }
 
   Email render(EmailKind kind, EventData event) {
-    return render(kind, event, templates.select(kind, locale(event)));
+    return render(
+        kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)));
   }
 
   /** The shop reads its copy in its own language. */
@@ -50,7 +46,7 @@ class EmailRenderer {
 
   Email render(EmailKind kind, EventData event, Templates.Selection selection) {
     EmailTemplate template = selection.template();
-    Map<String, Object> context = context(kind, event, template);
+    Map<String, Object> context = context(kind, event, template, selection.branding());
     Object given = context.getOrDefault("data", "");
     context.put("data", ExpectedData.of(given, template));
     try {
@@ -71,12 +67,12 @@ class EmailRenderer {
     String folder = template.language().toLanguageTag() + "/" + kind.name() + "/";
     var email =
         new Email(
-            settings.from(),
+            selection.branding().from(),
             event.address("customerEmail"),
             subject(execute(template.subject(), context, folder + "subject.txt")),
             execute(template.text(), context, folder + template.textFile()),
             execute(template.html(), context, folder + "body.html"),
-            branding.replyTo(),
+            selection.branding().replyTo(),
             HEADERS,
             selection.attachments());
     return event.has(EmailKinds.COPY_OF)
@@ -84,13 +80,14 @@ class EmailRenderer {
         : email;
   }
 
-  private Map<String, Object> context(EmailKind kind, EventData event, EmailTemplate template) {
+  private static Map<String, Object> context(
+      EmailKind kind, EventData event, EmailTemplate template, Branding branding) {
     Locale requested = locale(event);
     var formats =
         new ValueFormats(
-            formatLocale(requested, template.language()),
-            requested == null ? settings.language() : null,
-            settings.timeZone());
+            formatLocale(requested, template.language(), branding),
+            requested == null ? branding.language() : null,
+            branding.timeZone());
     Currency currency = event.hasOrder() ? event.currency() : null;
     Map<String, Object> variables = TemplateVariables.of(kind, event, branding);
     variables.replaceAll((_, value) -> formats.format(value, currency));
@@ -99,12 +96,13 @@ class EmailRenderer {
   }
 
   /** Formats follow the language of the template and the region of the customer or the shop. */
-  private Locale formatLocale(@Nullable Locale requested, Locale template) {
+  private static Locale formatLocale(
+      @Nullable Locale requested, Locale template, Branding branding) {
     if (requested != null && requested.getLanguage().equals(template.getLanguage())) {
       return requested;
     }
-    return settings.language().getLanguage().equals(template.getLanguage())
-        ? settings.language()
+    return branding.language().getLanguage().equals(template.getLanguage())
+        ? branding.language()
         : template;
   }
 

@@ -1,12 +1,12 @@
 package id.kabar.notification.content;
 
 import id.kabar.notification.content.templates.EmailTemplate;
-import id.kabar.notification.settings.EmailSettings;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -16,15 +16,13 @@ class TemplateGallery {
 
   private final EmailKinds kinds;
   private final Templates templates;
-  private final String defaultLanguage;
 
-  TemplateGallery(EmailKinds kinds, Templates templates, EmailSettings settings) {
+  TemplateGallery(EmailKinds kinds, Templates templates) {
     this.kinds = kinds;
     this.templates = templates;
-    this.defaultLanguage = settings.language().toLanguageTag();
   }
 
-  record KindList(List<KindTemplates> kinds, String defaultLanguage) {}
+  record KindList(List<KindTemplates> kinds, String defaultLanguage, List<String> brands) {}
 
   /**
    * The templates of one kind of email.
@@ -48,20 +46,27 @@ class TemplateGallery {
 
   @Operation(operationId = "listKinds", summary = "List the kinds of email and their languages")
   @GetMapping("/email/kinds")
-  KindList list() {
+  KindList list(@RequestParam(required = false) @Nullable String brand) {
     templates.reload(); // show a folder that was created a moment ago
-    return new KindList(templates.kinds().stream().map(this::describe).toList(), defaultLanguage);
+    Brands brands = templates.brands();
+    Brand shown = brands.find(brand).orElse(brands.shop()); // the preview explains an unusable one
+    return new KindList(
+        shown.kinds().stream()
+            .map(kind -> describe(kind, shown, brands.find(brand).isPresent() ? brand : null))
+            .toList(),
+        shown.branding().language().toLanguageTag(),
+        brands.names());
   }
 
-  private KindTemplates describe(String kind) {
+  private KindTemplates describe(String kind, Brand shown, @Nullable String brand) {
     boolean folderKind = kinds.named(kind).isEmpty();
-    List<EmailTemplate> all = templates.inAllLanguages(kind);
+    List<EmailTemplate> all = shown.catalog().inAllLanguages(kind);
     return new KindTemplates(
         kind,
         folderKind,
         languages(all.stream()),
         languages(all.stream().filter(template -> folderKind && template.example() == null)),
-        templates.error(kind).orElse(null));
+        templates.error(brand, kind).orElse(null));
   }
 
   private static List<String> languages(Stream<EmailTemplate> templates) {

@@ -1,15 +1,15 @@
 package id.kabar.notification.content;
 
-import static java.util.stream.Collectors.toSet;
+import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.content.templates.AttachmentFiles;
+import id.kabar.notification.content.templates.BrandFolder;
 import id.kabar.notification.content.templates.BuiltInTemplates;
 import id.kabar.notification.content.templates.EmailTemplate;
-import id.kabar.notification.content.templates.FixedAttachments;
 import id.kabar.notification.content.templates.InvalidTemplate;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.store.FailureReason;
 import id.kabar.operators.diagnostics.Diagnostic;
@@ -17,6 +17,7 @@ import id.kabar.operators.diagnostics.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,11 +32,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The templates and fixed attachments in use. The shop's folder is reloaded when it changes; a kind
- * that is invalid then keeps its previous templates.
+ * The brands, templates and fixed attachments in use. The shop's folder is reloaded when it
+ * changes; a kind that is invalid then keeps its previous templates.
  */
 @Component
 public class Templates implements Diagnostic {
@@ -49,12 +51,11 @@ public class Templates implements Diagnostic {
   /** Limits the reloads that a backlog of emails without templates causes. */
   private static final Duration FRESH = Duration.ofMillis(100);
 
-  /** What one email is made from. */
-  record Selection(EmailTemplate template, List<Attachment> attachments) {}
+  private static final String KEEPING =
+      "Fix the file. Until then, emails use the previous templates";
 
-  /** One state of the shop's folder, so that a new kind appears together with its files. */
-  private record Snapshot(
-      TemplateFolder source, TemplateCatalog catalog, FixedAttachments attachments) {}
+  /** What one email is made from. */
+  record Selection(Branding branding, EmailTemplate template, List<Attachment> attachments) {}
 
   /** Something for the log and for {@code kabar doctor}. */
   private record Problem(boolean error, String message, String fix) {}
@@ -64,13 +65,11 @@ public class Templates implements Diagnostic {
   private final Map<String, Map<String, Object>> minimalExamples = new TreeMap<>();
   private final Branding branding;
   private final CopyRecipients copies;
-  private final AttachmentFiles attachmentFiles;
+  private final BrandLoader loader;
   private final @Nullable Path folder;
-  private final Locale defaultLanguage;
-  private final List<Locale> languages;
   private List<Problem> logged = List.of();
   private long readAt = System.nanoTime() - FRESH.toNanos();
-  private volatile Snapshot current;
+  private volatile Brands current;
 
   /** Why the folder could not be read at the latest reload. */
   private volatile @Nullable String unreadable;
@@ -86,9 +85,9 @@ public class Templates implements Diagnostic {
     }
     String path = settings.templates();
     this.folder = path == null || path.isBlank() ? null : Path.of(path.strip()).toAbsolutePath();
-    this.defaultLanguage = settings.language();
-    this.languages = settings.languages();
-    this.attachmentFiles = new AttachmentFiles(defaultLanguage);
+    this.loader =
+        new BrandLoader(
+            branding, builtIn, new TemplateCatalog.Variables(examples, this::exampleOfFolder));
     try {
       this.current = load(null);
     } catch (InvalidTemplate e) {
@@ -98,9 +97,10 @@ public class Templates implements Diagnostic {
     logProblems();
   }
 
-  /** A folder kind never stops startup: its emails are sent once it is valid. */
+  /** A folder kind or a brand never stops startup: its emails are sent once it is valid. */
   private void requireValid(@Nullable String path) {
     current
+        .shop()
         .catalog()
         .errors()
         .forEach(
@@ -133,57 +133,67 @@ public class Templates implements Diagnostic {
         json == null ? TemplateCatalog.ANY : RequestExample.of(json).shape());
   }
 
-  private Snapshot load(@Nullable Snapshot previous) {
-    TemplateFolder source = folder == null ? TemplateFolder.EMPTY : TemplateFolder.read(folder);
-    FixedAttachments attachments = attachmentFiles.read(source);
-    if (previous != null && source.hasSameContentAs(previous.source())) {
-      return new Snapshot(source, previous.catalog(), attachments);
-    }
-    var catalog =
-        new TemplateCatalog(
-            source,
-            builtIn,
-            new TemplateCatalog.Variables(examples, this::exampleOfFolder),
-            defaultLanguage,
-            languages,
-            previous == null ? null : previous.catalog());
-    if (previous != null) {
-      log.info("Reloaded the templates in {}", folder);
-    }
-    return new Snapshot(source, catalog, attachments);
+  private Brands load(@Nullable Brands previous) {
+    return loader.load(
+        folder == null ? TemplateFolder.EMPTY : TemplateFolder.read(folder), previous);
+  }
+
+  Brands brands() {
+    return current;
   }
 
   /**
-   * Returns the templates and files of a kind for a recipient.
+   * Returns the sender, templates and files of a kind for a recipient.
    *
+   * @param brand null for the default brand, here and below
    * @throws RenderFailed if they are missing or invalid
    */
-  Selection select(EmailKind kind, @Nullable Locale requested) {
+  Selection select(@Nullable String brand, EmailKind kind, @Nullable Locale requested) {
     try {
-      return select(current, kind.name(), requested);
+      return selectLoaded(brand, kind.name(), requested);
     } catch (RenderFailed e) {
       reloadUnlessFresh(); // the folder may have been created a moment before the request
-      return select(current, kind.name(), requested);
+      return selectLoaded(brand, kind.name(), requested);
     }
   }
 
-  private Selection select(Snapshot from, String kind, @Nullable Locale requested) {
+  private Selection selectLoaded(@Nullable String brand, String kind, @Nullable Locale requested) {
+    Brand from =
+        current
+            .find(brand)
+            .orElseThrow(
+                () -> waiting("the brand " + brand, adviceForBrand(String.valueOf(brand))));
     EmailTemplate template =
         from.catalog()
             .select(kind, requested)
-            .orElseThrow(() -> waiting(kind, error(kind).orElseGet(() -> adviceForUnknown(kind))));
+            .orElseThrow(
+                () -> waiting(kind, error(brand, kind).orElseGet(() -> adviceForUnknown(kind))));
     try {
       return new Selection(
-          template, from.attachments().select(kind, requested, template.language()));
+          from.branding(),
+          template,
+          from.attachments().select(kind, requested, template.language()));
     } catch (InvalidTemplate e) {
       throw waiting(kind, String.valueOf(e.getMessage()));
     }
   }
 
+  /** Describes what makes a brand usable. */
+  String adviceForBrand(String brand) {
+    List<String> known = current.names();
+    return current
+        .errors()
+        .getOrDefault(
+            brand,
+            "create "
+                + inFolder(BrandFolder.settingsOf(brand) + " with from=SENDER")
+                + (known.isEmpty() ? "" : "; the brands are " + String.join(", ", known)));
+  }
+
   private String adviceForUnknown(String kind) {
     return "create "
         + filesToCreate(kind)
-        + kinds().stream()
+        + current.shop().kinds().stream()
             .filter(other -> CopyRecipients.fold(other).equals(CopyRecipients.fold(kind)))
             .findFirst()
             .map(other -> ", or request the existing kind " + other + " instead")
@@ -196,47 +206,60 @@ public class Templates implements Diagnostic {
   }
 
   /** Returns the kinds whose templates and fixed attachments are usable now. */
-  public Set<String> usableKinds() {
-    Snapshot now = current;
-    Map<String, String> errors = now.attachments().errors();
-    return now.catalog().kinds().stream()
-        .filter(kind -> !errors.containsKey(kind))
-        .collect(toSet());
+  public Set<String> usableKinds(@Nullable String brand) {
+    return current.find(brand).map(Brand::usableKinds).orElse(Set.of());
+  }
+
+  /** The sender of a brand, if the brand is usable. */
+  public Optional<String> sender(@Nullable String brand) {
+    return current.find(brand).map(found -> found.branding().from());
+  }
+
+  /** Whether an email's sender is another than {@code email.from}. */
+  boolean hasBrandSender(Email email) {
+    return !email.from().equals(branding.from());
   }
 
   /** Describes what makes a kind usable. */
   String filesToCreate(String kind) {
-    String path = defaultLanguage.getLanguage() + "/" + kind + "/";
+    return inFolder(
+        branding.language().getLanguage() + "/" + kind + "/ with subject.txt and body.txt");
+  }
+
+  private String inFolder(String files) {
     return folder == null
-        ? path + " with subject.txt and body.txt in a folder, and set EMAIL_TEMPLATES to it"
-        : folder + "/" + path + " with subject.txt and body.txt";
+        ? files + " in a folder, and set EMAIL_TEMPLATES to it"
+        : folder + "/" + files;
   }
 
-  /** The kinds that have templates, valid or not. */
-  Set<String> kinds() {
-    TemplateCatalog catalog = current.catalog();
-    Set<String> kinds = new TreeSet<>(catalog.kinds());
-    kinds.addAll(catalog.errors().keySet());
-    return kinds;
+  /** The kinds of which any brand has templates, valid or not. */
+  public Set<String> kinds() {
+    return new TreeSet<>(current.all().flatMap(brand -> brand.kinds().stream()).toList());
   }
 
-  List<EmailTemplate> inAllLanguages(String kind) {
-    return current.catalog().inAllLanguages(kind);
-  }
-
-  /** Returns why the latest templates of a kind are not in use. */
-  Optional<String> error(String kind) {
+  /** Returns why the latest templates of a kind, or settings of its brand, are not in use. */
+  Optional<String> error(@Nullable String brand, String kind) {
     return Optional.ofNullable(unreadable)
-        .or(() -> Optional.ofNullable(current.catalog().errors().get(kind)));
+        .or(() -> Optional.ofNullable(brand).map(current.errors()::get))
+        .or(() -> current.find(brand).map(found -> found.catalog().errors().get(kind)));
   }
 
-  /** For each kind with fixed attachments, their size in the language where it is largest. */
+  /** For each kind with fixed attachments, their largest size in any brand and language. */
   Map<String, Long> attachmentBytes() {
-    return current.attachments().maxBytes();
+    Map<String, Long> sizes = new HashMap<>();
+    current
+        .all()
+        .forEach(
+            brand ->
+                brand
+                    .attachments()
+                    .maxBytes()
+                    .forEach((kind, bytes) -> sizes.merge(kind, bytes, Math::max)));
+    return sizes;
   }
 
   Map<String, String> builtInSources() {
-    return current.catalog().builtInSources();
+    return current.shop().catalog().builtInSources();
   }
 
   private synchronized void reloadUnlessFresh() {
@@ -273,32 +296,18 @@ public class Templates implements Diagnostic {
   }
 
   private List<Problem> problems() {
-    Snapshot now = current;
-    Map<String, String> errors = now.catalog().errors();
-    Set<String> usable = now.catalog().kinds();
     List<Problem> problems = new ArrayList<>();
-    String keeping = "Fix the file. Until then, emails use the previous templates";
     Optional.ofNullable(unreadable)
         .ifPresent(
-            error -> problems.add(new Problem(true, error, keeping + " and a restart fails.")));
-    errors.forEach(
-        (kind, error) ->
-            problems.add(
-                examples.containsKey(kind)
-                    ? new Problem(true, error, keeping + " and a restart fails.")
-                    : new Problem(false, error, keeping + ", if any, or are dead-lettered.")));
-    now.attachments().errors().values().stream()
-        .map(error -> new Problem(true, error, "Until then, these emails are dead-lettered."))
-        .forEach(problems::add);
-    for (List<String> warnings :
-        List.of(now.catalog().warnings(), now.attachments().warnings(usable))) {
-      warnings.forEach(
-          warning -> problems.add(new Problem(false, warning, "Fix or remove the folder.")));
+            error -> problems.add(new Problem(true, error, KEEPING + " and a restart fails.")));
+    current.all().forEach(brand -> addProblems(brand, problems));
+    for (String error : current.errors().values()) {
+      problems.add(
+          new Problem(
+              true,
+              error,
+              "Until then, this brand's emails use its previous settings, if any, or wait."));
     }
-    Stream.concat(languages.stream(), Stream.of(defaultLanguage).filter(builtIn::hasTranslation))
-        .filter(language -> !now.catalog().hasLanguage(language))
-        .map(this::missingLanguage)
-        .forEach(problems::add);
     for (String kind : copies.unknown(kinds())) {
       problems.add(
           new Problem(
@@ -307,6 +316,37 @@ public class Templates implements Diagnostic {
               "Use one of " + String.join(", ", kinds()) + ", or create its folder."));
     }
     return problems.stream().distinct().toList(); // a partial's error is that of many kinds
+  }
+
+  private void addProblems(Brand brand, List<Problem> problems) {
+    brand
+        .catalog()
+        .errors()
+        .forEach(
+            (kind, error) ->
+                problems.add(
+                    examples.containsKey(kind)
+                            && error.equals(current.shop().catalog().errors().get(kind))
+                        ? new Problem(true, error, KEEPING + " and a restart fails.")
+                        : new Problem(
+                            examples.containsKey(kind),
+                            error,
+                            KEEPING + ", if any, or are dead-lettered.")));
+    brand.attachments().errors().values().stream()
+        .map(error -> new Problem(true, error, "Until then, these emails are dead-lettered."))
+        .forEach(problems::add);
+    for (List<String> warnings :
+        List.of(
+            brand.catalog().warnings(), brand.attachments().warnings(brand.catalog().kinds()))) {
+      warnings.forEach(
+          warning -> problems.add(new Problem(false, warning, "Fix or remove the folder.")));
+    }
+    Stream.concat(
+            brand.branding().languages().stream(),
+            Stream.of(brand.branding().language()).filter(builtIn::hasTranslation))
+        .filter(language -> !brand.catalog().hasLanguage(language))
+        .map(this::missingLanguage)
+        .forEach(problems::add);
   }
 
   private Problem missingLanguage(Locale language) {
@@ -340,27 +380,54 @@ public class Templates implements Diagnostic {
               ? Finding.error(problem.message(), problem.fix())
               : Finding.warning(problem.message(), problem.fix()));
     }
-    for (String file : current.catalog().emptyFor(minimalExamples)) {
+    for (String file :
+        current
+            .all()
+            .flatMap(brand -> brand.catalog().emptyFor(minimalExamples).stream())
+            .distinct()
+            .toList()) {
       findings.add(
           Finding.warning(
               file
                   + " is empty for an order without optional fields, whose email would be dead-lettered",
               "Add fixed text, or use {{orderReference}} for {{orderNumber}}."));
     }
+    for (Brand brand : current.all().filter(this::hidesLegalFooter).toList()) {
+      findings.add(
+          Finding.warning(
+              "The receipt of " + brand.branding().from() + " lacks its legal footer",
+              "Add {{#shop.legalLines}}{{.}}{{/shop.legalLines}} to your footer or templates."));
+    }
     return findings;
+  }
+
+  private boolean hidesLegalFooter(Brand brand) {
+    List<String> lines = brand.branding().legalLines();
+    Map<String, Object> variables = new HashMap<>(requireNonNull(minimalExamples.get("receipt")));
+    variables.put("shop", brand.branding().variables());
+    return !lines.isEmpty()
+        && brand.catalog().select("receipt", null).stream()
+            .flatMap(
+                each ->
+                    Stream.of(each.text(), each.html())
+                        .map(part -> part.execute(each.context(variables))))
+            .anyMatch(output -> !HtmlUtils.htmlUnescape(output).contains(lines.getFirst()));
   }
 
   private String summary() {
     if (folder == null) {
       return "The built-in templates are in use";
     }
-    TemplateCatalog catalog = current.catalog();
+    TemplateCatalog catalog = current.shop().catalog();
     Set<String> folderKinds = new TreeSet<>(catalog.kinds());
     folderKinds.removeAll(examples.keySet());
     return "The templates in "
         + folder
         + " are "
         + (catalog.errors().isEmpty() ? "valid" : "in use")
-        + (folderKinds.isEmpty() ? "" : "; folder kinds: " + String.join(", ", folderKinds));
+        + (folderKinds.isEmpty() ? "" : "; folder kinds: " + String.join(", ", folderKinds))
+        + (current.named().isEmpty()
+            ? ""
+            : "; brands: " + String.join(", ", current.named().keySet()));
   }
 }

@@ -4,6 +4,7 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,13 +113,15 @@ public class DeadLetterQueries {
         .list();
   }
 
-  /** Returns the dead letters that wait for the templates of one of these kinds. */
-  public List<Long> awaitingTemplates(Set<String> usable, int limit) {
+  /** One failure of a dead letter that waits for templates or for its brand. */
+  public record AwaitingTemplates(long id, String type, Instant lastFailedAt) {}
+
+  /** Returns those of these kinds that are due for another attempt, oldest first. */
+  public List<AwaitingTemplates> awaitingTemplates(Set<String> names) {
     return jdbc.sql(AWAITING_TEMPLATES)
         .params(rules)
-        .param("types", usable.stream().flatMap(kinds::typesOf).toArray(String[]::new))
-        .param("limit", limit)
-        .query(Long.class)
+        .param("types", names.stream().flatMap(kinds::typesOf).toArray(String[]::new))
+        .query(AwaitingTemplates.class)
         .list();
   }
 

@@ -17,4 +17,5 @@ public record Order(
     String status,
     Instant createdAt,
     @Nullable Instant paidAt,
-    @Nullable String orderNumber) {}
+    @Nullable String orderNumber,
+    @Nullable String brand) {}

@@ -19,4 +19,5 @@ public record RequestedEmail(
     String to,
     @Nullable UUID orderId,
     @Nullable String orderNumber,
+    @Nullable String brand,
     Instant createdAt) {}

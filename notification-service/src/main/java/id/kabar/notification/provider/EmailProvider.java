@@ -36,6 +36,14 @@ public interface EmailProvider {
     return false;
   }
 
+  /**
+   * Whether {@code send} uses the name and address in {@link Email#from} and {@link Email#replyTo}.
+   * Otherwise, an email with a brand's sender becomes a dead letter.
+   */
+  default boolean supportsBrands() {
+    return false;
+  }
+
   /** Whether repeated calls with the same key result in one email. */
   default boolean supportsIdempotencyKeys() {
     return false;

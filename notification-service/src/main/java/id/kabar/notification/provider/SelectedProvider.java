@@ -78,6 +78,17 @@ public final class SelectedProvider {
     return provider.supportsAttachments();
   }
 
+  public boolean supportsBrands() {
+    return provider.supportsBrands();
+  }
+
+  /** Explains why it gets no email of a brand. */
+  public String withoutBrands() {
+    return "The provider "
+        + name
+        + " does not declare that it uses a brand's sender; implement EmailProvider.supportsBrands or change email.provider";
+  }
+
   /** How long an idempotency key stays valid; zero if keys are not supported. */
   public Duration keyWindow() {
     return keyWindow;

@@ -1,9 +1,17 @@
 package id.kabar.notification.redelivery;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.content.Templates;
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.deadletter.DeadLetterQueries.AwaitingTemplates;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.settings.NotificationSettings;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -11,8 +19,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Replays the dead letters of a kind that had no usable templates, once it has them. It compares
- * states rather than following reloads, so templates may also appear while the service is down.
+ * Replays the dead letters of a kind or a brand that had no usable templates, once it has them. It
+ * compares states rather than following reloads, so templates may also appear while the service is
+ * down.
  */
 @Component
 class TemplateRedrives {
@@ -23,22 +32,28 @@ class TemplateRedrives {
   private final ReplayQueue queue;
   private final Templates templates;
   private final NotificationSettings.Redrive settings;
+  private final EmailKinds kinds;
+
+  /** Saves reading the payloads of a missing brand at every poll. */
+  private final Map<AwaitingTemplates, Optional<String>> brands = new ConcurrentHashMap<>();
 
   TemplateRedrives(
       DeadLetterQueries queries,
       ReplayQueue queue,
       Templates templates,
+      EmailKinds kinds,
       NotificationSettings settings) {
     this.queries = queries;
     this.queue = queue;
     this.templates = templates;
+    this.kinds = kinds;
     this.settings = settings.redrive();
   }
 
   @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
   @Transactional
   public void redrive() {
-    List<Long> due = queries.awaitingTemplates(templates.usableKinds(), settings.batch());
+    List<Long> due = due();
     if (!due.isEmpty()) {
       var request =
           new ReplayRequest(
@@ -49,5 +64,30 @@ class TemplateRedrives {
       int replayed = queue.replay(due, request, ReplayKind.REDRIVE, null, false);
       log.info("Retrying {} dead letters whose templates are available now", replayed);
     }
+  }
+
+  private List<Long> due() {
+    List<AwaitingTemplates> waiting = queries.awaitingTemplates(templates.kinds());
+    brands.keySet().retainAll(Set.copyOf(waiting));
+    Map<Optional<String>, Set<String>> usable = new HashMap<>();
+    return waiting.stream()
+        .filter(
+            each ->
+                usable
+                    .computeIfAbsent(
+                        brandOf(each), brand -> templates.usableKinds(brand.orElse(null)))
+                    .contains(kinds.nameOf(each.type())))
+        .limit(settings.batch())
+        .map(AwaitingTemplates::id)
+        .toList();
+  }
+
+  private Optional<String> brandOf(AwaitingTemplates email) {
+    return brands.computeIfAbsent(
+        email,
+        _ ->
+            Optional.ofNullable(
+                kinds.brandOf(
+                    email.type(), StoredEvent.of(queries.content(email.id()).payload()))));
   }
 }

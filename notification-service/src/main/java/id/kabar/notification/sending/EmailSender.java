@@ -213,7 +213,12 @@ class EmailSender {
   }
 
   private Outcome call(ClaimedEmail email, Email content, Route route) {
-    ProviderCalls.Attempt attempt = calls.newAttempt(email, content, route);
+    boolean brandSender = composer.hasBrandSender(content);
+    if (brandSender && !route.provider().supportsBrands()) {
+      return deadLetter(
+          "unexpected", email, Cause.UNEXPECTED, null, route.provider().withoutBrands());
+    }
+    ProviderCalls.Attempt attempt = calls.newAttempt(email, content, brandSender, route);
     if (!attempt.mayCall()) {
       return notCalled(email);
     }

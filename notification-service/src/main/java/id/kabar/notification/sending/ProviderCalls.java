@@ -82,8 +82,8 @@ class ProviderCalls {
     return enabled && routes.mayCall(route, claimed);
   }
 
-  Attempt newAttempt(ClaimedEmail claimed, Email email, Route route) {
-    return new Attempt(claimed, email, route);
+  Attempt newAttempt(ClaimedEmail claimed, Email email, boolean brandSender, Route route) {
+    return new Attempt(claimed, email, brandSender, route);
   }
 
   /** The calls for one claim of an email. */
@@ -91,13 +91,15 @@ class ProviderCalls {
 
     private final ClaimedEmail claimed;
     private final Email email;
+    private final boolean brandSender;
     private final Route route;
     private @Nullable Failure lastFailure;
     private boolean handedOver;
 
-    private Attempt(ClaimedEmail claimed, Email email, Route route) {
+    private Attempt(ClaimedEmail claimed, Email email, boolean brandSender, Route route) {
       this.claimed = claimed;
       this.email = email;
+      this.brandSender = brandSender;
       this.route = route;
     }
 
@@ -133,7 +135,8 @@ class ProviderCalls {
       }
       Call call =
           Call.start(
-              claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
+                  claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy())
+              .withBrandSender(brandSender);
       try {
         String messageId = route.provider().send(claimed.eventId(), email, this);
         route.state().onSuccess(call);

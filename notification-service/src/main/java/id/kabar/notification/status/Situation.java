@@ -28,7 +28,7 @@ public enum Situation {
   OUTCOME_UNKNOWN,
   /** Not sent, for a cause that has nothing to do with the recipient. */
   FAILED,
-  /** Its kind is misspelt, or has no usable templates. */
+  /** Its kind or brand is misspelt, or has no usable templates. */
   TEMPLATES_MISSING,
   /** Withheld, because a correction of its address has failed or was lost. */
   ADDRESS_IN_DOUBT,

@@ -16,7 +16,7 @@ public enum FailureReason {
   REPORTED_AGAIN,
   /** A correction of its order's address has failed or was lost. No provider was called. */
   ADDRESS_IN_DOUBT,
-  /** Its kind has no usable templates. It is retried when they appear. */
+  /** Its kind or brand has no usable templates. It is retried when they appear. */
   TEMPLATES_MISSING,
   /** A template failed on this email's data. */
   TEMPLATE_FAILED

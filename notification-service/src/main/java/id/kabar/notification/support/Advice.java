@@ -47,7 +47,7 @@ record Advice(String summary, List<EmailAction> actions) {
     return switch (situation) {
       case WAITING -> waiting(email);
       case TEMPLATES_MISSING ->
-          "Its kind is misspelt or has no working templates; it is sent as soon as the shop adds them.";
+          "Its kind or brand is misspelt or has no working templates; it is sent as soon as the shop adds them.";
       case SENT ->
           email.wasDelayed()
               ? "It is delayed and the email provider keeps trying, so sending it again may deliver it twice."
@@ -104,7 +104,7 @@ record Advice(String summary, List<EmailAction> actions) {
     return "It was not sent, because "
         + switch (open == null ? Cause.POISON : open.cause()) {
           case POISON -> "Kabar could not read its data";
-          case CREDENTIALS_REFUSED -> "the email provider rejected the shop's account";
+          case CREDENTIALS_REFUSED -> "the email provider rejected the shop's account or sender";
           case PROVIDER_UNAVAILABLE -> "the email provider was unavailable for too long";
           default ->
               requireNonNull(open).reason() == FailureReason.TEMPLATE_FAILED

@@ -109,6 +109,7 @@ class Histories {
             verdict,
             order == null ? null : order.status(),
             order == null ? null : order.orderNumber(),
+            order != null ? order.brand() : standalone == null ? null : standalone.brand(),
             order == null ? null : order.totalAmount(),
             order == null ? null : order.currency(),
             customer == null ? null : origins.shown(customer),

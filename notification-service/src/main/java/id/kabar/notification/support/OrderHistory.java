@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind of a standalone email; null for an order
  * @param key of a standalone email; null for an order
  * @param verdict one line on the email that most needs attention, or else the latest
+ * @param brand null for the default brand
  * @param customer or the recipient of a standalone email; masked unless the full address was
  *     requested
  * @param steps in chronological order
@@ -25,6 +26,7 @@ record OrderHistory(
     String verdict,
     @Nullable String status,
     @Nullable String orderNumber,
+    @Nullable String brand,
     @Nullable Long totalAmount,
     @Nullable String currency,
     @Nullable String customer,

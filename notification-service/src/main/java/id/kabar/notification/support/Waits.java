@@ -61,7 +61,7 @@ final class Waits {
 
   static String of(DeadLetter deadLetter) {
     if (deadLetter.waitsForTemplates()) {
-      return "its templates; add them, or if the kind is misspelt, discard dead letter "
+      return "its templates; add them, or if the kind or brand is misspelt, discard dead letter "
           + deadLetter.id();
     }
     return (deadLetter.nextActor() == NextActor.KABAR

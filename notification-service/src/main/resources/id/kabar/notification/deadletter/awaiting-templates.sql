@@ -1,4 +1,4 @@
-select id
+select id, coalesce(type, 'id.kabar.OrderPaid.v1') as type, last_failed_at
 from dead_letter_status(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
 where redrives_automatically
@@ -6,4 +6,3 @@ where redrives_automatically
   and coalesce(type, 'id.kabar.OrderPaid.v1') = any(cast(:types as text[]))
   and last_failed_at + least(redrives, 60) * interval '10 seconds' <= now() -- another instance may still lack the files
 order by id
-limit :limit

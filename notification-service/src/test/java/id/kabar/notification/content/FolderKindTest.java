@@ -272,7 +272,7 @@ class FolderKindTest {
     assertThatThrownBy(() -> email(content, "half", ORDER))
         .hasMessage(
             "Waiting for the templates of half: " + folder + "/en/half/body.txt is missing");
-    assertThat(content.templates.usableKinds()).contains("new").doesNotContain("half");
+    assertThat(content.templates.usableKinds(null)).contains("new").doesNotContain("half");
     assertThat(content.templates.run().toString())
         .contains("Old receipt/ is not used", "newsletter/ is not used", "refund/subject.txt");
   }
@@ -352,7 +352,7 @@ class FolderKindTest {
 
     assertThatThrownBy(() -> content.email("receipt", "{}"))
         .hasMessageContainingAll("Waiting for the templates of receipt: ", "limit of 5 MB");
-    assertThat(content.templates.usableKinds()).doesNotContain("receipt");
+    assertThat(content.templates.usableKinds(null)).doesNotContain("receipt");
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class GivenContent {
     var copies = new CopyRecipients(environment);
     kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), copies);
     templates = new Templates(kinds, branding, copies, email);
-    renderer = new EmailRenderer(templates, branding, email);
+    renderer = new EmailRenderer(templates);
   }
 
   /** With a template folder. */

@@ -24,6 +24,7 @@ class TemplateGalleryIT extends RunningService {
   @AfterEach
   void removeTheFolderKind() throws IOException {
     FileSystemUtils.deleteRecursively(WELCOME);
+    FileSystemUtils.deleteRecursively(TEMPLATES.resolve("brands"));
     get("/email/kinds"); // reloads
     assertThat(browser.errors()).allMatch(error -> error.contains("status of 400"));
   }
@@ -83,6 +84,18 @@ class TemplateGalleryIT extends RunningService {
     browser.open(browser.url());
     browser.shows("#envelope", "Welcome, <b>Sari</b>");
     assertThat(browser.text("#problems")).isEmpty();
+  }
+
+  @Test
+  void showsTheSelectedBrand() throws IOException {
+    GivenContent.write(TEMPLATES.resolve("brands/tee/brand.properties"), "from=post@tee.example");
+    open("#/refund?language=en", "agent");
+    browser.shows("#envelope", "no-reply@kabar.id");
+
+    browser.click("#brand [value=tee]");
+
+    browser.shows("#envelope", "post@tee.example");
+    assertThat(browser.url()).endsWith("&brand=tee");
   }
 
   private void open(String fragment, String user) {

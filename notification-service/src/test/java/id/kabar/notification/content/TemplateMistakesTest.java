@@ -165,7 +165,7 @@ class TemplateMistakesTest {
 
     assertThat(templates.run().toString())
         .containsSubsequence("body.html, line 2: ", "is not supported", fix);
-    assertThat(templates.usableKinds().contains("note")).isEqualTo(loads);
+    assertThat(templates.usableKinds(null).contains("note")).isEqualTo(loads);
   }
 
   @ParameterizedTest

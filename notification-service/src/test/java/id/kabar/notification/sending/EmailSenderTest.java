@@ -118,6 +118,14 @@ class EmailSenderTest {
   }
 
   @Test
+  void providerThatMayIgnoreTheSenderGetsNoEmailOfABrand() {
+    when(composer.hasBrandSender(any())).thenReturn(true);
+
+    assertThat(((Failed) send(accepting)).attempt().detail()).contains("supportsBrands");
+    assertThat(calls).hasValue(0);
+  }
+
+  @Test
   void renderErrorIsNoUnknownOutcome() {
     when(composer.compose(any())).thenThrow(new IllegalStateException("broken template"));
     assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();

@@ -354,7 +354,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertAdvice(
         email.eventId,
         "TEMPLATES_MISSING",
-        "Its kind is misspelt or has no working templates; it is sent as soon as the shop adds them.");
+        "Its kind or brand is misspelt or has no working templates; it is sent as soon as the shop adds them.");
     assertThat(get("/orders/" + order).path("verdict").asString())
         .contains("waiting for its templates")
         .doesNotContain("failed");

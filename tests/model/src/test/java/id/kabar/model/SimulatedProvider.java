@@ -69,6 +69,11 @@ final class SimulatedProvider implements EmailProvider {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

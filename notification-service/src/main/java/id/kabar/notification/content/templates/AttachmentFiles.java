@@ -75,6 +75,11 @@ public final class AttachmentFiles {
 
   /** Reads what has changed since the last call. Waits briefly if a file has just been written. */
   public FixedAttachments read(TemplateFolder shop) {
+    return read(shop, 0);
+  }
+
+  /** Likewise, if other brands have already loaded this many bytes. */
+  public FixedAttachments read(TemplateFolder shop, long elsewhere) {
     Map<Path, Version> observed = observe(shop);
     Map<Path, Loaded> current = new HashMap<>();
     Map<KindFolder, FixedAttachments.Folder> folders = new HashMap<>();
@@ -85,7 +90,7 @@ public final class AttachmentFiles {
         .forEach(
             (folder, directory) -> {
               try {
-                List<Attachment> files = read(directory, observed, current);
+                List<Attachment> files = read(directory, observed, current, elsewhere);
                 if (!files.isEmpty()) {
                   folders.put(folder, new FixedAttachments.Folder(files, null));
                 }
@@ -127,13 +132,22 @@ public final class AttachmentFiles {
     }
   }
 
+  public long loadedBytes() {
+    return bytes(loaded);
+  }
+
+  private static long bytes(Map<Path, Loaded> files) {
+    return files.values().stream().mapToLong(each -> each.version().size()).sum();
+  }
+
   private boolean isLoaded(Path path, Version version) {
     Loaded known = loaded.get(path);
     return known != null && known.version().equals(version);
   }
 
   private List<Attachment> read(
-      Path directory, Map<Path, Version> observed, Map<Path, Loaded> current) throws IOException {
+      Path directory, Map<Path, Version> observed, Map<Path, Loaded> current, long elsewhere)
+      throws IOException {
     Map<Path, Version> versions = list(directory);
     long size = versions.values().stream().mapToLong(Version::size).sum();
     if (size > (long) MAX_FOLDER_MEGABYTES * MEGABYTE) {
@@ -146,7 +160,7 @@ public final class AttachmentFiles {
               + MAX_FOLDER_MEGABYTES
               + " MB; reduce them or link to them");
     }
-    long others = current.values().stream().mapToLong(each -> each.version().size()).sum();
+    long others = elsewhere + bytes(current);
     if (others + size > (long) MAX_TOTAL_MEGABYTES * MEGABYTE) {
       throw new InvalidTemplate(
           "With "

@@ -3,6 +3,7 @@ package id.kabar.notification.content.templates;
 import id.kabar.notification.provider.Attachment;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,13 +23,25 @@ public final class FixedAttachments {
   private final Map<String, String> errors = new TreeMap<>();
   private final Map<String, String> locations = new TreeMap<>();
   private final Map<String, Long> maxBytes = new HashMap<>();
+  private final Map<KindFolder, Folder> all;
   private final Languages languages;
 
   FixedAttachments(Map<KindFolder, Folder> folders, Languages languages) {
+    this.all = folders;
     this.languages = languages;
     folders.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(KindFolder::path)))
         .forEach(entry -> add(entry.getKey(), entry.getValue()));
+  }
+
+  /** Adds the shop's files for each kind of which this brand has no {@code attachments} folder. */
+  public FixedAttachments over(FixedAttachments shop, TemplateFolder brand, Locale language) {
+    Set<String> own = new HashSet<>(byKind.keySet());
+    brand.attachmentFolders().keySet().forEach(folder -> own.add(folder.kind()));
+    Map<KindFolder, Folder> both = new HashMap<>(shop.all);
+    both.keySet().removeIf(folder -> own.contains(folder.kind()));
+    both.putAll(all);
+    return new FixedAttachments(both, new Languages(language));
   }
 
   private void add(KindFolder folder, Folder content) {

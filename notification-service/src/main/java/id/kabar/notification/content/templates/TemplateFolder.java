@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +57,7 @@ public final class TemplateFolder {
 
   private final Map<KindFolder, Path> attachments = new LinkedHashMap<>();
   private final Map<KindFolder, String> unreadable = new LinkedHashMap<>();
+  private final Map<String, BrandFolder> brands = new TreeMap<>();
   private final Set<String> warnings = new TreeSet<>();
 
   /** The folder that this one overrides. */
@@ -75,6 +77,36 @@ public final class TemplateFolder {
     both.files.putAll(files);
     both.base = other;
     return both;
+  }
+
+  /**
+   * As {@link #over}, but a brand's file also replaces the shop's for a region or a language: those
+   * may name the shop.
+   *
+   * @param needLanguage the kinds whose templates count only in a language folder
+   */
+  public TemplateFolder asBrandOf(TemplateFolder shop, Set<String> needLanguage) {
+    TemplateFolder both = over(shop);
+    both.warnings.addAll(warnings);
+    for (String path : shop.files.keySet()) {
+      String[] parts = path.split("/", -1);
+      if (parts.length == MAX_DEPTH) {
+        String name = parts[1] + "/" + parts[2];
+        file(path)
+            .or(() -> file(Languages.parse(parts[0]).getLanguage() + "/" + name))
+            .or(() -> file(name))
+            .or(
+                () ->
+                    file(Locale.ROOT.toLanguageTag() + "/" + name)
+                        .filter(_ -> !needLanguage.contains(parts[1])))
+            .ifPresent(own -> both.files.put(path, own));
+      }
+    }
+    return both;
+  }
+
+  public Collection<BrandFolder> brands() {
+    return brands.values();
   }
 
   /** Returns the files of labels that apply to a language, the most specific one last. */
@@ -138,6 +170,11 @@ public final class TemplateFolder {
           addFile(path, entry);
         } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
           warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
+        }
+      } else if (prefix.equalsIgnoreCase(BrandFolder.PARENT + "/")) {
+        var brand = new BrandFolder(entry);
+        if (brands.putIfAbsent(brand.name(), brand) != null) {
+          warnings.add(entry + " is not used: another brand has the same name in lower case");
         }
       } else if (depth > 1 && LIKE_ATTACHMENTS.matcher(name).matches()) {
         warnings.add(entry + " is not used: rename it to " + ATTACHMENTS);

@@ -88,6 +88,11 @@ final class HttpProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

@@ -91,6 +91,11 @@ final class PostmarkProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

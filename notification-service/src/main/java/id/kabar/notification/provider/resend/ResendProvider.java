@@ -99,6 +99,11 @@ final class ResendProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

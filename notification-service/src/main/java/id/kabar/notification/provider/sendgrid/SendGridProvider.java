@@ -100,6 +100,11 @@ final class SendGridProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

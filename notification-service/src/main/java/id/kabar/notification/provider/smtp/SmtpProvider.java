@@ -145,6 +145,11 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
   }
 
   @Override
+  public boolean supportsBrands() {
+    return true;
+  }
+
+  @Override
   public boolean supportsAttachments() {
     return true;
   }

@@ -64,6 +64,26 @@ public final class FailureClassifier {
           "api key",
           "starttls",
           "(sending|your account)\\b.{0,20}\\b(paused|suspended|disabled)");
+  private static final Predicate<String> NAMES_SENDER =
+      anyOf(
+          "\\bsender\\b",
+          "send ?as",
+          "mail ?from",
+          "reply.?to",
+          "(not |un)verified",
+          "identity/",
+          "[`'\"]from[`'\"]",
+          "\\bfrom(:|[. ](e?mail|name|address|field|header|parameter|domain))",
+          "(invalid|send( e?mails?)?) from",
+          "domain\\b.{0,60}\\bnot (allowed|authorized|registered)");
+  private static final Predicate<String> NAMES_SESSION =
+      anyOf(
+          "authentication (is )?(required|failed)",
+          "not (logged in|authenticated)",
+          "starttls",
+          "client host",
+          "helo",
+          "account\\b.{0,20}\\b(paused|suspended|disabled|pending)");
   private static final Predicate<String> NAMES_MAILBOX =
       anyOf(
           "(unknown|no such|invalid|bad|inactive) (user|recipient|mailbox)",
@@ -111,6 +131,18 @@ public final class FailureClassifier {
     return report.stage() == Stage.HTTP_REQUEST
         ? http(status, text, report.retryAfter() != null)
         : smtp(report, status, text);
+  }
+
+  /** Whether the provider rejects the sender or the reply address, so that another may work. */
+  static boolean rejectsSender(FailureReport report) {
+    Integer status = report.status();
+    String text = textOf(report);
+    return status != null
+        && Set.of(ACCOUNT, REJECTED).contains(classify(report))
+        && !LOGIN_REPLIES.contains(status)
+        && !NAMES_SESSION.test(text)
+        && (report.stage() == Stage.SENDER
+            || (!concernsConnection(report) && NAMES_SENDER.test(text)));
   }
 
   /** Whether a rejection or deferral names no cause, so that it may concern every email. */

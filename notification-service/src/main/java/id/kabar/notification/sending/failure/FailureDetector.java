@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells a failing provider from a failing email by comparing one instance's recent calls. An email
  * that fails repeatedly reaches the circuit breaker once, so it cannot open the breaker alone. A
- * copy for the shop is no evidence at all: every copy has the same address.
+ * copy for the shop is no evidence at all: all copies go to the same few addresses. Nor is the
+ * rejection of a brand's sender.
  */
 public final class FailureDetector {
 
@@ -92,6 +93,13 @@ public final class FailureDetector {
    * @param refusal the account or quota failure for which sending is suspended, if any
    */
   public synchronized Failure onFailure(Call call, FailureReport report, @Nullable String refusal) {
+    if (call.brandSender() && FailureClassifier.rejectsSender(report)) {
+      return new Failure(
+          report.withSettings(
+              "that the provider accepts from and reply-to in the brand.properties of this email's brand"),
+          FailureKind.ACCOUNT,
+          false);
+    }
     FailureKind kind = FailureClassifier.classify(report);
     long now = System.nanoTime();
     History before = track(call.eventId(), kind, now);

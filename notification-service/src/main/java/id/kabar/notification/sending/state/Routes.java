@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.state;
 
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
@@ -116,6 +117,10 @@ public class Routes {
       return fallback.provider().identity().equals(email.unknown().provider()) ? fallback : primary;
     }
     if (email.attachmentBytes() != null && !fallbackTakesAttachments()) {
+      return primary;
+    }
+    if (!fallback.provider().supportsBrands()
+        && StoredEvent.of(email.envelope().data()).text("brand") != null) {
       return primary;
     }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.

@@ -1,6 +1,7 @@
 package id.kabar.notification.support.deadletters;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.Templates;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.event.StoredEvent;
@@ -9,7 +10,6 @@ import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RequestedEmail;
-import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
@@ -37,14 +37,14 @@ class DeadLetterSummaries {
   private final DeadLetterQueries queries;
   private final EmailKinds kinds;
   private final OrderService orders;
-  private final String senderDomain;
+  private final Templates templates;
 
   DeadLetterSummaries(
-      DeadLetterQueries queries, EmailKinds kinds, OrderService orders, EmailSettings email) {
+      DeadLetterQueries queries, EmailKinds kinds, OrderService orders, Templates templates) {
     this.queries = queries;
     this.kinds = kinds;
     this.orders = orders;
-    this.senderDomain = Mailbox.parse(email.from()).domain();
+    this.templates = templates;
   }
 
   DeadLetterSummary of(DeadLetter deadLetter) {
@@ -116,14 +116,17 @@ class DeadLetterSummaries {
         event.isStandalone(),
         event.text("orderNumber"),
         address == null || address.equals(OrderService.WITHHELD) ? null : MaskedAddress.of(address),
-        messageId(deadLetter));
+        messageId(deadLetter, kinds.brandOf(type, event)));
   }
 
   /** A repeated report was mailed under the id of the other event, if at all. */
-  private @Nullable String messageId(DeadLetter deadLetter) {
+  private @Nullable String messageId(DeadLetter deadLetter, @Nullable String brand) {
     return deadLetter.cause() == Cause.OUTCOME_UNKNOWN
             && deadLetter.reason() != FailureReason.REPORTED_AGAIN
-        ? "<" + deadLetter.eventId() + "@" + senderDomain + ">"
+        ? templates
+            .sender(brand)
+            .map(from -> "<" + deadLetter.eventId() + "@" + Mailbox.parse(from).domain() + ">")
+            .orElse(null)
         : null;
   }
 }

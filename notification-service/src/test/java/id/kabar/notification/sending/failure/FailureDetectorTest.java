@@ -63,6 +63,44 @@ class FailureDetectorTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          false | SENDER       | 550 | 5.7.1 Access denied
+          false | RECIPIENT    | 553 | 5.7.1 <a@tee.example>: Sender address rejected: not owned by user toko
+          false | RECIPIENT    | 450 | 4.1.8 <a@tee.example>: Sender address rejected: Domain not found
+          false | END_OF_DATA  | 554 | 5.2.252 SendAsDenied; a@toko.example not allowed to send as a@tee.example
+          false | END_OF_DATA  | 554 | Message rejected: Email address is not verified.
+          false | HTTP_REQUEST | 400 | MailFromDomainNotVerifiedException
+          false | HTTP_REQUEST | 403 | The from address does not match a verified Sender Identity.
+          false | HTTP_REQUEST | 403 | The tee.example domain is not verified.
+          false | HTTP_REQUEST | 403 | This API key is not authorized to send emails from tee.example
+          false | HTTP_REQUEST | 422 | The 'From' address you supplied is not a Sender Signature on your account.
+          false | HTTP_REQUEST | 400 | from parameter is not a valid address
+          true  | SENDER       | 530 | 5.7.0 Must issue a STARTTLS command first
+          true  | SENDER       | 550 | 5.4.5 Daily SMTP relay limit exceeded for user.
+          true  | RECIPIENT    | 553 | 5.7.1 <a@tee.example>: Sender address rejected: not logged in
+          true  | LOGIN        | 535 | 5.7.8 Error: authentication failed
+          true  | END_OF_DATA  | 554 | Message rejected: Sending paused for this account.
+          true  | HTTP_REQUEST | 401 | Unknown sender
+          true  | HTTP_REQUEST | 403 | API key is invalid
+          """)
+  void brandsEmailSuspendsSendingUnlessItsSenderIsRejected(
+      boolean suspends, Stage stage, int status, String text) {
+    FailureReport report =
+        stage == Stage.HTTP_REQUEST
+            ? FailureReport.http(status, null, text)
+            : FailureReport.smtp(stage, status, text);
+
+    for (int email = 0; email < 5; email++) {
+      Call call = call(email, "customer" + email).withBrandSender(true);
+      assertThat(detector.onFailure(call, report, null).affectsAll()).isEqualTo(suspends);
+    }
+  }
+
   @Test
   void copyWaitsWithAllEmailsWhileTheAccountIsRejected() {
     FailureReport denied = FailureReport.http(403, null, "");

@@ -52,6 +52,11 @@ public final class Email {
     @Option(names = "--locale", description = "The customer's locale, such as id or en-GB.")
     private @Nullable String locale;
 
+    @Option(
+        names = "--brand",
+        description = "A folder in brands/. Default: the file's brand, or else the default brand.")
+    private @Nullable String brand;
+
     /** The names of the files in the request's body. */
     private final List<String> requestAttachments = new ArrayList<>();
 
@@ -66,6 +71,7 @@ public final class Email {
       var request = new ExampleRequest();
       request.kind = kind;
       request.locale = locale;
+      request.brand = brand;
       if (file != null) {
         ObjectNode fields = read(file);
         request.fields = fields;
@@ -82,6 +88,7 @@ public final class Email {
   static final class ExampleRequest extends OperatorCall.Request {
     @Nullable String kind;
     @Nullable String locale;
+    @Nullable String brand;
     @Nullable String to;
     @Nullable JsonNode fields;
   }

@@ -1,0 +1,33 @@
+package id.kabar.notification.content;
+
+import id.kabar.notification.content.templates.FixedAttachments;
+import id.kabar.notification.content.templates.TemplateCatalog;
+import id.kabar.notification.content.templates.TemplateFolder;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One state of a brand's files, so that a new kind appears together with its attachments.
+ *
+ * @param source its own files; for the default brand, the template folder
+ */
+record Brand(
+    Branding branding,
+    TemplateFolder source,
+    TemplateCatalog catalog,
+    FixedAttachments attachments) {
+
+  /** The kinds that have templates, valid or not. */
+  Set<String> kinds() {
+    Set<String> kinds = new TreeSet<>(catalog.kinds());
+    kinds.addAll(catalog.errors().keySet());
+    return kinds;
+  }
+
+  /** The kinds whose templates and fixed attachments are usable. */
+  Set<String> usableKinds() {
+    Set<String> kinds = new TreeSet<>(catalog.kinds());
+    kinds.removeAll(attachments.errors().keySet());
+    return kinds;
+  }
+}
