@@ -144,7 +144,7 @@ CREATE TABLE public.email_request (
     CONSTRAINT email_request_has_recipient CHECK (((order_id IS NOT NULL) OR (recipient IS NOT NULL)))
 );
 
--- The confirmation, payment and cancellation of an order that is paid later.
+-- The confirmation, payment and cancellation of an order, unless its own row holds them.
 CREATE TABLE public.milestone (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -152,7 +152,8 @@ CREATE TABLE public.milestone (
     sequence integer NOT NULL,
     previous_event_id uuid,
     previous_event_at timestamp with time zone,
-    created_at timestamp with time zone NOT NULL
+    created_at timestamp with time zone NOT NULL,
+    reported_at timestamp with time zone
 );
 
 -- Each order with its customer, amounts and status.
@@ -191,6 +192,18 @@ CREATE TABLE public.orders (
     CONSTRAINT orders_status_check CHECK ((status = ANY (ARRAY['PENDING'::text, 'PAID'::text, 'CANCELLED'::text])))
 );
 
+-- The event of an order that was cancelled after its payment.
+CREATE TABLE public.paid_cancellation (
+    event_id uuid NOT NULL,
+    order_id uuid NOT NULL,
+    reference text NOT NULL COLLATE pg_catalog."C",
+    sequence integer NOT NULL,
+    previous_event_id uuid,
+    previous_event_at timestamp with time zone,
+    created_at timestamp with time zone NOT NULL,
+    cancelled_at timestamp with time zone
+);
+
 -- The refunds of an order.
 CREATE TABLE public.refund (
     event_id uuid NOT NULL,
@@ -205,6 +218,7 @@ CREATE TABLE public.refund (
     reason text,
     refunded_at timestamp with time zone,
     details json,
+    revised_amount bigint,
     CONSTRAINT refund_amount_check CHECK ((amount > 0))
 );
 
@@ -242,7 +256,7 @@ CREATE TABLE public.tracking_update (
 
 CREATE FUNCTION public.order_event_ids(uuid) RETURNS uuid[]
     LANGUAGE sql STABLE
-    RETURN array_remove(ARRAY(SELECT unnest(ARRAY[orders.payment_event_id, orders.confirmation_event_id, orders.last_event_id]) AS unnest FROM public.orders WHERE (orders.id = $1) UNION SELECT refund.event_id FROM public.refund WHERE (refund.order_id = $1) UNION SELECT shipment.event_id FROM public.shipment WHERE (shipment.order_id = $1) UNION SELECT tracking_update.event_id FROM public.tracking_update WHERE (tracking_update.order_id = $1) UNION SELECT milestone.event_id FROM public.milestone WHERE (milestone.order_id = $1) UNION SELECT email_request.event_id FROM public.email_request WHERE (email_request.order_id = $1)), NULL::uuid);
+    RETURN array_remove(ARRAY(SELECT unnest(ARRAY[orders.payment_event_id, orders.confirmation_event_id, orders.last_event_id]) AS unnest FROM public.orders WHERE (orders.id = $1) UNION SELECT refund.event_id FROM public.refund WHERE (refund.order_id = $1) UNION SELECT shipment.event_id FROM public.shipment WHERE (shipment.order_id = $1) UNION SELECT tracking_update.event_id FROM public.tracking_update WHERE (tracking_update.order_id = $1) UNION SELECT milestone.event_id FROM public.milestone WHERE (milestone.order_id = $1) UNION SELECT paid_cancellation.event_id FROM public.paid_cancellation WHERE (paid_cancellation.order_id = $1) UNION SELECT email_request.event_id FROM public.email_request WHERE (email_request.order_id = $1)), NULL::uuid);
 
 -- The done rows of the shop's outbox that this database has. A done row without an entry was lost.
 CREATE TABLE public.applied_row (
@@ -566,6 +580,18 @@ CREATE TABLE public.idempotent_answer (
     meaning bytea
 );
 
+-- The revisions, cancellations and reopenings of an order.
+CREATE TABLE public.order_change (
+    order_id uuid NOT NULL,
+    "position" integer NOT NULL,
+    type text NOT NULL,
+    revision bigint,
+    previous_amount bigint NOT NULL,
+    total_amount bigint NOT NULL,
+    recorded_at timestamp with time zone NOT NULL,
+    reported_at timestamp with time zone
+);
+
 -- The operators' actions on the outbox.
 CREATE TABLE public.outbox_audit (
     at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
@@ -751,11 +777,14 @@ ALTER TABLE ONLY public.milestone
 ALTER TABLE ONLY public.milestone
     ADD CONSTRAINT milestone_pkey PRIMARY KEY (event_id);
 
+ALTER TABLE ONLY public.order_change
+    ADD CONSTRAINT order_change_pkey PRIMARY KEY (order_id, "position");
+
 ALTER TABLE ONLY public.orders
     ADD CONSTRAINT orders_pkey PRIMARY KEY (id);
 
 ALTER TABLE public.orders
-    ADD CONSTRAINT orders_refunds_within_payment CHECK (((refunded_amount >= 0) AND (refunded_amount <= total_amount))) NOT VALID;
+    ADD CONSTRAINT orders_refunds_not_negative CHECK ((refunded_amount >= 0)) NOT VALID;
 
 ALTER TABLE public.orders
     ADD CONSTRAINT orders_total_in_range CHECK (((total_amount >= 0) AND (total_amount <= '9007199254740991'::bigint))) NOT VALID;
@@ -771,6 +800,12 @@ ALTER TABLE ONLY public.outbox_replay_event
 
 ALTER TABLE ONLY public.outbox_replay
     ADD CONSTRAINT outbox_replay_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY public.paid_cancellation
+    ADD CONSTRAINT paid_cancellation_order_id_key UNIQUE (order_id);
+
+ALTER TABLE ONLY public.paid_cancellation
+    ADD CONSTRAINT paid_cancellation_pkey PRIMARY KEY (event_id);
 
 ALTER TABLE ONLY public.refund
     ADD CONSTRAINT refund_once_per_reference UNIQUE (order_id, reference);
@@ -905,8 +940,14 @@ ALTER TABLE ONLY public.email_request
 ALTER TABLE ONLY public.milestone
     ADD CONSTRAINT milestone_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
 
+ALTER TABLE ONLY public.order_change
+    ADD CONSTRAINT order_change_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
+
 ALTER TABLE ONLY public.outbox_replay_event
     ADD CONSTRAINT outbox_replay_event_replay_fkey FOREIGN KEY (replay) REFERENCES public.outbox_replay(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY public.paid_cancellation
+    ADD CONSTRAINT paid_cancellation_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY public.refund
     ADD CONSTRAINT refund_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;

@@ -7,7 +7,14 @@ public final class OrderPaths {
 
   private static final List<String> PREFIXES =
       List.of(
-          "/orders", "/payments", "/refunds", "/shipments", "/corrections", "/emails", "/search");
+          "/orders",
+          "/payments",
+          "/cancellations",
+          "/refunds",
+          "/shipments",
+          "/corrections",
+          "/emails",
+          "/search");
 
   private OrderPaths() {}
 

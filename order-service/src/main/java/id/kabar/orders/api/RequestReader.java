@@ -174,7 +174,9 @@ final class RequestReader {
       return ScalarFields.text(node);
     }
     if (type == Long.class) {
-      return ScalarFields.amount(node);
+      return component.getName().equals("revision")
+          ? ScalarFields.revision(node)
+          : ScalarFields.amount(node);
     }
     if (type == BigDecimal.class) {
       return ScalarFields.quantity(node);

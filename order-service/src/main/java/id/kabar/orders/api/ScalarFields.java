@@ -38,14 +38,21 @@ final class ScalarFields {
     return text.isEmpty() ? null : text;
   }
 
-  /** 150000, 150000.0 and 1.5e5 are equal. */
   static long amount(JsonNode node) {
-    String unit = "; amounts are in the currency's minor unit";
-    require(node.isNumber(), "must be a whole number without quotes" + unit);
+    return wholeNumber(node, "; amounts are in the currency's minor unit");
+  }
+
+  static long revision(JsonNode node) {
+    return wholeNumber(node, ", such as the order's modification time in seconds since 1970");
+  }
+
+  /** 150000, 150000.0 and 1.5e5 are equal. */
+  private static long wholeNumber(JsonNode node, String hint) {
+    require(node.isNumber(), "must be a whole number without quotes" + hint);
     BigDecimal value = clamped(node);
     require(
         value.scale() <= MAX_SCALE && value.stripTrailingZeros().scale() <= 0,
-        "must be a whole number" + unit);
+        "must be a whole number" + hint);
     return value.longValueExact();
   }
 

@@ -40,6 +40,11 @@ public record ErasedAddress(String digest, List<UUID> eventIds) {
         .orElseGet(() -> address.isSameMailbox(new EmailAddress(stored)));
   }
 
+  /** Ignores the event ids, which differ once a revision has changed the order's total. */
+  public boolean replacesSameAs(String stored) {
+    return parse(stored).filter(other -> other.digest.equals(digest)).isPresent();
+  }
+
   public String stored() {
     return eventIds.stream().map(id -> "." + id).collect(Collectors.joining("", digest, DOMAIN));
   }

@@ -38,7 +38,7 @@ record FormerAddresses(JdbcClient jdbc) {
       List<UUID> eventIds,
       OffsetDateTime createdAt,
       EmailAddress current,
-      String replacement,
+      ErasedAddress replacement,
       boolean stored) {}
 
   List<Subject> list(EmailAddress address) {
@@ -73,7 +73,7 @@ record FormerAddresses(JdbcClient jdbc) {
               "inText", new StoredAddress(address.spellings()).pattern(),
               "current", found.current().value(),
               "deliverable", found.current().forMailServers().value(),
-              "erased", found.replacement(),
+              "erased", found.replacement().stored(),
               "since", found.createdAt().minus(Erasures.CLOCK_SKEW));
       // In the order in which events move between the tables.
       events += jdbc.sql(FormerAddressSql.REPLAYED_EVENTS).params(values).update();
@@ -107,7 +107,7 @@ record FormerAddresses(JdbcClient jdbc) {
             row -> {
               Found found = read(row, address);
               var former = List.of((String[]) row.getArray("former_emails").getArray());
-              if (found.stored() || former.contains(found.replacement())) {
+              if (found.stored() || former.stream().anyMatch(found.replacement()::replacesSameAs)) {
                 all.add(found);
               }
             });
@@ -128,7 +128,7 @@ record FormerAddresses(JdbcClient jdbc) {
         List.of((UUID[]) row.getArray("event_ids").getArray()),
         row.getObject("created_at", OffsetDateTime.class),
         new EmailAddress(row.getString("customer_email")),
-        erased.stored(),
+        erased,
         row.getBoolean("stored"));
   }
 }

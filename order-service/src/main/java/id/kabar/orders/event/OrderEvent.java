@@ -4,7 +4,12 @@ import java.util.UUID;
 
 /** Something that happened to an order. */
 public sealed interface OrderEvent extends Event
-    permits OrderConfirmed, OrderPaid, OrderRefunded, ParcelEvent, OrderCancelled {
+    permits OrderConfirmed,
+        OrderPaid,
+        OrderRefunded,
+        ParcelEvent,
+        OrderCancelled,
+        PaidOrderCancelled {
 
   OrderSnapshot order();
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * All or part of a payment was refunded.
  *
  * @param refundedAmount the order's refunds up to and including this one
+ * @param revisedAmount the order's total, if a revision has raised it above the payment
  * @param refundedAt set if the shop reported the time
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -22,6 +23,7 @@ public record OrderRefunded(
     String reference,
     long amount,
     long refundedAmount,
+    @Nullable Long revisedAmount,
     @Nullable String reason,
     @Nullable Instant refundedAt,
     @Nullable Details details)

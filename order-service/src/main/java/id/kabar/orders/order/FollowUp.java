@@ -47,12 +47,11 @@ abstract class FollowUp implements Persistable<UUID> {
   }
 
   EventPosition positionIn(Order order) {
-    return new EventPosition(sequence, paymentEventIdIn(order), previousEventId, previousEventAt);
+    return position(order.paymentEventIdAt(createdAt));
   }
 
-  /** A payment does not refer to itself. */
-  private @Nullable UUID paymentEventIdIn(Order order) {
-    return eventId.equals(order.paymentEventId()) ? null : order.paymentEventIdAt(createdAt);
+  EventPosition position(@Nullable UUID paymentEventId) {
+    return new EventPosition(sequence, paymentEventId, previousEventId, previousEventAt);
   }
 
   @Override

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param totalAmount in the currency's minor unit
  * @param currency an ISO 4217 code
  * @param receipt its parts add up to the total
+ * @param revision without one, the total of an existing order cannot change
  */
 public record NewOrder(
     @Nullable String orderNumber,
@@ -20,7 +21,8 @@ public record NewOrder(
     @Nullable CustomerLocale customerLocale,
     long totalAmount,
     String currency,
-    Receipt receipt) {
+    Receipt receipt,
+    @Nullable Long revision) {
 
   @Override
   public String toString() {

@@ -15,14 +15,22 @@ import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.event.OrderTrackingAdded;
+import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.Mismatch.Difference;
+import id.kabar.orders.order.OrderChange.Type;
 import id.kabar.orders.receipt.Receipt;
+import jakarta.persistence.CollectionTable;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
+import jakarta.persistence.OrderColumn;
+import jakarta.persistence.PostLoad;
+import jakarta.persistence.PrePersist;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.time.Clock;
@@ -32,14 +40,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hibernate.Hibernate;
+import org.hibernate.annotations.BatchSize;
 import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Persistable;
 
 /**
- * An order is PENDING until it is paid or cancelled. A paid order can be refunded and shipped; one
- * that is paid later can be shipped while it is pending. Each transition checks its rules before it
- * changes anything, and throws an {@link OrderRejection}. The caller holds the row lock.
+ * An order is PENDING until it is paid or cancelled. A paid order can be refunded, shipped and
+ * cancelled, and stays PAID; one that is paid later can be shipped while it is pending. Each
+ * transition checks its rules before it changes anything, and throws an {@link OrderRejection}. The
+ * caller holds the row lock.
  *
  * <p>The payment or cancellation of an ordinary order is stored in this row, unless a requested
  * email precedes it. Every other event is a {@link FollowUp}, or has an {@link OrderEventSource}.
@@ -76,6 +87,12 @@ public class Order implements Persistable<UUID> {
   private @Nullable UUID lastEventId;
   private @Nullable Instant lastEventAt;
 
+  @ElementCollection
+  @CollectionTable(name = "order_change", joinColumns = @JoinColumn(name = "order_id"))
+  @OrderColumn(name = "position")
+  @BatchSize(size = 32)
+  private List<OrderChange> changes = new ArrayList<>();
+
   @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
   protected Order() {}
 
@@ -88,6 +105,7 @@ public class Order implements Persistable<UUID> {
     this.status = OrderStatus.PENDING;
     this.createdAt = now(clock);
     takeDetails(request);
+    changes().noteRevision(request.revision(), createdAt);
   }
 
   /**
@@ -95,7 +113,8 @@ public class Order implements Persistable<UUID> {
    *
    * @param namespace distinguishes this installation's event ids
    */
-  Optional<OrderConfirmed> confirm(boolean silent, UUID namespace, Clock clock) {
+  Optional<OrderConfirmed> confirm(
+      @Nullable Instant orderedAt, boolean silent, UUID namespace, Clock clock) {
     if (status != OrderStatus.PENDING || isPaidLater()) {
       throw Mismatch.numberTaken();
     }
@@ -105,7 +124,11 @@ public class Order implements Persistable<UUID> {
         ? Optional.empty()
         : Optional.of(
             new OrderConfirmed(
-                confirmationEventId, snapshot(), now, advance(confirmationEventId, now)));
+                confirmationEventId,
+                snapshot(),
+                now,
+                advance(confirmationEventId, now),
+                orderedAt));
   }
 
   /** Pays the order. Returns the event, unless the payment is silent. */
@@ -120,6 +143,7 @@ public class Order implements Persistable<UUID> {
     paymentRecordedAt = payment.paidAt() == null ? null : now;
     paymentSilent = payment.silent();
     paymentEventId = eventId;
+    changes().noteRevision(payment.revision(), now);
     return paymentSilent
         ? Optional.empty()
         : Optional.of(new OrderPaid(eventId, snapshot(), now, position));
@@ -142,15 +166,76 @@ public class Order implements Persistable<UUID> {
     return position;
   }
 
-  /** Cancels the order. Returns the event, unless the cancellation is silent. */
-  Optional<OrderCancelled> cancel(boolean silent, UUID namespace, Clock clock) {
+  /** Cancels an unpaid order. Returns the event, unless the cancellation is silent. */
+  Optional<OrderCancelled> cancel(
+      Cancellation request, boolean silent, UUID namespace, Clock clock) {
     requirePending(OrderStatus.CANCELLED);
     status = OrderStatus.CANCELLED;
     UUID eventId = eventId(namespace, "cancellation");
-    Instant now = now(clock);
+    Instant now = record(request, clock);
     return silent
         ? Optional.empty()
-        : Optional.of(new OrderCancelled(eventId, snapshot(), now, advance(eventId, now)));
+        : Optional.of(
+            new OrderCancelled(
+                eventId, snapshot(), now, advance(eventId, now), request.cancelledAt()));
+  }
+
+  /** The same for a paid order that is not cancelled yet. */
+  Optional<PaidOrderCancelled> cancelPaid(Cancellation request, boolean silent, Clock clock) {
+    UUID eventId = followUpEventId("cancellation");
+    Instant now = record(request, clock);
+    return silent
+        ? Optional.empty()
+        : Optional.of(
+            new PaidOrderCancelled(
+                eventId, snapshot(), now, advance(eventId, now), request.cancelledAt()));
+  }
+
+  private Instant record(Cancellation request, Clock clock) {
+    Instant now = now(clock);
+    changes()
+        .add(Type.CANCELLED, request.revision(), changes().total(), now, request.cancelledAt());
+    return now;
+  }
+
+  /** Makes a CANCELLED order pending again. */
+  void reopen(Clock clock) {
+    status = OrderStatus.PENDING;
+    changes().add(Type.REOPENED, null, totalAmount, now(clock), null);
+  }
+
+  /** Replaces the items, amounts and data of an unpaid order. */
+  void revise(NewOrder request, Clock clock) {
+    replace(request, request.receipt(), clock);
+  }
+
+  /**
+   * The same for a payment, which need not repeat the data, nor the items of an unchanged total.
+   */
+  void reviseForPayment(NewOrder request, Clock clock) {
+    Receipt kept = request.totalAmount() == totalAmount ? receipt() : receipt().onlyData();
+    long latest = totalAmount;
+    replace(request, updated(kept, request), clock);
+    if (changes().isLower(request.revision()) && latest != totalAmount) {
+      // The shop changed the order after the payment, but reported the change first.
+      changes().add(Type.REVISED_AFTER_PAYMENT, null, latest, now(clock), null);
+    }
+  }
+
+  private void replace(NewOrder request, Receipt revised, Clock clock) {
+    if (differsFrom(request.totalAmount(), revised)) {
+      changes().add(Type.REVISED, request.revision(), request.totalAmount(), now(clock), null);
+      totalAmount = request.totalAmount();
+      receipt = isErased() ? Receipt.EMPTY : revised;
+    }
+    changes().noteRevision(request.revision(), now(clock));
+    if (!isErased()) {
+      takeNameAndLocale(request);
+    }
+  }
+
+  boolean differsFrom(long total, Receipt other) {
+    return total != totalAmount || (!isErased() && !other.equals(receipt()));
   }
 
   /** Refunds part of a paid order, up to what has not been refunded yet. */
@@ -158,9 +243,10 @@ public class Order implements Persistable<UUID> {
     if (status != OrderStatus.PAID) {
       throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
     }
-    long refundable = totalAmount - refundedAmount;
+    long limit = changes().refundLimit();
+    long refundable = limit - refundedAmount;
     if (request.amount() > refundable) {
-      throw new RefundTooLarge(request.amount(), refundable, totalAmount);
+      throw new RefundTooLarge(request.amount(), refundable, limit);
     }
     refundedAmount += request.amount();
     UUID eventId = followUpEventId("refund", request.reference(), Long.toString(request.amount()));
@@ -174,6 +260,7 @@ public class Order implements Persistable<UUID> {
         request.reference(),
         request.amount(),
         refundedAmount,
+        changes().total() > totalAmount ? changes().total() : null,
         isErased() ? null : request.reason(),
         request.refundedAt(),
         isErased() ? null : request.details());
@@ -226,10 +313,13 @@ public class Order implements Persistable<UUID> {
     return recipient.matches(address, identity().salt());
   }
 
-  /** Rejects a request that has this order's number but another customer or amount. */
+  /**
+   * Rejects a request that has this order's number but another customer or currency, or another
+   * amount without a revision.
+   */
   void requireSameAs(NewOrder request, Mismatch.Subject subject) {
     List<Difference> differences = new ArrayList<>(compareCustomer(request.customerEmail()));
-    if (request.totalAmount() != totalAmount) {
+    if (request.revision() == null && request.totalAmount() != totalAmount) {
       differences.add(Difference.of("totalAmount", request.totalAmount(), totalAmount));
     }
     if (!request.currency().equals(currency)) {
@@ -260,11 +350,16 @@ public class Order implements Persistable<UUID> {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
-    // The confirmation and the parcels of an order that is paid later still need its data.
-    receipt =
-        receipt()
-            .updatedBy(
-                isPaidLater() ? request.receipt().withDataFrom(receipt()) : request.receipt());
+    receipt = updated(receipt(), request);
+    takeNameAndLocale(request);
+  }
+
+  /** The confirmation and the parcels of an order that is paid later still need its data. */
+  private Receipt updated(Receipt kept, NewOrder request) {
+    return kept.updatedBy(isPaidLater() ? request.receipt().withDataFrom(kept) : request.receipt());
+  }
+
+  private void takeNameAndLocale(NewOrder request) {
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }
@@ -324,7 +419,11 @@ public class Order implements Persistable<UUID> {
     return status == OrderStatus.CANCELLED && !isPaidLater() && lastEventId != null
         ? Optional.of(
             new OrderCancelled(
-                lastEventId, snapshot(), requireNonNull(lastEventAt), EventPosition.FIRST))
+                lastEventId,
+                snapshot(),
+                requireNonNull(lastEventAt),
+                EventPosition.FIRST,
+                changes().cancellation().map(OrderChange::reportedAt).orElse(null)))
         : Optional.empty();
   }
 
@@ -378,6 +477,37 @@ public class Order implements Persistable<UUID> {
   /** Hibernate loads an embeddable whose columns are all null as null. */
   Receipt receipt() {
     return requireNonNullElse(receipt, Receipt.EMPTY);
+  }
+
+  /** Version 0 means that there are no changes, which saves an ordinary payment their query. */
+  @PrePersist
+  void skipVersionZeroIfChanged() {
+    if (!changes.isEmpty()) {
+      version = 1;
+    }
+  }
+
+  /** A join would miss the changes that were committed while it waited for the row lock. */
+  @PostLoad
+  void loadChanges() {
+    if (requireNonNull(version) > 0) {
+      Hibernate.initialize(changes);
+    }
+  }
+
+  public OrderChanges changes() {
+    return new OrderChanges(changes, totalAmount);
+  }
+
+  /** Whether it is cancelled, as a paid or as an unpaid order. */
+  boolean isCancelled() {
+    return isCancelledSince(Instant.MIN);
+  }
+
+  /** A parcel that leaves after the cancellation of a paid order is not affected by it. */
+  boolean isCancelledSince(Instant time) {
+    return status == OrderStatus.CANCELLED
+        || changes().cancellation().filter(it -> !it.recordedAt().isBefore(time)).isPresent();
   }
 
   public boolean isErased() {

@@ -12,6 +12,7 @@ import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.OrderTrackingAdded;
+import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.outbox.Outbox;
 import id.kabar.orders.recovery.RecoveryState;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,6 +42,7 @@ public class OrderEvents {
   private final Shipments shipments;
   private final TrackingUpdates updates;
   private final Milestones milestones;
+  private final PaidCancellations cancellations;
   private final Attachments attachments;
   private final List<OrderEventSource> sources;
   private final Outbox outbox;
@@ -54,6 +56,7 @@ public class OrderEvents {
       Shipments shipments,
       TrackingUpdates updates,
       Milestones milestones,
+      PaidCancellations cancellations,
       Attachments attachments,
       List<OrderEventSource> sources,
       Outbox outbox,
@@ -66,6 +69,7 @@ public class OrderEvents {
     this.shipments = shipments;
     this.updates = updates;
     this.milestones = milestones;
+    this.cancellations = cancellations;
     this.attachments = attachments;
     this.sources = sources;
     this.outbox = outbox;
@@ -82,6 +86,7 @@ public class OrderEvents {
       case OrderRefunded it -> refunds.save(new Refund(it));
       case OrderShipped it -> shipments.save(new Shipment(it));
       case OrderTrackingAdded it -> updates.save(new TrackingUpdate(it));
+      case PaidOrderCancelled it -> cancellations.save(new PaidCancellation(it));
       case OrderConfirmed _, OrderPaid _, OrderCancelled _ -> {
         if (order.isPaidLater() || event.position().sequence() > 1) {
           milestones.save(new Milestone(event));
@@ -99,13 +104,22 @@ public class OrderEvents {
 
   /** Gives the next position of a locked order to an event of an {@link OrderEventSource}. */
   public EventPosition advance(Order order, UUID eventId, Instant now) {
+    keepCancellation(order);
+    return order.advance(eventId, now);
+  }
+
+  /** The order's row holds its cancellation only as long as nothing follows it. */
+  void keepCancellation(Order order) {
     if (order.status() == OrderStatus.CANCELLED && !order.isPaidLater()) {
-      // The order's row holds its cancellation only as long as that is its last event.
       ownEvent(order, order.id(), followUpsOf(order))
           .map(Milestone::new)
           .ifPresent(milestones::save);
     }
-    return order.advance(eventId, now);
+  }
+
+  /** The id of the order's event of this type, if it has one. */
+  @Nullable UUID idOf(Order order, Class<? extends OrderEvent> type) {
+    return of(order).stream().filter(type::isInstance).map(Event::eventId).findFirst().orElse(null);
   }
 
   /** Publishes an event that the caller has stored, and stores its files. */
@@ -169,6 +183,9 @@ public class OrderEvents {
       followUps.addAll(shipments.findByOrderId(order.id()));
       followUps.addAll(updates.findByOrderId(order.id()));
       followUps.addAll(milestones.findByOrderId(order.id()));
+      if (order.isCancelled()) {
+        followUps.addAll(cancellations.findByOrderId(order.id()));
+      }
       followUps.forEach(followUp -> events.add(followUp.toEvent(order)));
       sources.forEach(source -> events.addAll(source.eventsOf(order)));
       events.sort(Comparator.comparingInt(event -> event.position().sequence()));

@@ -68,6 +68,13 @@ public class OrderFollowUps {
     }
     Optional<Parcel> tracked =
         order.isErased() ? Optional.empty() : shipment.withTrackingOf(parcel);
+    if (tracked.isPresent() && order.isCancelledSince(shipment.createdAt)) {
+      return events
+          .recorded(shipment.toEvent(order), false, shipment.eventId, files)
+          .ignoring(
+              "reference",
+              "belongs to a cancelled order, so its tracking details were not recorded or sent");
+    }
     return tracked.isPresent()
         ? publish(order, order.addTracking(tracked.get(), clock), files)
         : repeated(order, shipment, parcel, files);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The values of an order that never change. With its first address, they derive its event ids. */
+/** The values that derive an order's event ids, together with its first address. */
 public record OrderIdentity(
     UUID id, @Nullable String orderNumber, long totalAmount, String currency) {
 

@@ -1,8 +1,11 @@
 package id.kabar.orders.order;
 
 import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.event.PaidOrderCancelled;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -12,8 +15,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Places, pays and cancels orders. A state change and its event are committed together or not at
- * all (K-2).
+ * Places, revises, pays and cancels orders. A state change and its event are committed together or
+ * not at all (K-2).
  *
  * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
  * surrounding transaction stores it as the response.
@@ -54,14 +57,41 @@ public class OrderPayments {
     return create(request);
   }
 
-  /** Places a pending order. Changes nothing if the same order exists, whatever its status. */
+  /**
+   * Places a pending order. If the same order exists, in any status, only a revision changes it.
+   */
   public Recorded<Order> placeUnlessPlaced(NewOrder request) {
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
       return new Recorded<>(create(request), true);
     }
     order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
-    return new Recorded<>(order, false);
+    return revise(new Recorded<>(order, false), request);
+  }
+
+  /** Applies the revision of a request that causes no event. */
+  private Recorded<Order> revise(Recorded<Order> repeated, NewOrder request) {
+    Order order = repeated.value();
+    if (order.status() == OrderStatus.PAID) {
+      order
+          .changes()
+          .reviseAfterPayment(request.revision(), request.totalAmount(), clock.instant());
+    } else if (order.changes().isHigher(request.revision())) {
+      order.revise(request, clock);
+      events.requirePublishable(order);
+    } else if (request.revision() != null
+        && order.differsFrom(request.totalAmount(), request.receipt())) {
+      return outdated(repeated);
+    }
+    return repeated;
+  }
+
+  private static Recorded<Order> outdated(Recorded<Order> result) {
+    return result.ignoring(
+        "revision",
+        "does not exceed the order's, "
+            + result.value().changes().revision()
+            + ", so nothing was changed");
   }
 
   /** Whether the request's number belongs to an order that never had its address. */
@@ -85,33 +115,49 @@ public class OrderPayments {
   }
 
   /**
-   * Confirms the order of the request's number, creating it if necessary. Changes nothing if it is
-   * already confirmed or paid.
+   * Confirms the order of the request's number, creating it if necessary. Only a revision changes
+   * one that is already confirmed or paid. A higher one reopens a cancelled order.
    */
   public Recorded<Order> placeToPayLater(
-      NewOrder request, boolean silent, @Nullable NewAttachments files) {
+      NewOrder request,
+      @Nullable Instant orderedAt,
+      boolean silent,
+      @Nullable NewAttachments files) {
     Order order = findLocked(request.orderNumber()).orElse(null);
+    Long revision = request.revision();
     if (order == null) {
       order = new Order(ids.get(), request, clock);
     } else {
       order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
-      if (order.isPaidLater() || order.status() == OrderStatus.PAID) {
-        return events.recorded(order, false, order.confirmationEventId(), files);
+      if (order.changes().isHigher(revision)) {
+        reopenIfCancelled(order);
       }
-      order.takeDetails(request);
+      if (order.isPaidLater()
+          || order.status() == OrderStatus.PAID
+          || (revision != null && order.isCancelled())) {
+        return revise(events.recorded(order, false, order.confirmationEventId(), files), request);
+      }
+      if (revision == null) {
+        order.takeDetails(request);
+      } else if (!order.changes().isLower(revision)) {
+        order.revise(request, clock);
+      }
     }
     events.requirePublishable(order);
-    return save(order, order.confirm(silent, namespace(), clock), files);
+    return save(order, order.confirm(orderedAt, silent, namespace(), clock), files);
   }
 
   public Recorded<Order> pay(UUID id, Payment payment, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
+    if (payment.revision() != null) {
+      reopenIfCancelled(order);
+    }
     return save(order, order.pay(payment, namespace(), clock), files);
   }
 
   /**
-   * Pays the order of the request's number, creating it if necessary. Changes nothing if it is
-   * already paid.
+   * Pays the order of the request's number, creating it if necessary. Of one that is already paid,
+   * a revision can only raise the refund limit.
    */
   public Recorded<Order> placeAndPay(
       NewOrder request, Payment payment, @Nullable NewAttachments files) {
@@ -122,17 +168,71 @@ public class OrderPayments {
     } else {
       order.requireSameAs(request, Mismatch.Subject.PAYMENT);
       if (order.status() == OrderStatus.PAID) {
-        return events.recorded(order, false, order.paymentEventId(), files);
+        return revise(events.recorded(order, false, order.paymentEventId(), files), request);
       }
-      order.takeDetails(request);
+      if (request.revision() == null) {
+        order.takeDetails(request);
+      } else {
+        reopenIfCancelled(order);
+        order.reviseForPayment(request, clock);
+      }
     }
     events.requirePublishable(order);
     return save(order, order.pay(payment, installation, clock), files);
   }
 
-  public Recorded<Order> cancel(UUID id, @Nullable NewAttachments files) {
+  private void reopenIfCancelled(Order order) {
+    if (order.status() == OrderStatus.CANCELLED) {
+      events.keepCancellation(order);
+      order.reopen(clock);
+    }
+  }
+
+  /** Cancels a pending order, and rejects any other. */
+  public Recorded<Order> cancel(UUID id, Cancellation request, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
-    return save(order, order.cancel(!settings.cancellations(), namespace(), clock), files);
+    return request.revision() != null && order.changes().isOutdatedCancellation(request.revision())
+        ? outdated(repeatedCancellation(order, files))
+        : cancelUnpaid(order, request, !settings.cancellations(), files);
+  }
+
+  /** Cancels a pending or paid order. A repeated or outdated request changes nothing. */
+  public Recorded<Order> cancelOnce(
+      OrderSelector selector,
+      Cancellation request,
+      boolean silent,
+      @Nullable NewAttachments files) {
+    Order order = visible.lock(selector);
+    if (order.isCancelled()) {
+      order.changes().noteRevision(request.revision(), clock.instant());
+      return repeatedCancellation(order, files);
+    }
+    if (order.changes().isOutdatedCancellation(request.revision())) {
+      return outdated(repeatedCancellation(order, files));
+    }
+    return order.status() == OrderStatus.PAID
+        ? save(order, order.cancelPaid(request, silent, clock), files)
+        : cancelUnpaid(order, request, silent, files);
+  }
+
+  /** An order has one such event, even if it is reopened and cancelled again. */
+  private Recorded<Order> cancelUnpaid(
+      Order order, Cancellation request, boolean silent, @Nullable NewAttachments files) {
+    boolean again = !silent && events.idOf(order, OrderCancelled.class) != null;
+    Recorded<Order> result =
+        save(order, order.cancel(request, silent || again, namespace(), clock), files);
+    return again
+        ? result.ignoring(
+            "notify", "has no effect, because the order already has a cancellation email")
+        : result;
+  }
+
+  private Recorded<Order> repeatedCancellation(Order order, @Nullable NewAttachments files) {
+    UUID event =
+        events.idOf(
+            order,
+            order.status() == OrderStatus.PAID ? PaidOrderCancelled.class : OrderCancelled.class);
+    return events.recorded(order, false, event, files);
   }
 
   private Optional<Order> findLocked(@Nullable String number) {

@@ -8,10 +8,24 @@ import org.jspecify.annotations.Nullable;
  * @param created false if an earlier request had already recorded it
  * @param attachmentWarning why the request's files were not stored; null if they were, or if it has
  *     none
+ * @param ignored why the request did not have its usual effect
  */
-public record Recorded<T>(T value, boolean created, @Nullable String attachmentWarning) {
+public record Recorded<T>(
+    T value,
+    boolean created,
+    @Nullable String attachmentWarning,
+    Mismatch.@Nullable Difference ignored) {
 
   public Recorded(T value, boolean created) {
     this(value, created, null);
+  }
+
+  public Recorded(T value, boolean created, @Nullable String attachmentWarning) {
+    this(value, created, attachmentWarning, null);
+  }
+
+  Recorded<T> ignoring(String field, String message) {
+    return new Recorded<>(
+        value, created, attachmentWarning, new Mismatch.Difference(field, message));
   }
 }

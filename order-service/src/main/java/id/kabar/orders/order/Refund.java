@@ -17,6 +17,7 @@ class Refund extends FollowUp {
 
   private long amount;
   private long refundedAmount;
+  private @Nullable Long revisedAmount;
   private @Nullable String reason;
   private @Nullable Instant refundedAt;
 
@@ -30,6 +31,7 @@ class Refund extends FollowUp {
     super(event, event.reference());
     this.amount = event.amount();
     this.refundedAmount = event.refundedAmount();
+    this.revisedAmount = event.revisedAmount();
     this.reason = event.reason();
     this.refundedAt = event.refundedAt();
     this.details = event.details();
@@ -51,6 +53,7 @@ class Refund extends FollowUp {
         reference,
         amount,
         refundedAmount,
+        revisedAmount,
         reason,
         refundedAt,
         details);

@@ -85,6 +85,10 @@ public record Receipt(
         .shortened(fields);
   }
 
+  public Receipt onlyData() {
+    return EMPTY.withData(data);
+  }
+
   /** Keeps each field of the earlier data that this receipt's data lacks. */
   public Receipt withDataFrom(Receipt earlier) {
     if (data == null || earlier.data == null) {

@@ -25,7 +25,7 @@ public record Report(
 
   private static final Pattern PATH =
       Pattern.compile(
-          "/orders|/(payment|refund|shipment|email)s|/orders/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(?:pay|(refund|shipment)s)");
+          "/orders|/(payment|cancellation|refund|shipment|email)s|/orders/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(?:pay|(refund|shipment)s)");
 
   private static final Set<String> FIELDS =
       Set.of("orderNumber", "reference", "payLater", "kind", "key");

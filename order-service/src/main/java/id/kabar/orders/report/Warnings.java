@@ -25,6 +25,9 @@ public final class Warnings {
     if (result.attachmentWarning() != null) {
       warnings.add(new InvalidField("attachments", result.attachmentWarning()));
     }
+    if (result.ignored() != null) {
+      warnings.add(new InvalidField(result.ignored().field(), result.ignored().message()));
+    }
     if (isErased(result)) {
       warnings.add(ERASED);
     }

@@ -27,6 +27,7 @@ class AccessRules {
   private static final String[] API = {
     "/orders/**",
     "/payments/**",
+    "/cancellations/**",
     "/refunds/**",
     "/shipments/**",
     "/corrections/**",

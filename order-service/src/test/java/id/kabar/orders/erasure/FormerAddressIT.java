@@ -80,6 +80,18 @@ class FormerAddressIT {
   }
 
   @Test
+  void revisedOrderIsStillFoundByItsErasedAddress() {
+    String order = post("/orders", ORDER).text("id");
+    post("/corrections", CORRECTION);
+    erase("wrong", true);
+
+    assertThat(post("/orders", ORDER.replace(": 9", ": 10, 'revision': 2")).text("totalAmount"))
+        .isEqualTo("10");
+
+    assertThat(erase("wrong", true).text("keptIds/0")).isEqualTo(order);
+  }
+
+  @Test
   void addressThatWasCorrectedBackIsNotFormer() {
     post("/payments", ORDER);
     post("/corrections", CORRECTION);

@@ -74,14 +74,16 @@ class OrderTest {
         paid.refund(REFUND, CLOCK),
         paid.ship(SHIPMENT, CLOCK),
         paid.addTracking(SHIPMENT, CLOCK),
-        order(BODY).cancel(false, NAMESPACE, CLOCK).orElseThrow(),
+        order(BODY).cancel(Cancellation.NOW, false, NAMESPACE, CLOCK).orElseThrow(),
         confirm(confirmed),
         confirm(paidLater),
         paidLater.ship(SHIPMENT, CLOCK),
-        paidLater.pay(new Payment(Instant.EPOCH, false), NAMESPACE, CLOCK).orElseThrow(),
-        paidLater.refund(REFUND, CLOCK),
+        paidLater.pay(new Payment(Instant.EPOCH, false, null), NAMESPACE, CLOCK).orElseThrow(),
+        raised(paidLater).refund(REFUND, CLOCK),
         confirm(rejected),
-        rejected.cancel(false, NAMESPACE, CLOCK).orElseThrow());
+        rejected
+            .cancel(new Cancellation(2L, Instant.EPOCH), false, NAMESPACE, CLOCK)
+            .orElseThrow());
   }
 
   @ParameterizedTest
@@ -104,6 +106,15 @@ class OrderTest {
         .filteredOn(event -> event.type().equals(type))
         .flatMap(event -> JSON.readTree(event.toOutboxEvent(JSON, true).payload()).propertyNames())
         .hasSameElementsAs(EventSchemas.fieldsOf(type));
+  }
+
+  @Test
+  void cancellationOfAPaidOrderMatchesItsSchema() throws IOException {
+    Order order = order(BODY);
+    pay(order);
+
+    eventsMatchTheirSchemasWithAndWithoutPersonalFields(
+        order.cancelPaid(new Cancellation(2L, Instant.EPOCH), false, CLOCK).orElseThrow());
   }
 
   @Test
@@ -189,7 +200,7 @@ class OrderTest {
   void shipmentAfterASilentPaymentWaitsForNoReceipt() {
     Order order = order(BODY);
 
-    assertThat(order.pay(new Payment(null, true), NAMESPACE, CLOCK)).isEmpty();
+    assertThat(order.pay(new Payment(null, true, null), NAMESPACE, CLOCK)).isEmpty();
 
     assertThat(order.ship(SHIPMENT, CLOCK).position()).isEqualTo(EventPosition.FIRST);
   }
@@ -200,7 +211,7 @@ class OrderTest {
     Order order = order(BODY);
     Instant earlier = CLOCK.instant().minus(Duration.ofDays(3));
 
-    OrderPaid paid = order.pay(new Payment(earlier, false), NAMESPACE, CLOCK).orElseThrow();
+    OrderPaid paid = order.pay(new Payment(earlier, false, null), NAMESPACE, CLOCK).orElseThrow();
 
     assertThat(paid.order().paidAt()).isEqualTo(earlier);
     assertThat(paid.toOutboxEvent(JSON, true).headers())
@@ -262,6 +273,11 @@ class OrderTest {
   }
 
   private static OrderConfirmed confirm(Order order) {
-    return order.confirm(false, NAMESPACE, CLOCK).orElseThrow();
+    return order.confirm(Instant.EPOCH, false, NAMESPACE, CLOCK).orElseThrow();
+  }
+
+  private static Order raised(Order order) {
+    order.changes().reviseAfterPayment(2L, 150, CLOCK.instant());
+    return order;
   }
 }

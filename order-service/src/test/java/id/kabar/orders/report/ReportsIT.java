@@ -80,6 +80,21 @@ class ReportsIT {
   }
 
   @Test
+  void cancellationWaitsForItsOrderAndFailsWhileTheNumberIsDisputed() {
+    String cancellation = "{'orderNumber': '#'}";
+    assertThat(reports.apply("cancellation", json(cancellation).getBytes(UTF_8), key(1), true))
+        .isInstanceOf(Outcome.Early.class);
+    apply(2, "order", ORDER);
+    error(apply(3, "order", ORDER.replace("#@", "other-#@")));
+    assertThat(error(apply(1, "cancellation", cancellation))).contains("another customer");
+
+    reports.dismiss(key(3));
+
+    assertThat(apply(1, "cancellation", cancellation)).isEqualTo(ACCEPTED);
+    assertThat(order().get("status").asString()).isEqualTo("CANCELLED");
+  }
+
+  @Test
   void orderWithTheNumberOfAnotherIsRejected() {
     apply(1, "order", ORDER);
 
@@ -150,7 +165,8 @@ class ReportsIT {
   @Test
   void rejectedReportFollowsItsRowThroughEveryFix() {
     assertThat(error(apply(1, "paid", ORDER)))
-        .endsWith("type must be one of correction, email, order, payment, refund, shipment");
+        .endsWith(
+            "type must be one of cancellation, correction, email, order, payment, refund, shipment");
     assertThat(kinds()).containsExactly("unknown");
 
     apply(1, "correction", ORDER);

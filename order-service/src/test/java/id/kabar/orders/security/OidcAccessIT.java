@@ -88,6 +88,7 @@ class OidcAccessIT {
     "POST, /orders/ID/shipments",
     "POST, /refunds",
     "POST, /shipments",
+    "POST, /cancellations",
     "GET, /orders/ID/events",
     "GET, /events",
     "GET, /events/ID"

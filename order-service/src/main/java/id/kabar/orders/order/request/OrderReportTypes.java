@@ -29,6 +29,17 @@ class OrderReportTypes {
   }
 
   @Bean
+  ReportType<ReportCancellation> cancellationReport(OrderRequests requests) {
+    return new ReportType<>(
+        "cancellation",
+        ReportCancellation.class,
+        (body, _) -> {
+          requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          return requests.cancel(body);
+        });
+  }
+
+  @Bean
   ReportType<RefundOrder> refundReport(OrderRequests requests) {
     return new ReportType<>(
         "refund",

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.ParcelEvent;
+import id.kabar.orders.order.Cancellation;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderCorrections;
@@ -13,6 +14,7 @@ import id.kabar.orders.order.OrderPayments;
 import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.security.Caller;
 import java.time.Duration;
 import java.util.UUID;
@@ -46,7 +48,7 @@ public class OrderRequests {
   /**
    * Places an order.
    *
-   * @param repeatable whether an existing order is accepted even without payLater
+   * @param repeatable whether an existing order is accepted even without payLater or a revision
    */
   public Recorded<Order> place(PlaceOrder request, boolean repeatable) {
     request.requireNoPayment();
@@ -60,9 +62,12 @@ public class OrderRequests {
     if (request.isPaidLater()) {
       caller.requireWholeShop(); // the confirmation shows payment instructions from the request
       return payments.placeToPayLater(
-          request.toNewOrder(), request.payment().silent(), request.attachments());
+          request.toNewOrder(),
+          RowOrigin.timeOf(request.orderedAt()),
+          request.isSilent(),
+          request.attachments());
     }
-    return repeatable
+    return repeatable || request.revision() != null
         ? payments.placeUnlessPlaced(request.toNewOrder())
         : new Recorded<>(payments.place(request.toNewOrder()), true);
   }
@@ -74,6 +79,16 @@ public class OrderRequests {
     return duplicates.run(
         requireNonNull(order.orderNumber()),
         () -> payments.placeAndPay(order, request.payment(), request.attachments()));
+  }
+
+  public Recorded<Order> cancel(ReportCancellation request) {
+    caller.requireWholeShop();
+    recovery.noteReport();
+    return payments.cancelOnce(
+        new OrderSelector(null, request.orderNumber(), request.customerEmail()),
+        new Cancellation(request.revision(), RowOrigin.timeOf(request.cancelledAt())),
+        Boolean.FALSE.equals(request.notifies()),
+        request.attachments());
   }
 
   public Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {

@@ -12,9 +12,10 @@ public record PayOrder(
     @Schema(description = "When the customer paid; now if omitted") @Nullable Instant paidAt,
     @Schema(description = "False records the payment without a receipt") @JsonProperty("notify")
         @Nullable Boolean notifies,
+    @Schema(description = PlaceOrder.REVISION) @Nullable Long revision,
     @Nullable NewAttachments attachments) {
 
   public Payment toPayment() {
-    return new Payment(paidAt, Boolean.FALSE.equals(notifies));
+    return new Payment(paidAt, Boolean.FALSE.equals(notifies), revision);
   }
 }

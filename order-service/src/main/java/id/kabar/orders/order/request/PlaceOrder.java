@@ -80,8 +80,15 @@ public record PlaceOrder(
                 "False records the payment, or the order with payLater, without its email")
         @JsonProperty("notify")
         @Nullable Boolean notifies,
+    @Schema(description = PlaceOrder.REVISION) @Min(0) @Max(Receipt.MAX_AMOUNT)
+        @Nullable Long revision,
+    @Schema(description = "With payLater: when the customer ordered; now if omitted")
+        @Nullable Instant orderedAt,
     @Nullable NewAttachments attachments)
     implements CrossChecked {
+
+  public static final String REVISION =
+      "A number that never falls, such as the order's modification time. It lets the order change, and identifies outdated reports";
 
   NewOrder toNewOrder() {
     return new NewOrder(
@@ -91,7 +98,8 @@ public record PlaceOrder(
         customerLocale,
         totalAmount,
         requireNonNull(currency).code(),
-        receipt(new Fields()));
+        receipt(new Fields()),
+        revision);
   }
 
   boolean isPaidLater() {
@@ -99,7 +107,11 @@ public record PlaceOrder(
   }
 
   Payment payment() {
-    return new PayOrder(RowOrigin.timeOf(paidAt), notifies, null).toPayment();
+    return new Payment(RowOrigin.timeOf(paidAt), isSilent(), revision);
+  }
+
+  boolean isSilent() {
+    return Boolean.FALSE.equals(notifies);
   }
 
   private Receipt receipt(Fields fields) {
@@ -112,6 +124,9 @@ public record PlaceOrder(
   @Override
   public void crossCheck(Fields fields) {
     fields.read("customerEmail", customerEmail, EmailAddress::asRecipient);
+    if (revision != null && orderNumber == null) {
+      fields.reject("orderNumber", "is required with a revision");
+    }
     for (int i = 0; items != null && i < items.size(); i++) {
       items.get(i).requirePrice("items[" + i + "]", fields);
     }
@@ -133,7 +148,7 @@ public record PlaceOrder(
     if (paidAt != null) {
       fields.reject("paidAt", "belongs to the payment; send it to POST /payments");
     }
-    if (payment().silent() && !isPaidLater()) {
+    if (isSilent() && !isPaidLater()) {
       fields.reject("notify", "has no effect without payLater; send it with the payment");
     }
     if (attachments != null && !isPaidLater()) {

@@ -1,6 +1,7 @@
 package id.kabar.orders.order.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.Addressee;
@@ -38,15 +39,47 @@ public record Customer(
     @Schema(description = "True if the data of a requested email is no longer stored")
         @Nullable Boolean dataExpired,
     @Schema(description = "Reveals a failed or lost correction of the order's address")
-        @Nullable AddressState addressState) {
+        @Nullable AddressState addressState,
+    @JsonUnwrapped @Nullable Amounts amounts) {
 
-  public static Customer of(Event event) {
-    return of(event.addressee(), event, null);
+  /** They replace those of an event from before a revision, so that they match the items. */
+  record Amounts(
+      @Nullable Long totalAmount,
+      @Nullable Long shippingAmount,
+      @Nullable Long taxAmount,
+      @Nullable Boolean taxIncluded,
+      @Nullable Long discountAmount,
+      @Nullable Long roundingAmount) {
+
+    static Amounts of(OrderSnapshot order) {
+      Receipt parts = order.receipt();
+      return new Amounts(
+          order.totalAmount(),
+          parts.shippingAmount(),
+          parts.taxAmount(),
+          parts.taxIncluded(),
+          parts.discountAmount(),
+          parts.roundingAmount());
+    }
   }
 
-  static Customer of(Addressee addressee, @Nullable Event event, @Nullable AddressState state) {
+  public static Customer of(Event event) {
+    return of(event.addressee(), event, null, false);
+  }
+
+  /**
+   * Takes the fields from an event, or else from its order.
+   *
+   * @param revisable whether the event may have another total than the order. If a restore has lost
+   *     such an event, its items are unknown.
+   */
+  static Customer of(
+      Addressee addressee, @Nullable Event event, @Nullable AddressState state, boolean revisable) {
     OrderSnapshot order = addressee instanceof OrderSnapshot it ? it : null;
     Receipt receipt = order == null ? Receipt.EMPTY : order.receipt();
+    if (revisable && event == null) {
+      receipt = receipt.onlyData();
+    }
     Parcel parcel = event instanceof ParcelEvent it ? it.parcel() : null;
     OrderRefunded refund = event instanceof OrderRefunded it ? it : null;
     return new Customer(
@@ -66,6 +99,7 @@ public record Customer(
           case null, default -> null;
         },
         (event instanceof EmailRequested email && email.dataExpired()) ? true : null,
-        state);
+        state,
+        revisable && event != null && order != null ? Amounts.of(order) : null);
   }
 }

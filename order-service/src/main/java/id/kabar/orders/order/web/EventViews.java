@@ -6,6 +6,7 @@ import id.kabar.orders.event.Event;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.order.AddressCorrection;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderChange;
 import id.kabar.orders.order.OrderCorrections;
 import id.kabar.orders.order.OrderEvents;
 import id.kabar.orders.outbox.WaitingEvents;
@@ -67,7 +68,8 @@ public class EventViews {
   public record EventList(
       List<EventView> events,
       List<CorrectionView> corrections,
-      List<RejectedReport> rejectedReports) {}
+      List<RejectedReport> rejectedReports,
+      List<OrderChange> changes) {}
 
   private final OrderEvents events;
   private final WaitingEvents waiting;
@@ -95,11 +97,13 @@ public class EventViews {
     return new EventList(
         views(order.id(), events.of(order), order.paymentEventId()),
         corrections.of(order.id()).stream().map(CorrectionView::of).toList(),
-        rejected.ofOrder(order.id(), order.orderNumber()));
+        rejected.ofOrder(order.id(), order.orderNumber()),
+        order.changes().history());
   }
 
   public EventList listOf(EmailRequested email) {
-    return new EventList(views(email.aggregateId(), List.of(email), null), List.of(), List.of());
+    return new EventList(
+        views(email.aggregateId(), List.of(email), null), List.of(), List.of(), List.of());
   }
 
   private List<EventView> views(UUID aggregateId, List<Event> all, @Nullable UUID paymentEventId) {

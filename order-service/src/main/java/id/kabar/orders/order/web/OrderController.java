@@ -2,6 +2,7 @@ package id.kabar.orders.order.web;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.order.Cancellation;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderPayments;
 import id.kabar.orders.order.OrderStatus;
@@ -11,6 +12,7 @@ import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.PayOrder;
 import id.kabar.orders.order.request.PlaceOrder;
+import id.kabar.orders.order.request.ReportCancellation;
 import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -59,7 +61,8 @@ class OrderController {
   @ApiResponse(responseCode = "200", description = "The payment was already recorded")
   @ApiResponse(
       responseCode = "409",
-      description = "The order of this number has another customer or amount, or is cancelled")
+      description =
+          "The order of this number has another customer or currency; without a revision, also if it has another amount or is cancelled")
   @PostMapping(path = "/payments", consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<OrderView> reportPayment(
       @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request,
@@ -71,10 +74,11 @@ class OrderController {
   @Operation(
       summary = "Place an order",
       description =
-          "With payLater, the customer gets one order confirmation, and the request is idempotent by orderNumber.")
+          "With payLater, the customer gets one order confirmation, and the request is idempotent by orderNumber. With a higher revision, it changes the order of that number.")
   @ApiResponse(
       responseCode = "200",
-      description = "With payLater: the order was already confirmed or paid")
+      description =
+          "With payLater: the order was already confirmed or paid. With a revision: the order already existed")
   @ApiResponse(responseCode = "201", description = "The PENDING order; Location is its URL")
   @ApiResponse(responseCode = "409", description = "Another order has this number")
   @PostMapping(path = "/orders", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -143,7 +147,27 @@ class OrderController {
       @RequestBody @ValidBody(optional = true) CancelOrder cancellation,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return view(payments.cancel(id, cancellation.attachments()), warnings);
+    Cancellation request =
+        caller.isShop()
+            ? new Cancellation(cancellation.revision(), cancellation.cancelledAt())
+            : Cancellation.NOW;
+    return view(payments.cancel(id, request, cancellation.attachments()), warnings);
+  }
+
+  @Operation(
+      summary = "Report a cancellation",
+      description =
+          "Cancels the pending or paid order of that number; a paid one stays PAID. The customer gets one email unless notify is false.")
+  @ApiResponse(responseCode = "201", description = "This request recorded the cancellation")
+  @ApiResponse(responseCode = "200", description = "It was already recorded, or is outdated")
+  @ApiResponse(responseCode = "404", description = "Order not found")
+  @ApiResponse(responseCode = "409", description = "The order has another customer")
+  @PostMapping(path = "/cancellations", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<OrderView> reportCancellation(
+      @RequestBody(required = true) @ValidBody ReportCancellation request,
+      @RequestAttribute(name = ValidBody.WARNINGS, required = false)
+          @Nullable List<InvalidField> warnings) {
+    return withLocation(requests.cancel(request), warnings);
   }
 
   private static ResponseEntity<OrderView> withLocation(

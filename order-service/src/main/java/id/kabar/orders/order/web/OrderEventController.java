@@ -84,7 +84,11 @@ class OrderEventController {
             .filter(it -> caller.isShop() || !(it instanceof EmailRequested))
             .findFirst()
             .orElse(null);
-    return Customer.of(event == null ? order.snapshot() : event.addressee(), event, state);
+    return Customer.of(
+        event == null ? order.snapshot() : event.addressee(),
+        event,
+        state,
+        eventId != null && order.changes().revision() != null);
   }
 
   @Operation(summary = "Get the publication state of an order's payment event")
@@ -106,7 +110,7 @@ class OrderEventController {
         .orElse(new PaymentEvent(State.PUBLISHED, null, null));
   }
 
-  @Operation(summary = "List an order's events, address corrections and rejected reports")
+  @Operation(summary = "List an order's events, changes, address corrections and rejected reports")
   @ApiResponse(responseCode = "200", description = "The events, oldest first")
   @ApiResponse(responseCode = "404", description = "Order not found")
   @GetMapping("/events")

@@ -39,6 +39,9 @@ record OrderView(
     @Nullable List<Adjustment> adjustments,
     @Schema(description = "The total minus all other parts") @Nullable Long roundingAmount,
     boolean payLater,
+    @Schema(description = "The highest that the shop has reported") @Nullable Long revision,
+    @Schema(description = "Also set for a PAID order that was cancelled")
+        @Nullable Instant cancelledAt,
     @Schema(description = "The fields of the request that were repaired or dropped; absent if none")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable List<InvalidField> warnings) {
@@ -71,6 +74,8 @@ record OrderView(
         receipt.adjustments(),
         receipt.roundingAmount(),
         order.isPaidLater(),
+        order.changes().revision(),
+        order.changes().cancelledAt(),
         warnings);
   }
 }

@@ -53,7 +53,7 @@ record Gauges(LocalStack stack, Map<Figure, NavigableMap<Duration, Double>> read
   /** Rows that stay until their retention ends, so that these tables grow with the orders. */
   static final Pattern KEEPS_ROWS =
       Pattern.compile(
-          "orders\\.(orders|milestone|refund|shipment|tracking_update|address_correction"
+          "orders\\.(orders|order_change|paid_cancellation|milestone|refund|shipment|tracking_update|address_correction"
               + "|email_request|attachment|idempotent_answer|event_feed|outbox_archive.*)"
               + "|notifications\\.(processed_event|expected_event)");
 

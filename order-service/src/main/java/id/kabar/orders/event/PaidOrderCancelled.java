@@ -1,0 +1,16 @@
+package id.kabar.orders.event;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A paid order was cancelled. Its payment stays, and can be refunded. */
+public record PaidOrderCancelled(
+    UUID eventId,
+    @JsonUnwrapped OrderSnapshot order,
+    Instant occurredAt,
+    @JsonUnwrapped EventPosition position,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant cancelledAt)
+    implements OrderEvent {}

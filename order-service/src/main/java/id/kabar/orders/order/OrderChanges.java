@@ -1,0 +1,113 @@
+package id.kabar.orders.order;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.order.OrderChange.Type;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Hibernate;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of one order, oldest first. They distinguish a new report from an outdated one. */
+public final class OrderChanges {
+
+  private final List<OrderChange> stored;
+  private final long orderTotal;
+
+  OrderChanges(List<OrderChange> stored, long orderTotal) {
+    this.stored = stored;
+    this.orderTotal = orderTotal;
+  }
+
+  void add(
+      Type type, @Nullable Long revision, long total, Instant now, @Nullable Instant reportedAt) {
+    var change =
+        new OrderChange(
+            type, isHigher(revision) ? revision : revision(), total(), total, now, reportedAt);
+    if (type == Type.UNCHANGED && !all().isEmpty() && all().getLast().type() == type) {
+      stored.set(stored.size() - 1, change); // a shop may report the same order periodically
+    } else {
+      stored.add(change);
+    }
+  }
+
+  void noteRevision(@Nullable Long revision, Instant now) {
+    if (isHigher(revision)) {
+      add(Type.UNCHANGED, revision, total(), now, null);
+    }
+  }
+
+  /** Two edits can share a revision, so a total that this revision has not had yet counts too. */
+  void reviseAfterPayment(@Nullable Long revision, long total, Instant now) {
+    if (total == total()) {
+      noteRevision(revision, now);
+    } else if (revision != null
+        && !isLower(revision)
+        && all().stream()
+            .noneMatch(it -> revision.equals(it.revision()) && it.totalAmount() == total)) {
+      add(Type.REVISED_AFTER_PAYMENT, revision, total, now, null);
+    }
+  }
+
+  public @Nullable Long revision() {
+    return all().isEmpty() ? null : all().getLast().revision();
+  }
+
+  boolean isHigher(@Nullable Long revision) {
+    return exceeds(revision, revision());
+  }
+
+  boolean isLower(@Nullable Long revision) {
+    return revision != null && exceeds(revision(), revision);
+  }
+
+  /** Of a reopened order, only its revision shows that a cancellation is not the earlier one. */
+  boolean isOutdatedCancellation(@Nullable Long revision) {
+    return isLower(revision) || of(Type.REOPENED).anyMatch(it -> !exceeds(revision, it.revision()));
+  }
+
+  private static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
+    return revision != null && (other == null || revision > other);
+  }
+
+  /** The total that the shop reported last. */
+  long total() {
+    return all().isEmpty() ? orderTotal : all().getLast().totalAmount();
+  }
+
+  /** The most that all refunds together may return. */
+  long refundLimit() {
+    return of(Type.REVISED_AFTER_PAYMENT)
+        .mapToLong(OrderChange::totalAmount)
+        .reduce(orderTotal, Math::max);
+  }
+
+  /** The cancellation in effect, unless version 0.3.0 recorded it. */
+  Optional<OrderChange> cancellation() {
+    return of(Type.CANCELLED, Type.REOPENED)
+        .reduce((_, later) -> later)
+        .filter(it -> it.type() == Type.CANCELLED);
+  }
+
+  public @Nullable Instant cancelledAt() {
+    return cancellation()
+        .map(it -> requireNonNullElse(it.reportedAt(), it.recordedAt()))
+        .orElse(null);
+  }
+
+  /** The entries that changed something. */
+  public List<OrderChange> history() {
+    return all().stream().filter(it -> it.type() != Type.UNCHANGED).toList();
+  }
+
+  private Stream<OrderChange> of(Type... types) {
+    return all().stream().filter(it -> List.of(types).contains(it.type()));
+  }
+
+  /** {@link Order} loads them whenever there can be any. */
+  private List<OrderChange> all() {
+    return Hibernate.isInitialized(stored) ? stored : List.of();
+  }
+}

@@ -1,0 +1,28 @@
+package id.kabar.orders.order;
+
+import id.kabar.orders.event.PaidOrderCancelled;
+import jakarta.persistence.Entity;
+import java.time.Instant;
+import org.hibernate.annotations.Immutable;
+import org.jspecify.annotations.Nullable;
+
+/** The recorded cancellation of a paid order. */
+@Entity
+@Immutable
+class PaidCancellation extends FollowUp {
+
+  private @Nullable Instant cancelledAt;
+
+  protected PaidCancellation() {}
+
+  PaidCancellation(PaidOrderCancelled event) {
+    super(event, event.type());
+    this.cancelledAt = event.cancelledAt();
+  }
+
+  @Override
+  PaidOrderCancelled toEvent(Order order) {
+    return new PaidOrderCancelled(
+        eventId, order.snapshot(), createdAt, positionIn(order), cancelledAt);
+  }
+}
