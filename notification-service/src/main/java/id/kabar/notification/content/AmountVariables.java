@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.support.values.RoundingSteps;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +36,14 @@ final class AmountVariables {
         shipping > 0 || discount > 0 || addedTax > 0 || rounding != 0 || !added.isEmpty());
     variables.put("shippingAmount", unlessZero(shipping, currency));
     variables.put("discountAmount", unlessZero(discount, currency));
+    variables.put("negativeDiscount", unlessZero(-discount, currency));
     variables.put("taxAmount", unlessZero(tax, currency));
     variables.put("taxIncluded", taxIncluded);
     variables.put("adjustments", labeled(added, currency));
     variables.put("includedAdjustments", labeled(adjustments(event, true), currency));
     variables.put("roundingAmount", unlessZero(rounding, currency));
+    variables.put(
+        "largeDifference", new RoundingSteps(currency).isLarge(rounding, total.minorUnits()));
   }
 
   private static List<JsonNode> adjustments(EventData event, boolean included) {

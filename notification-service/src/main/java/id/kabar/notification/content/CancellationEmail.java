@@ -19,7 +19,7 @@ class CancellationEmail implements EmailKind {
 
   @Override
   public Map<String, Object> variables(EventData event) {
-    return Map.of("cancelledAt", event.time("occurredAt"));
+    return Map.of("cancelledAt", event.reportedTimeIfValid("cancelledAt"));
   }
 
   @Override

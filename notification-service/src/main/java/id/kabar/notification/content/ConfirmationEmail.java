@@ -19,7 +19,7 @@ class ConfirmationEmail implements EmailKind {
 
   @Override
   public Map<String, Object> variables(EventData event) {
-    return Map.of("orderedAt", event.time("occurredAt"));
+    return Map.of("orderedAt", event.reportedTimeIfValid("orderedAt"));
   }
 
   @Override

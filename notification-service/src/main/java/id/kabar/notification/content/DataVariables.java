@@ -19,7 +19,7 @@ final class DataVariables {
 
   static void add(EventData event, Map<String, Object> variables) {
     JsonNode data = merged(event.raw("data"), event.raw("details").path("data"));
-    List<String> address = PostalAddress.lines(data.path("deliveryAddress"));
+    List<Object> address = PostalAddress.lines(data.path("deliveryAddress"));
     List<String> instructions = instructions(data.path("paymentInstructions"));
     variables.put("data", plain(data));
     variables.put("paymentMethod", paymentMethod(data.path("paymentMethod")));

@@ -58,7 +58,8 @@ public class EmailKinds {
           RefundEmail.class,
           ShipmentEmail.class,
           TrackingEmail.class,
-          CancellationEmail.class);
+          CancellationEmail.class,
+          PaidCancellationEmail.class);
 
   private final Map<String, EmailKind> byType = new TreeMap<>();
   private final Map<String, EmailKind> byName = new TreeMap<>();
@@ -80,9 +81,11 @@ public class EmailKinds {
     }
   }
 
-  /** Plugins for version 0.2.0 were free to use the names of these kinds. */
+  /** Plugins for earlier versions were free to use the names of these kinds. */
   private static boolean isReplaced(EmailKind kind, List<EmailKind> all) {
-    return (kind instanceof ConfirmationEmail || kind instanceof TrackingEmail)
+    return (kind instanceof ConfirmationEmail
+            || kind instanceof TrackingEmail
+            || kind instanceof PaidCancellationEmail)
         && all.stream().anyMatch(other -> !other.equals(kind) && other.name().equals(kind.name()));
   }
 

@@ -4,6 +4,7 @@ import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.support.values.Times;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Currency;
@@ -76,10 +77,16 @@ public final class EventData {
     return new Money(value.longValue(), currency());
   }
 
-  /** Returns a required time, written in ISO 8601 and UTC. */
+  /** Returns a required time. An event has it in UTC, and a request's data with any offset. */
   public Instant time(String field) {
-    Instant time = parse(field, "a time", Instant::parse);
-    require(text(field).endsWith("Z"), field, "is not in UTC");
+    Instant time =
+        isRequested()
+            ? parse(
+                field,
+                "a time with its offset, such as 2026-12-24T09:30:00+07:00",
+                text -> Times.parse(text.strip(), null).orElseThrow(IllegalArgumentException::new))
+            : parse(field, "a time", Instant::parse);
+    require(isRequested() || text(field).endsWith("Z"), field, "is not in UTC");
     require(!time.isBefore(EARLIEST) && !time.isAfter(LATEST), field, "is out of range");
     return time;
   }
@@ -87,6 +94,13 @@ public final class EventData {
   /** Returns the time that the shop reported in this field, or else the time of the event. */
   Instant reportedTime(String field) {
     return time(has(field) ? field : "occurredAt");
+  }
+
+  /**
+   * The same for a field that a request's data may have in any form, for the shop's own templates.
+   */
+  Instant reportedTimeIfValid(String field) {
+    return time(Times.parse(text(field), null).isPresent() ? field : "occurredAt");
   }
 
   /** Returns a field as it was written, or a missing node. */

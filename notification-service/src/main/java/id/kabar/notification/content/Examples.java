@@ -2,6 +2,8 @@ package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.support.values.Times;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Example events for previews, test emails and template validation. */
@@ -48,7 +50,13 @@ final class Examples {
           .filter(fields.path("data")::has)
           .forEach(name -> event.set(name, fields.path("data").path(name)));
     }
-    return event.setAll(fields);
+    event.setAll(fields);
+    for (String name : List.of("orderedAt", "paidAt", "cancelledAt", "refundedAt", "shippedAt")) {
+      // As order-service would publish it
+      Times.parse(event.path(name).stringValue(""), null)
+          .ifPresent(time -> event.put(name, time.toString()));
+    }
+    return event;
   }
 
   /** Returns an event whose order has no optional fields. */

@@ -64,24 +64,32 @@ final class ItemVariables {
       }
       BigDecimal unit = integer(item.raw("unitAmount"));
       BigDecimal line = integer(item.raw("lineAmount"));
+      if (unit == null && line != null) {
+        unit = line.divide(quantity, 0, RoundingMode.HALF_UP);
+      }
+      Object price = money(unit, currency);
+      Object product = money(unit == null ? null : unit.multiply(quantity), currency);
+      Object amount = line == null ? product : money(line, currency);
       items.add(
           Map.of(
-              "name", item.text("name"),
-              "description", item.text("description"),
-              "sku", item.text("sku"),
+              "name",
+              item.text("name"),
+              "description",
+              item.text("description"),
+              "sku",
+              item.text("sku"),
               "quantity",
-                  quantity.stripTrailingZeros().scale() > 0
-                      ? new Quantity(quantity)
-                      : quantity.toBigInteger(),
-              "unit", item.text("unit"),
+              quantity.stripTrailingZeros().scale() > 0
+                  ? new Quantity(quantity)
+                  : quantity.toBigInteger(),
+              "unit",
+              item.text("unit"),
               "unitAmount",
-                  money(
-                      unit == null && line != null
-                          ? line.divide(quantity, 0, RoundingMode.HALF_UP)
-                          : unit,
-                      currency),
+              price,
+              "exactUnitAmount",
+              product.equals(amount) ? price : "",
               "lineAmount",
-                  money(line == null && unit != null ? unit.multiply(quantity) : line, currency)));
+              amount));
     }
     return items;
   }

@@ -23,7 +23,7 @@ public record Money(long minorUnits, Currency currency) {
    * Returns, for example, {@code Rp 150.000}, {@code ¥700} or {@code 12.500,00 €}. Prices in rupiah
    * have decimals only if these are not zero.
    */
-  String format(Locale locale) {
+  public String format(Locale locale) {
     int digits = Math.max(0, currency.getDefaultFractionDigits());
     BigDecimal amount = BigDecimal.valueOf(minorUnits, digits);
     boolean whole = currency.equals(RUPIAH) && amount.stripTrailingZeros().scale() <= 0;

@@ -22,6 +22,7 @@ class RefundEmail implements EmailKind {
   public Map<String, Object> variables(EventData event) {
     Money refund = event.money("amount");
     Money total = event.has("refundedAmount") ? event.money("refundedAmount") : refund;
+    Money due = event.has("revisedAmount") ? event.money("revisedAmount") : event.total();
     List<Map<String, Object>> items = ItemVariables.ofDetails(event);
     return Map.of(
         "refundedAt",
@@ -33,7 +34,7 @@ class RefundEmail implements EmailKind {
         "hasEarlierRefunds",
         !total.equals(refund),
         "fullyRefunded",
-        total.equals(event.total()),
+        total.minorUnits() >= due.minorUnits(),
         "reference",
         event.text("reference"),
         "reason",

@@ -3,14 +3,13 @@ package id.kabar.notification.content;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.FormatTags.Format;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.support.values.Times;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -22,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +49,6 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
 
   private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
   private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,18}(\\.\\d{1,18})?");
-
-  /** ISO 8601, also as databases write it: with spaces, and with an offset such as +07 or +0700. */
-  private static final Pattern MOMENT =
-      Pattern.compile(
-          "(?i)(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d[\\d:.]*) ?(?:(Z|UTC)|([+-]\\d\\d):?(\\d\\d)?)?");
 
   /** A value that a template can show as it is, or in another format. */
   private record Formatted(Object value, String text) {
@@ -86,13 +80,14 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
     }
   }
 
-  /** Formats the amounts, quantities and times in a variable. */
+  /** Formats the amounts, quantities, times and countries in a variable. */
   Object format(Object value, @Nullable Currency ofOrder) {
     return switch (value) {
       case Money money -> new Formatted(money, money.format(amounts(money.currency())));
       case Quantity quantity -> new Formatted(quantity, quantity.format(amounts(ofOrder)));
       case Instant time ->
           new Formatted(time, DATE_TIME.withLocale(dates).format(time.atZone(zone)));
+      case PostalAddress.Country country -> country.nameIn(dates);
       case List<?> list -> list.stream().map(each -> format(each, ofOrder)).toList();
       case Map<?, ?> map -> {
         Map<Object, Object> formatted = new LinkedHashMap<>();
@@ -180,18 +175,12 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
 
   /** A time without an offset is in the shop's zone. Returns null for any other text. */
   private @Nullable Temporal parse(String text) {
-    Matcher moment = MOMENT.matcher(text);
+    Optional<Instant> moment = Times.parse(text, zone);
+    if (moment.isPresent()) {
+      return moment.get().atZone(zone);
+    }
     try {
-      if (!moment.matches()) {
-        return text.contains(":") ? LocalTime.parse(text) : LocalDate.parse(text);
-      }
-      String local = moment.group(1) + "T" + moment.group(2);
-      if (moment.group(3) == null && moment.group(4) == null) {
-        return LocalDateTime.parse(local).atZone(zone);
-      }
-      String minutes = moment.group(5) == null ? "00" : moment.group(5);
-      String offset = moment.group(3) == null ? moment.group(4) + ":" + minutes : "Z";
-      return OffsetDateTime.parse(local + offset).atZoneSameInstant(zone);
+      return text.contains(":") ? LocalTime.parse(text) : LocalDate.parse(text);
     } catch (DateTimeException e) {
       return null;
     }

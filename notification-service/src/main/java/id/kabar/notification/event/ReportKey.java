@@ -25,7 +25,8 @@ public final class ReportKey {
         switch (email.type()) {
           case "id.kabar.OrderConfirmed.v1",
               "id.kabar.OrderPaid.v1",
-              "id.kabar.OrderCancelled.v1" ->
+              "id.kabar.OrderCancelled.v1",
+              "id.kabar.PaidOrderCancelled.v1" ->
               "";
           case "id.kabar.OrderRefunded.v1",
               "id.kabar.OrderShipped.v1",

@@ -83,6 +83,8 @@ public record StoredEvent(JsonNode json) {
    */
   public @Nullable Instant reportedAt(String type) {
     return switch (type) {
+      case "id.kabar.OrderConfirmed.v1" -> time("orderedAt");
+      case "id.kabar.OrderCancelled.v1", "id.kabar.PaidOrderCancelled.v1" -> time("cancelledAt");
       case "id.kabar.OrderPaid.v1" -> time("paidAt");
       case "id.kabar.OrderRefunded.v1" -> time("refundedAt");
       case "id.kabar.OrderShipped.v1" -> time("shippedAt");

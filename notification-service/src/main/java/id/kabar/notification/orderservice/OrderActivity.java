@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record OrderActivity(
     List<OrderEvent> events,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Correction> corrections,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RejectedReport> rejectedReports) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RejectedReport> rejectedReports,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Change> changes) {
 
-  public static final OrderActivity NONE = new OrderActivity(List.of(), List.of(), List.of());
+  public static final OrderActivity NONE =
+      new OrderActivity(List.of(), List.of(), List.of(), List.of());
 
   /** {@link Instant#MIN} if the address was never corrected. */
   public Instant lastCorrectedAt() {
@@ -43,4 +45,18 @@ public record OrderActivity(
       reason = Reasons.maskedOrNull(reason);
     }
   }
+
+  /**
+   * A revision, cancellation or reopening of the order.
+   *
+   * @param reportedAt the shop's time of a cancellation
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Change(
+      String type,
+      @Nullable Long revision,
+      long previousAmount,
+      long totalAmount,
+      Instant recordedAt,
+      @Nullable Instant reportedAt) {}
 }

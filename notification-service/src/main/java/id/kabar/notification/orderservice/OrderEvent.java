@@ -27,6 +27,12 @@ public record OrderEvent(
     @Nullable Instant until,
     ObjectNode data) {
 
+  /** The shop's own time, unless it reported none or its clock is ahead. */
+  public Instant happenedAt() {
+    Instant reported = new StoredEvent(data).reportedAt(type);
+    return reported != null && reported.isBefore(occurredAt) ? reported : occurredAt;
+  }
+
   public String recipient() {
     return data.path("customerEmail").asString();
   }

@@ -71,7 +71,8 @@ public class HistoryQueries {
     return new OrderActivity(
         Stream.concat(listed.events().stream(), unlisted.stream()).toList(),
         listed.corrections(),
-        listed.rejectedReports());
+        listed.rejectedReports(),
+        listed.changes());
   }
 
   private List<OrderEvent> unreceived(UUID order) {

@@ -42,7 +42,7 @@ final class Timeline {
       @Nullable Order order, OrderActivity activity, OrderRecords records, EmailOrigins origins) {
     var timeline = new Timeline(origins);
     if (order != null) {
-      timeline.add(order.createdAt(), "ORDERED", "ordered", null, null, "Order placed");
+      timeline.steps.addAll(OrderSteps.of(order, activity));
     }
     timeline.events(activity.events(), records);
     activity.corrections().forEach(timeline::correction);
@@ -68,7 +68,8 @@ final class Timeline {
               .map(StoredEmail::eventId)
               .findFirst()
               .orElse(event.eventId());
-      event(event.occurredAt(), event.type(), id, origins.of(event));
+      boolean payment = event.type().equals(EmailKinds.RECEIPT_TYPE);
+      event(payment ? event.happenedAt() : event.occurredAt(), event.type(), id, origins.of(event));
     }
     for (StoredEmail email : originals) {
       if (events.stream().noneMatch(email::isAbout)) {

@@ -156,7 +156,15 @@ class EmailRendererTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"confirmation", "receipt", "refund", "shipment", "tracking", "cancellation"})
+      strings = {
+        "confirmation",
+        "receipt",
+        "refund",
+        "shipment",
+        "tracking",
+        "cancellation",
+        "paid-cancellation"
+      })
   void customerTextStaysText(String kind) {
     Email email =
         SHOP.email(
@@ -220,7 +228,7 @@ class EmailRendererTest {
     "shop.support-email, help, email.shop.support-email",
     "reply-to, a@a.example;b@a.example, email.reply-to",
     "kinds.refund.copy-to, accounting, email.kinds.refund.copy-to",
-    "kinds.refunds.copy-to, a@a.example, 'cancellation, confirmation, receipt, refund, shipment, tracking'"
+    "kinds.refunds.copy-to, a@a.example, 'cancellation, confirmation, paid-cancellation, receipt, refund, shipment, tracking'"
   })
   void rejectsInvalidSettings(String name, String value, String message) {
     assertThatThrownBy(() -> new GivenContent(name, value)).hasMessageContaining(message);

@@ -146,6 +146,22 @@ class FolderKindTest {
     assertThat(content.email(kind, "{" + own + "}").text()).doesNotContain("Mug");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "receipt, paidAt, 2026-12-26T10:15:00+00:00, 26",
+    "shipment, shippedAt, 2026-12-26 10:15:00 UTC, 26",
+    "cancellation, cancelledAt, 2026-12-26 17:15:00+07, 26",
+    "cancellation, cancelledAt, last night, 27"
+  })
+  void requestedEmailReadsItsTimeAsTheApiDoes(String kind, String field, String time, int day) {
+    String fields =
+        ORDER
+            + ", 'occurredAt': '2026-12-27T10:15:00Z', "
+            + data("'" + field + "': '" + time + "'");
+
+    assertThat(email(load(), kind, fields).text()).contains(day + " December 2026, 10:15 UTC");
+  }
+
   @Test
   void formatsValuesForTheRecipientAndTheShopsTimeZone() throws IOException {
     writeKind(

@@ -46,7 +46,8 @@ public final class GivenContent {
             new RefundEmail(),
             new ShipmentEmail(),
             new TrackingEmail(),
-            new CancellationEmail());
+            new CancellationEmail(),
+            new PaidCancellationEmail());
     var copies = new CopyRecipients(environment);
     kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), copies);
     templates = new Templates(kinds, branding, copies, email);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,7 @@ class RealOrderEmailTest {
             """
             Tea
               Green, 100 g
-              3 x €22.79 = €68.36
+              Quantity: 3 (Total: €68.36)
             Cheese
               0.75 kg x €12.00 = €9.00
             Voucher
@@ -84,6 +85,32 @@ class RealOrderEmailTest {
         .contains("Date: 21 November");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          receipt           | 'items': [{'name': 'a', 'quantity': 137, 'lineAmount': 13373}] | €133.73 | €0.98
+          receipt           | 'items': [{'name': 'a', 'quantity': 4, 'lineAmount': 392}]     | €0.98   | Quantity
+          receipt           | 'roundingAmount': 490                                | Other       | Rounding
+          receipt           | 'roundingAmount': -5                                 | Rounding    | Other
+          receipt           | 'discountAmount': 100                                | -€1.00      | &minus;
+          receipt           | 'customerLocale': 'id', 'data': {'deliveryAddress': {'country': 'DE'}} | Jerman | Germany
+          receipt           | 'paidAt': '2026-11-19 01:00:00 UTC'                  | 19 November | 30 November
+          confirmation      | 'orderedAt': '2026-11-19T01:00:00Z'                  | 19 November | 30 November
+          cancellation      | 'cancelledAt': '2026-11-19T01:00:00Z'                | 19 November | 30 November
+          paid-cancellation | 'cancelledAt': '2026-11-19T01:00:00Z'                | 19 November | No payment
+          refund            | 'amount': 6000, 'revisedAmount': 6000                | in full     | part of
+          refund            | 'amount': 4490, 'revisedAmount': 6000                | part of     | in full
+          """)
+  void printsNothingFalse(String kind, String fields, String right, String wrong) {
+    Email email = CONTENT.email(kind, "{'currency': 'EUR', 'totalAmount': 4490, " + fields + "}");
+
+    assertThat(List.of(email.text(), email.html()))
+        .allSatisfy(body -> assertThat(body).contains(right).doesNotContain(wrong));
+  }
+
   @Test
   void confirmationShowsThePaymentInstructions() {
     assertThat(
@@ -113,21 +140,33 @@ class RealOrderEmailTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {'address': {'city': 'Berlin', 'country': 'DE', 'line1': 'Weg 1', 'line2': null, 'postal_code': '10115'}, 'name': 'Ani', 'phone': '1'} | Ani/Weg 1/10115 Berlin/DE
-          {'first_name': 'Ani', 'last_name': 'W', 'company': '', 'address_1': '1 Way', 'address_2': 'B', 'city': 'Austin', 'state': 'TX', 'postcode': '73301', 'country': 'US'} | Ani W/1 Way/B/Austin, TX 73301/US
+          {'address': {'city': 'Berlin', 'country': 'DE', 'line1': 'Weg 1', 'line2': null, 'postal_code': '10115'}, 'name': 'Ani', 'phone': '1'} | Ani/Weg 1/10115 Berlin/Germany
+          {'first_name': 'Ani', 'last_name': 'W', 'company': '', 'address_1': '1 Way', 'address_2': 'B', 'city': 'Austin', 'state': 'TX', 'postcode': '73301', 'country': 'US'} | Ani W/1 Way/B/Austin, TX 73301/United States
           {'zip': 'K2P', 'latitude': 45.4, 'province': 'Ontario', 'address1': '1 Way', 'city': 'Ottawa', 'country': 'Canada', 'country_code': 'CA'} | 1 Way/Ottawa, Ontario K2P/Canada
-          {'name': {'full_name': 'Ani'}, 'address': {'address_line_1': 'Rue 1', 'admin_area_2': 'Paris', 'postal_code': '75001', 'country_code': 'FR'}} | Ani/Rue 1/75001 Paris/FR
+          {'name': {'full_name': 'Ani'}, 'address': {'address_line_1': 'Rue 1', 'admin_area_2': 'Paris', 'postal_code': '75001', 'country_code': 'FR'}} | Ani/Rue 1/75001 Paris/France
           {'city': 'Wien', 'country': 'Austria', 'fullName': 'Ani', 'postalCode': 1010, 'streetLine1': 'Weg 1', 'customFields': {'a': 'b'}} | Ani/Weg 1/1010 Wien/Austria
-          {'city': 'Utrecht', 'country': 'NL', 'houseNumberOrName': '5', 'postalCode': '3511', 'street': 'Laan'} | Laan 5/3511 Utrecht/NL
-          {'address': 'Jl. Contoh 12', 'city': 'Bandung', 'postal_code': '40115', 'country_code': 'IDN'} | Jl. Contoh 12/Bandung 40115/IDN
+          {'city': 'Utrecht', 'country': 'NL', 'houseNumberOrName': '5', 'postalCode': '3511', 'street': 'Laan'} | Laan 5/3511 Utrecht/Netherlands
+          {'address': 'Jl. Contoh 12', 'city': 'Bandung', 'postal_code': '40115', 'country_code': 'IDN'} | Jl. Contoh 12/Bandung 40115/Indonesia
           {'street': 'Weg 1', 'city': 'Bonn', 'zip': '53111', 'country': {'code': 'DE', 'name': 'Deutschland'}} | Weg 1/53111 Bonn/Deutschland
+          {'city': 'Ulm', 'state': 'DE-BW', 'postcode': '89073', 'country': 'de'} | 89073 Ulm/Germany
+          {'city': 'Austin', 'state': 'US-TX', 'country': 'USA'} | Austin, TX/United States
+          {'city': 'Bangkok', 'state': 'TH-10', 'country': 'TH'} | Bangkok/Thailand
+          {'city': 'Port', 'state': 'North', 'country': 'ZZ'} | Port, North/ZZ
           {'lat': 1.5, 'lng': 2.5} |
           'Weg 1\\nBerlin' | Weg 1/Berlin
           """)
   void printsKnownAddressFieldsInPostalOrder(String address, String lines) {
     assertThat(
             String.join(
-                "/", PostalAddress.lines(JsonMapper.shared().readTree(address.replace('\'', '"')))))
+                "/",
+                PostalAddress.lines(JsonMapper.shared().readTree(address.replace('\'', '"')))
+                    .stream()
+                    .map(
+                        line ->
+                            line instanceof PostalAddress.Country it
+                                ? it.nameIn(Locale.ENGLISH)
+                                : (String) line)
+                    .toList()))
         .isEqualTo(requireNonNullElse(lines, ""));
   }
 

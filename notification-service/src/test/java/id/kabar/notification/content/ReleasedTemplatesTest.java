@@ -96,7 +96,10 @@ class ReleasedTemplatesTest {
       for (String locale : List.of("en", "id", "de")) {
         for (String order : ORDERS) {
           Email email = content.email(kind, "{'customerLocale': '" + locale + "', " + order + "}");
-          parts.addAll(List.of(email.subject(), email.text(), email.html()));
+          // The one intended difference: the released discount has another minus sign than other
+          // amounts.
+          parts.addAll(
+              List.of(email.subject(), email.text(), email.html().replace("&minus;", "-")));
         }
       }
     }

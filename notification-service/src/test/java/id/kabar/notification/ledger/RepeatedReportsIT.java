@@ -44,6 +44,7 @@ class RepeatedReportsIT {
     "OrderPaid.v1,          orderNumber=1 copyOf=ID,   copyOf=ID,     1",
     "OrderConfirmed.v1,     orderNumber=1,             totalAmount=2, 1",
     "OrderCancelled.v1,     orderNumber=1,             totalAmount=2, 1",
+    "PaidOrderCancelled.v1, orderNumber=1,             totalAmount=2, 1",
     "OrderRefunded.v1,      orderNumber=1 reference=A, amount=2,      1",
     "OrderShipped.v1,       orderNumber=1 reference=A, carrier=B,     1",
     "OrderTrackingAdded.v1, orderNumber=1 reference=A, carrier=B,     1",

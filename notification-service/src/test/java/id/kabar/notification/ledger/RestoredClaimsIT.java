@@ -73,6 +73,8 @@ class RestoredClaimsIT {
   @CsvSource({
     "restored, OrderPaid,          paidAt,     -PT1H, true",
     "restored, OrderRefunded,      refundedAt, -PT1H, true",
+    "restored, OrderConfirmed,     orderedAt,  -PT1H, true",
+    "restored, PaidOrderCancelled, cancelledAt, -PT1H, true",
     "restored, OrderShipped,       shippedAt,  -PT1H, true",
     "restored, OrderPaid,          paidAt,     PT1H,  false",
     "restored, OrderRefunded,      paidAt,     -PT1H, false",

@@ -1,12 +1,11 @@
 package id.kabar.orders.api;
 
+import id.kabar.support.values.Times;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -90,14 +89,7 @@ final class ScalarFields {
     if (text == null) {
       return null;
     }
-    Instant time;
-    try {
-      // Also as SQL and PHP write it: 2026-12-24 09:30:00+07 and 2026-12-24T09:30:00+0700.
-      String iso = text.replaceFirst(" ", "T").replaceFirst(" ?([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
-      time = OffsetDateTime.parse(iso).toInstant();
-    } catch (DateTimeException e) {
-      throw new InvalidValue(rule);
-    }
+    Instant time = Times.parse(text, null).orElseThrow(() -> new InvalidValue(rule));
     require(time.isAfter(EARLIEST), "must be after 1970; omit it if the time is unknown");
     require(time.isBefore(LATEST), "must be before the year 10000");
     return time.truncatedTo(ChronoUnit.MICROS);

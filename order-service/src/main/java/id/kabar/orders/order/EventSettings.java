@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param addresses Whether events contain personal fields: address, name, items, template data,
  *     refund reason and tracking details. If false, these never reach Kafka, and
  *     notification-service requests them from order-service.
- * @param cancellations Whether cancelling an order publishes OrderCancelled, which sends the
- *     customer a cancellation email.
+ * @param cancellations Whether cancelling an order by its id publishes OrderCancelled, which sends
+ *     the customer a cancellation email.
  */
 @ConfigurationProperties("orders.events")
 record EventSettings(

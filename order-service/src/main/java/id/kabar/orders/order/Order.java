@@ -18,7 +18,7 @@ import id.kabar.orders.event.OrderTrackingAdded;
 import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.Mismatch.Difference;
-import id.kabar.orders.order.OrderChange.Type;
+import id.kabar.orders.order.OrderChange.ChangeType;
 import id.kabar.orders.receipt.Receipt;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.ElementCollection;
@@ -194,14 +194,19 @@ public class Order implements Persistable<UUID> {
   private Instant record(Cancellation request, Clock clock) {
     Instant now = now(clock);
     changes()
-        .add(Type.CANCELLED, request.revision(), changes().total(), now, request.cancelledAt());
+        .add(
+            ChangeType.CANCELLED,
+            request.revision(),
+            changes().total(),
+            now,
+            request.cancelledAt());
     return now;
   }
 
   /** Makes a CANCELLED order pending again. */
   void reopen(Clock clock) {
     status = OrderStatus.PENDING;
-    changes().add(Type.REOPENED, null, totalAmount, now(clock), null);
+    changes().add(ChangeType.REOPENED, null, totalAmount, now(clock), null);
   }
 
   /** Replaces the items, amounts and data of an unpaid order. */
@@ -218,13 +223,14 @@ public class Order implements Persistable<UUID> {
     replace(request, updated(kept, request), clock);
     if (changes().isLower(request.revision()) && latest != totalAmount) {
       // The shop changed the order after the payment, but reported the change first.
-      changes().add(Type.REVISED_AFTER_PAYMENT, null, latest, now(clock), null);
+      changes().add(ChangeType.REVISED_AFTER_PAYMENT, null, latest, now(clock), null);
     }
   }
 
   private void replace(NewOrder request, Receipt revised, Clock clock) {
     if (differsFrom(request.totalAmount(), revised)) {
-      changes().add(Type.REVISED, request.revision(), request.totalAmount(), now(clock), null);
+      changes()
+          .add(ChangeType.REVISED, request.revision(), request.totalAmount(), now(clock), null);
       totalAmount = request.totalAmount();
       receipt = isErased() ? Receipt.EMPTY : revised;
     }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Embeddable
 public record OrderChange(
-    @Enumerated(EnumType.STRING) Type type,
+    @Enumerated(EnumType.STRING) ChangeType type,
     @Nullable Long revision,
     long previousAmount,
     long totalAmount,
     Instant recordedAt,
     @Nullable Instant reportedAt) {
 
-  public enum Type {
+  public enum ChangeType {
     /** Only the revision is new. */
     UNCHANGED,
     REVISED,

@@ -2,7 +2,7 @@ package id.kabar.orders.order;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.orders.order.OrderChange.Type;
+import id.kabar.orders.order.OrderChange.ChangeType;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +22,15 @@ public final class OrderChanges {
   }
 
   void add(
-      Type type, @Nullable Long revision, long total, Instant now, @Nullable Instant reportedAt) {
+      ChangeType type,
+      @Nullable Long revision,
+      long total,
+      Instant now,
+      @Nullable Instant reportedAt) {
     var change =
         new OrderChange(
             type, isHigher(revision) ? revision : revision(), total(), total, now, reportedAt);
-    if (type == Type.UNCHANGED && !all().isEmpty() && all().getLast().type() == type) {
+    if (type == ChangeType.UNCHANGED && !all().isEmpty() && all().getLast().type() == type) {
       stored.set(stored.size() - 1, change); // a shop may report the same order periodically
     } else {
       stored.add(change);
@@ -35,7 +39,7 @@ public final class OrderChanges {
 
   void noteRevision(@Nullable Long revision, Instant now) {
     if (isHigher(revision)) {
-      add(Type.UNCHANGED, revision, total(), now, null);
+      add(ChangeType.UNCHANGED, revision, total(), now, null);
     }
   }
 
@@ -47,7 +51,7 @@ public final class OrderChanges {
         && !isLower(revision)
         && all().stream()
             .noneMatch(it -> revision.equals(it.revision()) && it.totalAmount() == total)) {
-      add(Type.REVISED_AFTER_PAYMENT, revision, total, now, null);
+      add(ChangeType.REVISED_AFTER_PAYMENT, revision, total, now, null);
     }
   }
 
@@ -65,7 +69,8 @@ public final class OrderChanges {
 
   /** Of a reopened order, only its revision shows that a cancellation is not the earlier one. */
   boolean isOutdatedCancellation(@Nullable Long revision) {
-    return isLower(revision) || of(Type.REOPENED).anyMatch(it -> !exceeds(revision, it.revision()));
+    return isLower(revision)
+        || of(ChangeType.REOPENED).anyMatch(it -> !exceeds(revision, it.revision()));
   }
 
   private static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
@@ -79,16 +84,16 @@ public final class OrderChanges {
 
   /** The most that all refunds together may return. */
   long refundLimit() {
-    return of(Type.REVISED_AFTER_PAYMENT)
+    return of(ChangeType.REVISED_AFTER_PAYMENT)
         .mapToLong(OrderChange::totalAmount)
         .reduce(orderTotal, Math::max);
   }
 
   /** The cancellation in effect, unless version 0.3.0 recorded it. */
   Optional<OrderChange> cancellation() {
-    return of(Type.CANCELLED, Type.REOPENED)
+    return of(ChangeType.CANCELLED, ChangeType.REOPENED)
         .reduce((_, later) -> later)
-        .filter(it -> it.type() == Type.CANCELLED);
+        .filter(it -> it.type() == ChangeType.CANCELLED);
   }
 
   public @Nullable Instant cancelledAt() {
@@ -99,10 +104,10 @@ public final class OrderChanges {
 
   /** The entries that changed something. */
   public List<OrderChange> history() {
-    return all().stream().filter(it -> it.type() != Type.UNCHANGED).toList();
+    return all().stream().filter(it -> it.type() != ChangeType.UNCHANGED).toList();
   }
 
-  private Stream<OrderChange> of(Type... types) {
+  private Stream<OrderChange> of(ChangeType... types) {
     return all().stream().filter(it -> List.of(types).contains(it.type()));
   }
 

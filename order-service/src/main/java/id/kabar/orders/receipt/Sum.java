@@ -33,6 +33,12 @@ record Sum(Receipt parts, long total, Rounding rounding) {
           "adjustments", "have an included amount that exceeds totalAmount before the discount");
     } else if (!addsUp()) {
       fields.reject("totalAmount", describe());
+    } else if (rounding.isLarge(difference(taxIncluded()).longValue(), total)) {
+      fields.warn(
+          "totalAmount",
+          "differs from the sum of its parts by "
+              + roundingAmount()
+              + ", which emails show as \"Other\"; add the missing charge, or each item's lineAmount");
     }
   }
 

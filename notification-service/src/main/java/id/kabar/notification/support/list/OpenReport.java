@@ -37,7 +37,8 @@ record OpenReport(
   private static String summary(RejectedReport report) {
     String subject =
         switch (report.kind()) {
-          case "payment", "refund", "shipment" -> "The shop reported a " + report.kind();
+          case "payment", "cancellation", "refund", "shipment" ->
+              "The shop reported a " + report.kind();
           case "order", "confirmation" -> "The shop reported an order";
           case "correction" -> "The shop reported a new address";
           case "email" -> "The shop requested an email";

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReceiptValidationTest {
 
@@ -91,6 +92,7 @@ class ReceiptValidationTest {
           CHF | 1995    | -2   | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1997}]
           IDR | 1000000 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 333300}]
           IDR | 3000100 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'lineAmount': 1000000}, {'name': 'b', 'quantity': 3, 'lineAmount': 2000000}]
+          KWD | 12340   | -9   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 12349}]
           SEK | 8000    | 40   | 'items': [{'name': 'a', 'quantity': 4, 'unitAmount': 1990}]
           """)
   void acceptsAmountsAsShopsComputeThem(String currency, long total, Long rounding, String parts) {
@@ -102,8 +104,15 @@ class ReceiptValidationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "EUR, 3, 2279, 683600", "EUR, 3, 2279, 68", "EUR, 3, 2279, 6847", "EUR, 1, 1000, 1100",
-    "EUR, 1000, 1, 10", "IDR, 2, 4750000, 95000", "IDR, 2, 4750000, 9501000", "JPY, 1, 700, 710"
+    "EUR, 3, 2279, 683600",
+    "EUR, 3, 2279, 68",
+    "EUR, 3, 2279, 6847",
+    "EUR, 1, 1000, 1100",
+    "EUR, 1000, 1, 10",
+    "IDR, 2, 4750000, 95000",
+    "IDR, 2, 4750000, 9501000",
+    "JPY, 1, 700, 710",
+    "KWD, 1, 12340, 12440"
   })
   void rejectsADifferenceThatRoundingCannotExplain(
       String currency, int quantity, long price, long total) {
@@ -131,6 +140,21 @@ class ReceiptValidationTest {
         .containsOnlyKeys("items[0].unitAmount");
     assertThat(errors(1000, "'adjustments': [{'label': 'VAT', 'amount': 16000, 'included': true}]"))
         .containsOnlyKeys("adjustments");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2026-01-26 10:15:00 UTC",
+        "2026-01-26t10:15z",
+        "2026-01-26T10:15:00.000+00:00",
+        "2026-01-26 17:15:00 +0700",
+        "2026-01-26 07:15:00-03",
+        "2026-01-26 17:15:00 +0700 WIB"
+      })
+  void readsTheUsualSpellingsOfATime(String time) {
+    assertThat(Requests.read(order(1, "'paidAt': '" + time + "'"), PlaceOrder.class).paidAt())
+        .isEqualTo("2026-01-26T10:15:00Z");
   }
 
   @Test

@@ -150,6 +150,18 @@ class ReportPaymentIT {
   }
 
   @Test
+  void differenceOfMoreThanAFewStepsIsAcceptedWithAWarning() {
+    String body =
+        "{'orderNumber': '%s', 'customerEmail': 'ani@example.com', 'currency': 'EUR', 'totalAmount': %s, 'items': [{'name': 'a', 'quantity': 500, 'unitAmount': 8}]}";
+
+    assertThat(shop.report("/payments", body, UUID.randomUUID(), 4490).text("warnings/0/message"))
+        .contains("by 490");
+    assertThat(shop.report("/payments", body, UUID.randomUUID(), 4005).body())
+        .contains("PAID")
+        .doesNotContain("warnings");
+  }
+
+  @Test
   void fiveHundredItemsNeedNoExtraStatements(@Autowired EntityManagerFactory jpa) {
     String item =
         "{\"name\": \"%s\", \"quantity\": 1, \"unitAmount\": 1}".formatted("é".repeat(235));

@@ -1,0 +1,5 @@
+/** The rules for a shop's times and amounts on which the services must agree. */
+@NullMarked
+package id.kabar.support.values;
+
+import org.jspecify.annotations.NullMarked;
