@@ -350,6 +350,20 @@ class FolderKindTest {
   }
 
   @Test
+  void fixedAttachmentGetsItsExtensionOrAWarning() throws IOException {
+    write("en/receipt/attachments/Terms", "%PDF-1.7");
+    write("en/receipt/attachments/Returns.pdf", "<html>");
+    GivenContent content = load();
+
+    assertThat(content.email("receipt", "{}").attachments())
+        .extracting(Attachment::name)
+        .containsExactly("Returns.pdf", "Terms.pdf");
+    assertThat(content.templates.run().toString())
+        .containsSubsequence("Returns.pdf", "not a valid PDF")
+        .doesNotContain("Terms");
+  }
+
+  @Test
   void pointsOutMisspelledKindsAndFolders() throws IOException {
     writeKind("en/low-stock", "Low", "Reorder");
     write("en/low-stock/attachment/List.pdf", "x");

@@ -6,11 +6,13 @@ import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.security.Caller;
+import id.kabar.support.files.FileFormat;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -83,9 +85,8 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
       JsonNode object, String prefix, int room, Fields fields) {
     Map<Part, Given> parts = parts(object, prefix, fields);
     Given givenName = parts.getOrDefault(Part.NAME, new Given(prefix + "name", ""));
-    String name =
-        givenName.read(
-            fields, text -> FileName.of(text, warning -> fields.warn(givenName.path(), warning)));
+    Consumer<String> warnOfName = warning -> fields.warn(givenName.path(), warning);
+    String name = givenName.read(fields, text -> FileName.of(text, warnOfName));
     Given givenContent = parts.getOrDefault(Part.CONTENT, new Given(prefix + "content", ""));
     Base64Text content = givenContent.read(fields, Base64Text::new);
     if (content != null && content.size() > room) {
@@ -102,9 +103,15 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
         givenType == null
             ? FileType.byExtension(String.valueOf(name))
             : givenType.read(fields, text -> FileType.of(text.strip()));
-    return name == null || type == null || content == null
-        ? null
-        : new NewAttachment(name, type, content.decode());
+    if (name == null || type == null || content == null) {
+      return null;
+    }
+    byte[] bytes = content.decode();
+    FileFormat.mismatch(name, type, bytes)
+        .ifPresent(warning -> fields.warn(givenContent.path(), warning));
+    String complete = FileFormat.type(name, type, bytes);
+    return new NewAttachment(
+        FileName.of(FileFormat.name(name, complete), warnOfName), complete, bytes);
   }
 
   private static Map<Part, Given> parts(JsonNode object, String prefix, Fields fields) {

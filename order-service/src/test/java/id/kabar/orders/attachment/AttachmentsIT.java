@@ -56,7 +56,7 @@ class AttachmentsIT {
     String id = pay(file("invoice")).text("id");
     String event = eventOf(id);
     attachments.expire();
-    assertThat(attachments.of(UUID.fromString(event)).getFirst().name()).isEqualTo("請求書.pdf");
+    assertThat(attachments.of(UUID.fromString(event)).getFirst().name()).isEqualTo("請求書.txt");
 
     shop.sql()
         .update(
@@ -161,7 +161,7 @@ class AttachmentsIT {
   }
 
   private static String file(String content) {
-    return "'attachments': [{'name': '請求書.pdf', 'content': '%s'}]"
+    return "'attachments': [{'name': '請求書.txt', 'content': '%s'}]"
         .formatted(Base64.getEncoder().encodeToString(content.getBytes(UTF_8)));
   }
 }

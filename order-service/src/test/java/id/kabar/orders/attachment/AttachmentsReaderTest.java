@@ -85,6 +85,32 @@ class AttachmentsReaderTest {
         .contains(message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Invoice 28.12.2026 | application/pdf              | %PDF-1.7                       | Invoice 28.12.2026.pdf | application/pdf                              | false
+          invoice            | ''                           | ~%PDF-1.7                      | invoice.pdf            | application/pdf                              | false
+          invoice.p7m        | application/octet-stream     | %PDF-1.7                       | invoice.p7m            | application/octet-stream                     | false
+          list               | text/csv                     | a,b                            | list.csv               | text/csv                                     | false
+          visit              | ''                           | BEGIN:VCALENDAR~METHOD:CANCEL~ | visit.ics              | text/calendar; charset=UTF-8; method=CANCEL  | false
+          visit.ics          | ''                           | BEGIN:VCALENDAR~               | visit.ics              | text/calendar; charset=UTF-8                 | false
+          visit.ics          | text/calendar;method=REQUEST | BEGIN:VCALENDAR~METHOD:REQUEST | visit.ics              | text/calendar; method=REQUEST; charset=UTF-8 | false
+          invoice.pdf        | ''                           | <html>Not found                | invoice.pdf            | application/pdf                              | true
+          invoice.PDF        | application/octet-stream     | JVBERi0xLjcK                   | invoice.PDF            | application/octet-stream                     | true
+          """)
+  void completesTheNameAndTypeAndWarnsOfOtherContent(
+      String name, String type, String lines, String sentName, String sentType, boolean warns) {
+    String content = Base64.getEncoder().encodeToString(lines.replace("~", "\r\n").getBytes(UTF_8));
+    String fields =
+        "'name': '%s', 'contentType': '%s', 'content': '%s'".formatted(name, type, content);
+
+    assertThat(read(fields).name()).isEqualTo(sentName);
+    assertThat(read(fields).contentType()).isEqualTo(sentType);
+    assertThat(Requests.warnings(body(fields), Request.class)).hasSize(warns ? 1 : 0);
+  }
+
   @Test
   void boundsTheNumberOfFiles() {
     String file = "'name': 'a', 'content': 'YQ'";
@@ -132,7 +158,7 @@ class AttachmentsReaderTest {
   }
 
   private static String named(String name) {
-    return "'name': '" + name + "', 'content': 'YQ'";
+    return "'name': '" + name + "', 'content': 'JVBERi0xLjcK'";
   }
 
   private static String body(String fields) {

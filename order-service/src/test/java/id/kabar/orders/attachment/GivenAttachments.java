@@ -24,7 +24,7 @@ public final class GivenAttachments {
   /** The JSON field for {@link #bytes}, with line breaks and with slashes escaped as PHP does. */
   public static String field(int size) {
     String content = Base64.getMimeEncoder().encodeToString(bytes(size));
-    return "\"attachments\": [{\"name\": \"invoice.pdf\", \"content\": \""
+    return "\"attachments\": [{\"name\": \"invoice.bin\", \"content\": \""
         + content.replace("\r\n", "\\r\\n").replace("/", "\\/")
         + "\"}]";
   }

@@ -1,6 +1,7 @@
 package id.kabar.notification.content.templates;
 
 import id.kabar.notification.provider.Attachment;
+import id.kabar.support.files.FileFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -194,7 +195,9 @@ public final class AttachmentFiles {
     String name = UNSAFE_IN_NAME.matcher(name(path)).replaceAll("_");
     MediaType type = MediaTypeFactory.getMediaType(name).orElse(MediaType.APPLICATION_OCTET_STREAM);
     try (InputStream content = Files.newInputStream(path)) {
-      return new Attachment(name, type.toString(), content.readNBytes((int) version.size()));
+      byte[] bytes = content.readNBytes((int) version.size());
+      String complete = FileFormat.type(name, type.toString(), bytes);
+      return new Attachment(FileFormat.name(name, complete), complete, bytes);
     }
   }
 

@@ -1,6 +1,8 @@
 package id.kabar.notification.content.templates;
 
 import id.kabar.notification.provider.Attachment;
+import id.kabar.support.files.FileFormat;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +26,7 @@ public final class FixedAttachments {
   private final Map<String, String> locations = new TreeMap<>();
   private final Map<String, Long> maxBytes = new HashMap<>();
   private final Map<KindFolder, Folder> all;
+  private final List<String> mismatches = new ArrayList<>();
   private final Languages languages;
 
   FixedAttachments(Map<KindFolder, Folder> folders, Languages languages) {
@@ -49,6 +52,11 @@ public final class FixedAttachments {
         .computeIfAbsent(folder.kind(), _ -> new LinkedHashMap<>())
         .put(folder.language(), content);
     locations.putIfAbsent(folder.kind(), folder.location());
+    for (Attachment file : content.files()) {
+      FileFormat.mismatch(file.name(), file.contentType(), file.content())
+          .ifPresent(
+              problem -> mismatches.add(file.name() + " in " + folder.location() + " " + problem));
+    }
     if (content.error() != null) {
       errors.putIfAbsent(folder.kind(), content.error());
     } else {
@@ -89,11 +97,12 @@ public final class FixedAttachments {
     return Map.copyOf(maxBytes);
   }
 
-  /** Describes the folders that belong to none of these kinds. */
+  /** Describes the folders that belong to none of these kinds, and the damaged files. */
   public List<String> warnings(Set<String> kinds) {
-    return locations.entrySet().stream()
-        .filter(folder -> !kinds.contains(folder.getKey()))
-        .map(folder -> folder.getValue() + " has attachments but no usable templates")
-        .toList();
+    Stream<String> unused =
+        locations.entrySet().stream()
+            .filter(folder -> !kinds.contains(folder.getKey()))
+            .map(folder -> folder.getValue() + " has attachments but no usable templates");
+    return Stream.concat(unused, mismatches.stream()).toList();
   }
 }
