@@ -1,11 +1,16 @@
 package id.kabar.notification.inbox;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.stereotype.Component;
@@ -16,8 +21,17 @@ import org.springframework.transaction.support.TransactionTemplate;
 public class WaitingEmails {
 
   private static final String LIST = SqlFile.read(WaitingEmails.class, "list-waiting.sql");
+  private static final String MATCH = SqlFile.read(WaitingEmails.class, "match-waiting.sql");
   private static final String WITHDRAW = SqlFile.read(WaitingEmails.class, "withdraw.sql");
   private static final String DISCARD = SqlFile.read(WaitingEmails.class, "discard-withdrawn.sql");
+
+  /**
+   * The waiting emails that a filter selects.
+   *
+   * @param first the event ids of the oldest
+   */
+  public record Matches(
+      long count, @Nullable Instant oldest, @Nullable Instant newest, List<UUID> first) {}
 
   private final QueueStatements statements;
   private final TransactionTemplate transaction;
@@ -36,6 +50,30 @@ public class WaitingEmails {
         LIST,
         Map.of("limit", limit, "lifetime", lifetime),
         new SimplePropertyRowMapper<>(WaitingEmail.class));
+  }
+
+  /** Finds the emails of these types that were queued at or after one time and before another. */
+  public Matches matching(
+      List<String> types, @Nullable Instant since, @Nullable Instant until, int limit) {
+    Map<String, @Nullable Object> parameters = new HashMap<>();
+    parameters.put("types", types.toArray(String[]::new));
+    parameters.put("receipt", EmailKinds.RECEIPT_TYPE);
+    parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
+    parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
+    parameters.put("limit", limit);
+    return statements
+        .query(
+            MATCH,
+            parameters,
+            (row, _) ->
+                row.getLong("count") == 0
+                    ? new Matches(0, null, null, List.of())
+                    : new Matches(
+                        row.getLong("count"),
+                        row.getTimestamp("oldest").toInstant(),
+                        row.getTimestamp("newest").toInstant(),
+                        List.of((UUID[]) row.getArray("first").getArray())))
+        .getFirst();
   }
 
   /** Removes an email from the inbox permanently, and audits that. */

@@ -1,11 +1,17 @@
 package id.kabar.notification.sending;
 
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.templates.TemplateCatalog;
+import id.kabar.notification.inbox.DiscardOutcome;
 import id.kabar.notification.inbox.WaitingEmail;
 import id.kabar.notification.inbox.WaitingEmails;
 import id.kabar.notification.operator.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -24,16 +30,50 @@ class WaitingEmailController {
 
   private static final int MAX_LIMIT = 10_000;
 
+  /** Each takes a transaction, and the request must end before its client times out. */
+  private static final int MAX_DISCARDED = 500;
+
   record WaitingEmailList(List<WaitingEmail> emails) {}
 
   record DiscardEmailRequest(@Nullable String reason) {}
 
   record DiscardedEmail(UUID eventId) {}
 
-  private final WaitingEmails emails;
+  /**
+   * Selects waiting emails, with the shop's copies of them.
+   *
+   * @param since queued then or later
+   * @param until queued before then
+   */
+  record DiscardWaitingRequest(
+      @Nullable String kind,
+      @Nullable Instant since,
+      @Nullable Instant until,
+      @Nullable Boolean dryRun,
+      @Nullable String reason) {}
 
-  WaitingEmailController(WaitingEmails emails) {
+  /**
+   * The result of one request.
+   *
+   * @param oldest when the first match was queued
+   * @param inFlight matches that the provider is receiving
+   * @param remaining matches that were not examined; repeat the request for them
+   */
+  record DiscardedEmails(
+      boolean dryRun,
+      long matched,
+      @Nullable Instant oldest,
+      @Nullable Instant newest,
+      int discarded,
+      int inFlight,
+      long remaining) {}
+
+  private final WaitingEmails emails;
+  private final EmailKinds kinds;
+
+  WaitingEmailController(WaitingEmails emails, EmailKinds kinds) {
     this.emails = emails;
+    this.kinds = kinds;
   }
 
   @Operation(operationId = "listWaitingEmails", summary = "List waiting emails")
@@ -41,6 +81,40 @@ class WaitingEmailController {
   WaitingEmailList listWaiting(@RequestParam(defaultValue = "100") int limit) {
     Problems.within("limit", limit, MAX_LIMIT);
     return new WaitingEmailList(emails.list(limit));
+  }
+
+  @Operation(
+      operationId = "discardWaitingEmails",
+      summary = "Discard waiting emails by kind and time")
+  @PostMapping("/discard")
+  DiscardedEmails discardMatching(@RequestBody DiscardWaitingRequest request, Principal operator) {
+    String kind = request.kind() == null ? "" : request.kind().strip().toLowerCase(Locale.ROOT);
+    if (!TemplateCatalog.isKindName(kind)) {
+      throw Problems.badRequest("kind: must be the name of one kind of email, such as low-stock");
+    }
+    if (request.since() != null
+        && request.until() != null
+        && !request.since().isBefore(request.until())) {
+      throw Problems.badRequest("since: must be before until");
+    }
+    boolean dryRun = Boolean.TRUE.equals(request.dryRun());
+    String reason = dryRun ? "" : Problems.reason(request.reason());
+    WaitingEmails.Matches matches =
+        emails.matching(
+            kinds.typesOf(kind).toList(),
+            request.since(),
+            request.until(),
+            dryRun ? 0 : MAX_DISCARDED);
+    List<DiscardOutcome> outcomes =
+        matches.first().stream().map(id -> emails.discard(id, operator.getName(), reason)).toList();
+    return new DiscardedEmails(
+        dryRun,
+        matches.count(),
+        matches.oldest(),
+        matches.newest(),
+        Collections.frequency(outcomes, DiscardOutcome.DISCARDED),
+        Collections.frequency(outcomes, DiscardOutcome.IN_FLIGHT),
+        matches.count() - outcomes.size());
   }
 
   @Operation(operationId = "discardWaitingEmail", summary = "Discard a waiting email")

@@ -22,6 +22,7 @@ class SupportRoleIT extends RunningService {
     "POST, /provider/pause, 403",
     "POST, /dead-letters/replay, 403",
     "POST, /waiting-emails/ID/discard, 403",
+    "POST, /waiting-emails/discard, 403",
     "GET, /templates/, 200",
     "GET, /email/kinds, 200",
     "GET, /email/preview, 200",

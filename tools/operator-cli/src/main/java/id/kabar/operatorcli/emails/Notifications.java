@@ -9,6 +9,7 @@ import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.RequiredReason;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,18 +64,25 @@ public final class Notifications {
         });
   }
 
-  @Command(description = "Discard a waiting email so that it is never sent.")
+  @Command(
+      description = "Discard one waiting email, or those of a kind, so that they are never sent.")
   void discard(
       @Mixin OperatorCall call,
       @Parameters(
+              arity = "0..1",
               paramLabel = "EVENT_ID",
               description = "Event id, as listed by 'notifications waiting'.")
-          UUID event,
-      @Mixin RequiredReason reason) {
-    call.post(
-        "/waiting-emails/" + event + "/discard",
-        reason,
-        _ -> Terminal.info("Discarded the email of event %s.", event));
+          @Nullable UUID event,
+      @Mixin WaitingSelection selection) {
+    selection.requireValid(event != null);
+    if (event == null) {
+      selection.discard(call);
+    } else {
+      call.post(
+          "/waiting-emails/" + event + "/discard",
+          selection,
+          _ -> Terminal.info("Discarded the email of event %s.", event));
+    }
   }
 
   @Command(name = "test-alert", description = "Post a test message to the alert webhook.")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import id.kabar.operatorcli.CommandRun;
+import id.kabar.operatorcli.FakeDeployment;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,6 +39,36 @@ class NotificationsTest {
             "/waiting-emails?limit=100 ",
             "/waiting-emails?limit=5 ",
             "/waiting-emails/" + event + "/discard {\"reason\":\"test\"}");
+  }
+
+  @Test
+  void discardsAKindInBatchesButNothingThatArrivesMeanwhile() throws IOException {
+    String batch =
+        """
+        {"matched": %s, "discarded": %s, "remaining": %s, "inFlight": 0, "oldest": "2026-12-01T00:00:00Z", "newest": "2026-12-02T00:00:00Z"}
+        """;
+    try (var service =
+        new FakeDeployment(
+            request ->
+                request.contains("until")
+                    ? batch.formatted(20, 20, 0)
+                    : batch.formatted(520, 500, 20))) {
+      assertThat(service.kabar("notifications", "discard", "--kind=a", "--dry-run").output())
+          .contains("Would discard 520");
+      assertThat(service.kabar("notifications", "discard", "--kind=a", "--reason=loop").output())
+          .contains("Discarded 520 of 520");
+      assertThat(service.kabar("notifications", "discard", "--kind=a").errors())
+          .contains("--reason");
+      assertThat(
+              service
+                  .kabar("notifications", "discard", UUID.randomUUID().toString(), "--dry-run")
+                  .errors())
+          .contains("require --kind");
+
+      assertThat(service.requests()).hasSize(3);
+      assertThat(service.requests().getFirst()).contains("\"dryRun\":true");
+      assertThat(service.requests().getLast()).contains("2026-12-02T00:00:00.000001Z");
+    }
   }
 
   @Test

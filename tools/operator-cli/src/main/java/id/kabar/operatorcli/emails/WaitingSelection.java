@@ -1,0 +1,94 @@
+package id.kabar.operatorcli.emails;
+
+import static id.kabar.operatorcli.output.Table.text;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.request.OperatorCall;
+import id.kabar.operatorcli.request.PointInTime;
+import id.kabar.serviceclient.ServiceClient;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The waiting emails that an operator discards by kind and time. */
+final class WaitingSelection extends OperatorCall.Request {
+
+  private static final String PATH = "/waiting-emails/discard";
+
+  @Option(names = "--kind", description = "Discard the emails of this kind, such as low-stock.")
+  @Nullable String kind;
+
+  @Option(
+      names = "--since",
+      description = "Queued at or after this time: " + PointInTime.EXAMPLES + ".")
+  @Nullable Instant since;
+
+  @Option(names = "--until", description = "Queued before this time.")
+  @Nullable Instant until;
+
+  @Option(names = "--dry-run", description = "Count the emails and change nothing.")
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  boolean dryRun;
+
+  @Option(
+      names = "--reason",
+      description = "Reason for the audit log; required except for a dry run.")
+  @Nullable String reason;
+
+  void requireValid(boolean byEventId) {
+    if (byEventId ? kind != null || since != null || until != null || dryRun : kind == null) {
+      throw new IllegalArgumentException(
+          "Specify either an event id or --kind. --since, --until and --dry-run require --kind.");
+    }
+    if (reason == null && !dryRun) {
+      throw new IllegalArgumentException("Discarding emails requires --reason.");
+    }
+  }
+
+  void discard(OperatorCall call) {
+    call.execute(PATH, this::inBatches, this::print);
+  }
+
+  /** Emails that arrive after the first request stay queued. */
+  private JsonNode inBatches(ServiceClient service) {
+    ObjectNode total = (ObjectNode) service.post(PATH, this);
+    JsonNode batch = total;
+    while (!dryRun
+        && count(batch, "remaining") > 0
+        && count(batch, "inFlight") + count(batch, "remaining") < count(batch, "matched")) {
+      until = Instant.parse(total.required("newest").asString()).plus(1, ChronoUnit.MICROS);
+      batch = service.post(PATH, this);
+      total
+          .put("discarded", count(total, "discarded") + count(batch, "discarded"))
+          .put("inFlight", count(batch, "inFlight"))
+          .put("remaining", count(batch, "remaining"));
+    }
+    return total;
+  }
+
+  private void print(JsonNode result) {
+    long matched = count(result, "matched");
+    if (matched == 0) {
+      Terminal.info(
+          "No waiting email matches. 'notifications waiting' lists their kinds and times.");
+    } else if (dryRun) {
+      Terminal.info(
+          "Would discard %s, queued from %s to %s.",
+          matched, text(result, "oldest"), text(result, "newest"));
+    } else {
+      Terminal.info("Discarded %s of %s.", count(result, "discarded"), matched);
+      if (count(result, "discarded") < matched) {
+        Terminal.caution(
+            "The others were being sent. Run 'notifications pause', and repeat this command.");
+      }
+    }
+  }
+
+  private static long count(JsonNode result, String field) {
+    return result.required(field).asLong();
+  }
+}
