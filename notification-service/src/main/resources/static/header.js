@@ -25,11 +25,17 @@ async function signOut() {
 }
 
 const account = Object.assign(element('span', 'soft'), { id: 'account' });
+const redirect = Object.assign(element('p', ''), { id: 'redirect', hidden: true });
 document.body.prepend(element('header', 'site',
     element('strong', '', 'Kabar'),
     Object.assign(element('nav', '', ...pages), { ariaLabel: 'Pages' }),
-    element('p', 'account', account, Object.assign(button('Sign out', signOut), { id: 'sign-out' }))));
+    element('p', 'account', account, Object.assign(button('Sign out', signOut), { id: 'sign-out' })),
+    redirect));
 
-onAccount(({ name, role }) => account.textContent = name === inWords(role) ? name : `${name} (${inWords(role)})`);
+onAccount(({ name, role, redirectTo }) => {
+  account.textContent = name === inWords(role) ? name : `${name} (${inWords(role)})`;
+  redirect.hidden = !redirectTo;
+  redirect.textContent = redirectTo ? `Every email is redirected to ${redirectTo}. Customers receive none.` : '';
+});
 addEventListener('hashchange', markCurrentPage);
 markCurrentPage();

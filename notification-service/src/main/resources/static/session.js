@@ -1,6 +1,6 @@
 // Requests to notification-service, and the signed-in account.
 
-/** @typedef {{name: string, role: string}} Account */
+/** @typedef {{name: string, role: string, redirectTo?: string}} Account */
 
 // Keeps a reverse proxy's path prefix and drops credentials in the URL, which fetch rejects.
 export const root = location.origin + new URL('.', import.meta.url).pathname.slice(0, -1);

@@ -33,7 +33,8 @@ public class Results {
   /** Well below the maximum size of an index entry. */
   private static final int MAX_MESSAGE_ID = 500;
 
-  private record SentRow(UUID eventId, String provider, String messageId, Duration ago) {}
+  private record SentRow(
+      UUID eventId, String provider, String messageId, Duration ago, String warnings) {}
 
   private record ReleaseRow(
       UUID eventId,
@@ -62,7 +63,8 @@ public class Results {
                         each.email().eventId(),
                         each.provider(),
                         storableId(each.messageId()),
-                        Duration.ofNanos(now - each.at())))
+                        Duration.ofNanos(now - each.at()),
+                        storable(String.join("\n", each.warnings()))))
             .toList();
     statements.update(MARK_SENT, Map.of("results", Rows.of(rows)));
     metrics.finished();

@@ -1,9 +1,12 @@
 package id.kabar.notification.operator;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import id.kabar.notification.settings.EmailSettings;
 import id.kabar.operators.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -11,7 +14,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AccountController {
 
-  record Account(String name, Role role) {}
+  /**
+   * What the header of every page shows.
+   *
+   * @param redirectTo the test mailbox that receives every email, if there is one
+   */
+  record Account(
+      String name,
+      Role role,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String redirectTo) {}
+
+  private final EmailSettings settings;
+
+  AccountController(EmailSettings settings) {
+    this.settings = settings;
+  }
 
   @Operation(operationId = "getAccount", summary = "Get the current operator and permissions")
   @GetMapping("/me")
@@ -21,6 +38,6 @@ class AccountController {
             .filter(each -> request.isUserInRole(each.name()))
             .findFirst()
             .orElseThrow();
-    return new Account(request.getRemoteUser(), role);
+    return new Account(request.getRemoteUser(), role, settings.redirectTo());
   }
 }

@@ -1,5 +1,7 @@
 package id.kabar.notification.provider;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.Collections;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriUtils;
 
 /**
  * A rendered email.
@@ -49,6 +52,13 @@ public record Email(
   /** Returns this email with the given attachments in place of its own. */
   public Email withAttachments(List<Attachment> files) {
     return new Email(from, to, subject, text, html, replyTo, headers, files);
+  }
+
+  /** Returns this email for another mailbox, with its recipient in an ASCII header. */
+  Email redirectedTo(String mailbox) {
+    Map<String, String> all = new TreeMap<>(headers);
+    all.put("X-Kabar-Original-To", UriUtils.encodePath(to, UTF_8));
+    return new Email(from, mailbox, subject, text, html, replyTo, all, attachments);
   }
 
   /** Omits the address, because this text may be logged. */

@@ -68,7 +68,8 @@ public class EmailProviders {
         name,
         provider,
         provider.maxCallTime().orElseGet(email::timeout),
-        keys ? email.idempotencyKeyTtl() : Duration.ZERO);
+        keys ? email.idempotencyKeyTtl() : Duration.ZERO,
+        email.redirectTo());
   }
 
   public SelectedProvider primary() {

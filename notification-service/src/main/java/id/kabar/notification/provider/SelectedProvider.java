@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A provider in use, with its name and the settings applied. Every call has a deadline. */
 public final class SelectedProvider {
@@ -22,13 +23,24 @@ public final class SelectedProvider {
   private final EmailProvider provider;
   private final Duration maxCallTime;
   private final Duration keyWindow;
+  private final @Nullable String redirectTo;
 
   public SelectedProvider(
       String name, EmailProvider provider, Duration maxCallTime, Duration keyWindow) {
+    this(name, provider, maxCallTime, keyWindow, null);
+  }
+
+  SelectedProvider(
+      String name,
+      EmailProvider provider,
+      Duration maxCallTime,
+      Duration keyWindow,
+      @Nullable String redirectTo) {
     this.name = name;
     this.provider = provider;
     this.maxCallTime = maxCallTime;
     this.keyWindow = keyWindow;
+    this.redirectTo = redirectTo;
   }
 
   public String name() {
@@ -74,6 +86,11 @@ public final class SelectedProvider {
         List.of(maxCallTime, Collections.min(List.of(extended, MAX_UPLOAD_TIME))));
   }
 
+  /** Whether every email goes to {@code email.redirect-to}. */
+  public boolean redirects() {
+    return redirectTo != null;
+  }
+
   public boolean supportsAttachments() {
     return provider.supportsAttachments();
   }
@@ -104,8 +121,9 @@ public final class SelectedProvider {
 
   /** See {@link EmailProvider#send(UUID, Email, Handover)}. */
   public String send(UUID key, Email email, Handover handover) {
+    Email addressed = redirectTo == null ? email : email.redirectedTo(redirectTo);
     try {
-      return Deadline.within(maxCallTime(email), () -> provider.send(key, email, handover));
+      return Deadline.within(maxCallTime(email), () -> provider.send(key, addressed, handover));
     } catch (EmailNotSent e) {
       throw email.attachments().isEmpty() ? e : withoutFileNames(e.report(), email);
     }

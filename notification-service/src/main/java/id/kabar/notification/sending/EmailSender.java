@@ -5,6 +5,7 @@ import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Erased;
@@ -97,7 +98,8 @@ class EmailSender {
         Observation.createNotStarted("notification.email", () -> trace, observations);
     return observation.observe(
         () -> {
-          Outcome outcome = attempt(email, route);
+          var warnings = new RenderWarnings();
+          Outcome outcome = warnings.during(() -> attempt(email, route));
           observation.lowCardinalityKeyValue("outcome", outcome.tag());
           if (email.probe() && !(outcome.called() && route.state().equals(sending))) {
             sending.onProbeSkipped();
@@ -110,7 +112,9 @@ class EmailSender {
                 attempt.cause(),
                 attempt.detail());
           }
-          return outcome.result();
+          return outcome.result() instanceof Sent accepted
+              ? accepted.withWarnings(warnings.list())
+              : outcome.result();
         });
   }
 
@@ -234,6 +238,9 @@ class EmailSender {
       return unexpected(email, route, e, attempt.isHandedOver());
     }
     sent.increment();
+    if (route.provider().redirects()) {
+      RenderWarnings.add("it went to the test mailbox in email.redirect-to, not to its recipient");
+    }
     log.debug("Sent the email of event {}: message {}", email.eventId(), messageId);
     return new Outcome(
         "accepted", new Sent(email, route.provider().name(), messageId, System.nanoTime()), true);

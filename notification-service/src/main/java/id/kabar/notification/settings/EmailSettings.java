@@ -21,6 +21,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *     provider is unavailable or its quota is spent.
  * @param url Base URL of the {@code http} provider.
  * @param from Sender, as {@code address} or {@code Name <address>}.
+ * @param redirectTo For staging: address that receives every email, also secret ones, in place of
+ *     its recipient.
  * @param connectTimeout Maximum time to connect to the provider.
  * @param timeout Maximum time for one call, including the whole response. If unset, SES, Postmark
  *     and SendGrid use 10s; for SMTP see {@code email.smtp.timeout}.
@@ -45,6 +47,7 @@ public record EmailSettings(
     @Nullable String fallbackProvider,
     @DefaultValue("http://localhost:8089") URI url,
     @DefaultValue("no-reply@kabar.id") String from,
+    @Nullable String redirectTo,
     @DefaultValue("2s") Duration connectTimeout,
     @DefaultValue("3s") Duration timeout,
     @Nullable Boolean idempotencyKeys,
@@ -59,12 +62,24 @@ public record EmailSettings(
 
   public EmailSettings {
     from = validSender(from);
+    redirectTo = redirectTo == null || redirectTo.isBlank() ? null : validRedirect(redirectTo);
     // Without a list, a new translation must not replace the shop's own English templates.
     languages =
         languages.isEmpty()
             ? List.of(Locale.of("id"))
             : Stream.concat(languages.stream().filter(Objects::nonNull), Stream.of(language))
                 .toList();
+  }
+
+  private static String validRedirect(String address) {
+    try {
+      return Mailbox.ofAddress(address.strip()).address();
+    } catch (IllegalArgumentException e) {
+      throw new InvalidConfigurationPropertyValueException(
+          "email.redirect-to",
+          address,
+          e.getMessage() + " Set one address, such as staging@toko.example.");
+    }
   }
 
   private static String validSender(String from) {

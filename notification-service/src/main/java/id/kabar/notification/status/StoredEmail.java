@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param status null if only the resend log has it
  * @param dueAt null unless it is in the inbox
  * @param blocked whether it waits for an earlier email of its order
+ * @param warnings what was wrong with it when it was sent, one per line
  * @param originalId for a resend: the email that it repeats; null if that is the receipt
  * @param redirected for a resend: whether its recipient is not its event's; null if not recorded
  * @param superseded whether a later resend has taken its place
@@ -38,6 +39,7 @@ public record StoredEmail(
     @Nullable Instant sentAt,
     @Nullable String provider,
     @Nullable String messageId,
+    @Nullable String warnings,
     @Nullable Instant erasedAt,
     @Nullable Instant expiredAt,
     @Nullable Instant resentAt,

@@ -179,6 +179,9 @@ final class Timeline {
         ("".equals(email.messageId()) ? "no message id" : "message " + email.messageId())
             + suffix(", provider ", email.provider()),
         "Accepted by the email provider");
+    for (String warning : requireNonNullElse(email.warnings(), "").lines().toList()) {
+      add(email.sentAt(), "WARNING", "warning: " + warning, id, null, "Warning: " + warning);
+    }
     add(email.expiredAt(), "EXPIRED", name + " expired", id, null, "Expired");
     add(
         email.erasedAt(),

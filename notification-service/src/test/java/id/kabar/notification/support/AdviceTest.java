@@ -119,6 +119,7 @@ class AdviceTest {
             null,
             null,
             null,
+            null,
             false,
             circumstance.equals("unknown"),
             null);

@@ -1,11 +1,12 @@
 package id.kabar.notification.sending.state;
 
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.settings.EmailSettings;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Reports provider logins and the sending state to {@code kabar doctor}. */
@@ -14,10 +15,12 @@ class ProviderDiagnostic implements Diagnostic {
 
   private final EmailProviders providers;
   private final SendingState sending;
+  private final EmailSettings settings;
 
-  ProviderDiagnostic(EmailProviders providers, SendingState sending) {
+  ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailSettings settings) {
     this.providers = providers;
     this.sending = sending;
+    this.settings = settings;
   }
 
   @Override
@@ -27,10 +30,16 @@ class ProviderDiagnostic implements Diagnostic {
 
   @Override
   public List<Finding> run() {
-    return Stream.concat(
-            LoginCheck.runAll(providers).stream().map(ProviderDiagnostic::login),
-            Stream.of(state(sending.refresh())))
-        .toList();
+    List<Finding> findings = new ArrayList<>();
+    LoginCheck.runAll(providers).forEach(check -> findings.add(login(check)));
+    findings.add(state(sending.refresh()));
+    if (settings.redirectTo() != null) {
+      findings.add(
+          Finding.warning(
+              "Every email is redirected to " + settings.redirectTo() + "; customers receive none",
+              "Unless this is a staging system, remove EMAIL_REDIRECT_TO."));
+    }
+    return findings;
   }
 
   private static Finding login(LoginCheck check) {
