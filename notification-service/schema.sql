@@ -415,6 +415,7 @@ CREATE TABLE public.processed_event (
     closed_at timestamp with time zone,
     overridden_unknown_since timestamp with time zone,
     confirmed_by text,
+    warnings text,
     CONSTRAINT processed_event_claimed CHECK (((state = 'SENDING'::text) = ((owner IS NOT NULL) AND (claim_expires_at IS NOT NULL)))),
     CONSTRAINT processed_event_sent CHECK (((state = 'SENT'::text) = ((provider_message_id IS NOT NULL) AND (sent_at IS NOT NULL))))
 );
