@@ -33,6 +33,10 @@ class LinksTest {
       {{url}}{{x}}                          | https://s.example/o/     | /Ab+cdefghijklmnop=   | https://s.example/o/%2FAb%2Bcdefghijklmnop%3D
       {{url}}{{x}}                          | https://s.example/?t=    | /a+b                  | https://s.example/?t=%2Fa%2Bb
       {{url}}/{{path}}                      | https://s.example/       | a/b                   | https://s.example/a/b
+      {{url}}/{{x}}                         | https://müller.example   | products/tea          | https://müller.example/products/tea
+      {{url}}/{{token}}                     | https://s.example/r      | /ab/cd                | https://s.example/r/%2Fab%2Fcd
+      {{url}}{{x}}                          | https://s.example/?a=1   | &from=email           | https://s.example/?a=1&from=email
+      https://www{{domain}}/a               | -                        | .s.example            | https://www.s.example/a
       {{url}}:{{x}}/a                       | https://s.example        | 8443                  | https://s.example:8443/a
       {{#url}}{{.}}{{/url}}{{path}}         | https://s.example        | /a                    | https://s.example/a
       {{url}}?code={{x}}                    | https://s.example/r      | a+b==                 | https://s.example/r?code=a%2Bb%3D%3D
@@ -180,7 +184,11 @@ class LinksTest {
 
     List<String> links(int template, String url, String value) {
       var data =
-          Map.of("t" + template, Map.of("url", url, "path", value, "query", value, "x", value));
+          Map.of(
+              "t" + template,
+              Map.of(
+                  "url", url, "path", value, "query", value, "x", value, "token", value, "domain",
+                  value));
       Email email = text.email(data);
       List<String> links = new ArrayList<>(hrefs(email));
       links.addAll(hrefs(html.email(data)));

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.notification.content.templates.RenderWarnings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +80,16 @@ class TemplateMistakesTest {
     assertThat(kind.warnings).containsExactly("data.pay is missing or empty");
     kind.email(Map.of("code", "1"));
     assertThat(kind.warnings).isEmpty();
+  }
+
+  @Test
+  void reloadAddsNoWarningToTheEmailThatCausedIt() throws IOException {
+    var kind = new GivenKind(folder, "body.txt", "Text");
+    Files.writeString(folder.resolve("en/note/body.txt"), "Text {{data.other}}");
+    var warnings = new RenderWarnings();
+
+    assertThat(warnings.during(kind.content.templates::run)).hasSize(1);
+    assertThat(warnings.list()).isEmpty();
   }
 
   @Test

@@ -25,6 +25,13 @@ public final class Links {
       Pattern.compile("(?i).*(path|pathname|route|uri|url|link)");
   private static final Pattern QUERY_NAME = Pattern.compile("(?i).*(query_?(string)?|params)");
 
+  /** Such a field is one component, whatever its value looks like. */
+  private static final Pattern ID_NAME =
+      Pattern.compile("(?i).*(token|code|key|id|number|reference|sku)");
+
+  private static final Pattern LIKE_RELATIVE_PATH = Pattern.compile("[a-z][a-z-]+/.*|#[a-z].*");
+  private static final Pattern LIKE_QUERY = Pattern.compile("[?&]\\w+=.*");
+
   /** Unlike a Base64 token that happens to start with a slash. */
   private static final Pattern LIKE_PATH =
       Pattern.compile("(?s)/(?!(?=[^/]*[A-Z+])[A-Za-z0-9+/]{15,}=*$).*|\\?\\w+=.*");
@@ -66,9 +73,9 @@ public final class Links {
   /**
    * Returns what a field adds to a link: a path, a query, or else one encoded component.
    *
-   * @param afterValue whether the template has no text between this field and the one before
+   * @param afterBase whether the field follows a value that the template uses as a base URL
    */
-  static String continuation(String link, String field, String value, boolean afterValue) {
+  static String continuation(String link, String field, String value, boolean afterBase) {
     if (value.isEmpty() || SCHEME.matcher(link).matches()) {
       return ""; // it must not stand in for a missing host
     }
@@ -79,18 +86,24 @@ public final class Links {
       boolean port = link.endsWith(":") && value.matches("\\d+");
       return (port || "/?#".indexOf(value.charAt(0)) >= 0 ? "" : "/") + encode(NOT_IN_PATH, value);
     }
-    if (!ORIGIN.matcher(link).lookingAt() || !httpUrl(value).isEmpty()) {
+    if (ID_NAME.matcher(field).matches()
+        || !ORIGIN.matcher(link).lookingAt()
+        || !httpUrl(value).isEmpty()) {
       return component(value);
     }
     if (link.contains("?") || link.contains("=")) {
+      boolean named = QUERY_NAME.matcher(field).matches();
       boolean query =
-          QUERY_NAME.matcher(field).matches()
-              && (link.matches(".*([?&]|&amp;)") || (afterValue && value.matches("[?&].*")));
+          (named && link.matches(".*([?&]|&amp;)"))
+              || ((named || afterBase)
+                  && !link.endsWith("=")
+                  && LIKE_QUERY.matcher(value).matches());
       return query ? encode(NOT_IN_PATH, value.replaceFirst("^\\?", "&")) : component(value);
     }
     boolean afterSlash = link.endsWith("/");
     if (PATH_NAME.matcher(field).matches()
-        || ((afterValue || !afterSlash) && LIKE_PATH.matcher(value).matches())) {
+        || (afterBase && LIKE_RELATIVE_PATH.matcher(value).matches())
+        || ((afterBase || !afterSlash) && LIKE_PATH.matcher(value).matches())) {
       return encode(NOT_IN_PATH, afterSlash && value.startsWith("/") ? value.substring(1) : value);
     }
     return component(value);

@@ -25,6 +25,7 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   private static final Pattern REST_OF_HOST =
       Pattern.compile("(?i)[\\w-]*\\.(?!(html?|php|aspx?|pdf|png|jpe?g|gif|zip)\\b)[a-z]");
   private static final Pattern HOST_AND_PORT = Pattern.compile("[\\w.-]+:\\d+");
+  private static final Pattern HOST_NAME = Pattern.compile("(?i).*(host|hostname|domain|tld)");
 
   /** After other characters, a value in running text may be the rest of the sentence. */
   private static final Pattern UNFINISHED = Pattern.compile(".*[/?#=&_-]|.*=.*[.,:;|+~]");
@@ -51,6 +52,10 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
    * @param joint the slash or question mark that starts {@code next}; the slot writes it
    */
   record Place(@Nullable String attribute, String word, String next, String joint) {
+
+    boolean isAfterBase() {
+      return (word.endsWith(VALUE) || word.endsWith(VALUE + "/")) && !word.contains("?");
+    }
 
     /** Whether the template leaves a part of the host to this variable. */
     boolean isInHost() {
@@ -148,8 +153,11 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   }
 
   private String continuation(String link, String value) {
-    if (!place.isInHost()) {
-      return Links.continuation(link, field.name(), value, place.word().endsWith(VALUE));
+    boolean namedAsHost =
+        (link.endsWith("://") || IN_HOST.matcher(place.word()).matches())
+            && HOST_NAME.matcher(field.name()).matches();
+    if (!place.isInHost() && !namedAsHost) {
+      return Links.continuation(link, field.name(), value, place.isAfterBase());
     }
     boolean withPort =
         HOST_AND_PORT.matcher(value).matches() && !place.next().matches("(?s)[\\w.-].*");

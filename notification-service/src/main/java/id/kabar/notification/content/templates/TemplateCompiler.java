@@ -122,7 +122,8 @@ final class TemplateCompiler {
     try {
       Template template =
           compiler(extension, example).compile(withSlots(withFormats(file, example), extension));
-      boolean blank = template.execute(example).isBlank();
+      // A reload can happen while an email is rendered, which must not get the example's warnings.
+      boolean blank = new RenderWarnings().during(() -> template.execute(example)).isBlank();
       if (blank && Tag.scan(file).stream().noneMatch(tag -> tag.type() == Tag.VARIABLE)) {
         throw file.invalidAt("", 0, "the template is empty");
       }

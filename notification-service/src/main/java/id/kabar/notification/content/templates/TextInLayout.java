@@ -54,7 +54,8 @@ record TextInLayout(Template subject, Template text, Template layout) {
 
   /** Makes all of a value part of a link. */
   static String asLink(String value) {
-    return value.isEmpty() ? "" : Links.encode(MAY_END_LINK, value) + KEEP;
+    String unbroken = Links.END.matcher(value).find() ? Links.encode(MAY_END_LINK, value) : value;
+    return value.isEmpty() ? "" : unbroken + KEEP;
   }
 
   /** Returns marked text as the text part has it. */
