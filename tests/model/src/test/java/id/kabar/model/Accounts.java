@@ -60,7 +60,16 @@ final class Accounts {
         && world.provider.accepted(report.email).isEmpty()
         && !discarded.contains(report.email)
         && !report.customer.has(Report.Type.ERASURE)
-        && hasTrace(report);
+        && hasTrace(report)
+        && !isListedAsExpired(report);
+  }
+
+  private boolean isListedAsExpired(Report report) {
+    return Expiries.isExpired(report, world.time.instant())
+        && views.list("state=EXPIRED").stream()
+            .map(Views::idOf)
+            .map(ledger::nameOf)
+            .anyMatch(report.email::equals);
   }
 
   /** A report whose done row survives counts as recorded, or as a failed row. */
@@ -94,7 +103,12 @@ final class Accounts {
     return reconciliation
         .requiredAt("/rejectedReports/reports")
         .valueStream()
-        .anyMatch(each -> each.path("orderNumber").asString("").equals(report.customer.number));
+        .anyMatch(
+            each ->
+                each.path("orderNumber").asString("").equals(report.customer.number)
+                    || each.path("reference")
+                        .asString("")
+                        .equals(report.email.kind() + "/" + report.email));
   }
 
   /** The bounds differ only by the events that were lost or erased. */

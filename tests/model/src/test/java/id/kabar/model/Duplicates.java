@@ -85,7 +85,7 @@ final class Duplicates {
    * Limit: nothing shows that an email was sent if both databases and Kafka have lost its event,
    * unless Kabar recovers its row, or the shop dates its report before a declared restore.
    */
-  private boolean hasLeftATrace(Message message, Message repeat, Report report) {
+  boolean hasLeftATrace(Message message, Message repeat, Report report) {
     boolean lostElsewhere =
         report.repeated
             && world.relay.eventsOf(report.email).stream().anyMatch(world.kafka::hasDropped);

@@ -11,6 +11,7 @@ final class Guarantees {
   final Views views;
   final Privacy privacy;
   final Accounts accounts;
+  final Expiries expiries;
 
   private final World world;
   private final Shop shop;
@@ -24,6 +25,7 @@ final class Guarantees {
     duplicates = new Duplicates(world, ledger);
     views = new Views(world);
     accounts = new Accounts(world, shop, ledger, views);
+    expiries = new Expiries(world, shop, views, duplicates);
     privacy = new Privacy(world, shop);
   }
 
@@ -34,6 +36,7 @@ final class Guarantees {
       Report report = shop.reportOf(message.email());
       privacy.checkRecipient(message, report);
       duplicates.check(message, report);
+      expiries.check(message, report);
     }
     checked = accepted.size();
     ledger.check();
@@ -41,6 +44,7 @@ final class Guarantees {
 
   void checkAfterRecovery() {
     accounts.check();
+    expiries.checkAfterRecovery();
     privacy.checkErasures();
   }
 }

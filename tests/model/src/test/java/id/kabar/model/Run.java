@@ -23,9 +23,9 @@ final class Run {
   private static final List<Step> RUNBOOK =
       Sequences.parse("REPEAT_LOST_ORDERS SEND REPEAT_CORRECTIONS EXPIRE_ROWS");
 
-  /** Claims and leases expire in the hour. */
+  /** Claims, leases and emails expire in the hour; the balance follows at a reconciliation. */
   private static final List<Step> CATCH_UP =
-      Sequences.parse("SEND WAIT_AN_HOUR RECONCILE RECONCILE RUN_SCHEDULED_TASKS");
+      Sequences.parse("SEND WAIT_AN_HOUR RECONCILE RECONCILE RUN_SCHEDULED_TASKS RECONCILE");
 
   /** Each round sends at least the next email of every order. */
   private static final int MAX_ROUNDS = 20;
@@ -97,6 +97,7 @@ final class Run {
         apply(Action.SEND);
       }
       apply(Action.RECONCILE);
+      apply(Action.RUN_SCHEDULED_TASKS);
     }
     guarantees.checkAfterRecovery();
   }
@@ -173,6 +174,12 @@ final class Run {
               shop.requestMisspeltKind(
                   pick(step, each -> each.hasOrder() && step.target() > 0)
                       .orElseGet(() -> shop.newCustomer(false))));
+      case REQUEST_EXPIRING ->
+          report(step, Customer::hasOrder, each -> guarantees.expiries.expiring(each, step));
+      case REQUEST_SECRET -> entrances.report(guarantees.expiries.secret(false, step));
+      case REQUEST_SECRET_BY_ROW -> entrances.report(guarantees.expiries.secret(true, step));
+      case REQUEST_SECRET_BY_INVALID_ROW ->
+          entrances.insertInvalid(guarantees.expiries.secret(true, step));
       case REPEAT_REPORTS ->
           pick(step, each -> each.isRecorded() && !each.has(Report.Type.CANCELLATION))
               .ifPresent(
@@ -196,6 +203,9 @@ final class Run {
       case RECONCILE -> sender.reconcile();
       case RUN_SCHEDULED_TASKS -> {
         entrances.readTableAndKeepHouse();
+        if (world.link.up) {
+          world.orderService.runScheduled(type -> type.getSimpleName().equals("DataExpiry"));
+        }
         sender.runScheduledTasks();
       }
       case RECOVER -> recover();

@@ -190,6 +190,19 @@ record Databases(Sources sources) {
         .toList();
   }
 
+  List<String> shopColumnsWith(String text) {
+    String shop = sibling("shop");
+    return texts(shop, texts(shop, COLUMNS_WITH, text).getFirst());
+  }
+
+  /** As the passing of their hour would. */
+  void expireSecrets() {
+    JdbcClient.create(source(sources.orders()))
+        .sql(
+            "update email_request set expires_at = now() where secret; update secret_row set expires_at = now()")
+        .update();
+  }
+
   private long number(String database, String sql, Object... parameters) {
     return Long.parseLong(texts(database, sql, parameters).getFirst());
   }

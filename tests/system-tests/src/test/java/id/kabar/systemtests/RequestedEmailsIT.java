@@ -9,6 +9,7 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.TopicReader;
+import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
 import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.Mailpit;
@@ -20,6 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -38,6 +40,7 @@ import tools.jackson.databind.JsonNode;
 class RequestedEmailsIT {
 
   private static final Path EXAMPLES = Script.CHECKOUT.resolve("examples/templates/en");
+  private static final String SUPPORT_PASSWORD = UUID.randomUUID().toString();
 
   @TempDir private static Path folder;
   @AutoClose private static Mailpit mailpit;
@@ -56,15 +59,27 @@ class RequestedEmailsIT {
                 Service.NOTIFICATION_SERVICE,
                 _ ->
                     Map.of(
-                        "EMAIL_TEMPLATES", templates.toString(),
-                        "EMAIL_PROVIDER", "smtp",
-                        "EMAIL_FROM", "shop@toko.example",
-                        "SPRING_MAIL_HOST", "localhost",
-                        "SPRING_MAIL_PORT", Integer.toString(mailpit.smtpPort()),
+                        "EMAIL_TEMPLATES",
+                        templates.toString(),
+                        "EMAIL_PROVIDER",
+                        "smtp",
+                        "OPERATOR_USERS_SARI_PASSWORD",
+                        SUPPORT_PASSWORD,
+                        "OPERATOR_USERS_SARI_ROLE",
+                        "support",
+                        "EMAIL_FROM",
+                        "shop@toko.example",
+                        "SPRING_MAIL_HOST",
+                        "localhost",
+                        "SPRING_MAIL_PORT",
+                        Integer.toString(mailpit.smtpPort()),
                         // so that a killed instance does not keep its partitions for long
-                        "SPRING_KAFKA_CONSUMER_HEARTBEATINTERVAL", "1s",
-                        "SPRING_KAFKA_CONSUMER_PROPERTIES_SESSION_TIMEOUT_MS", "4000"));
+                        "SPRING_KAFKA_CONSUMER_HEARTBEATINTERVAL",
+                        "1s",
+                        "SPRING_KAFKA_CONSUMER_PROPERTIES_SESSION_TIMEOUT_MS",
+                        "4000"));
     stack.wipe();
+    stack.folder().askForTokens(true);
     stack.start();
     kabar = new Kabar(stack);
   }
@@ -168,6 +183,61 @@ class RequestedEmailsIT {
 
     assertThat(awaitExactly(1, customer).getFirst().path("Subject").asString())
         .isEqualTo("Welcome, Dewi");
+  }
+
+  @Test
+  void passwordResetReachesOnlyItsRecipientAndIsDeletedAtItsExpiry() throws Exception {
+    String token = UUID.randomUUID().toString();
+    String row = addExample("password-reset").replace("example-token", token);
+    ShopDatabase.of(stack).commit(new ShopDatabase.Row("email", row));
+
+    assertThat(awaitExactly(1, "ani@example.com").getFirst().path("Text").asString())
+        .contains("https://shop.example/reset?token=" + token);
+    assertInNoResponse(token, kabar.shop().orders().get("/emails?key=reset-1041").at("/emails/0"));
+    try (var topics = new TopicReader(stack.bootstrapServers())) {
+      assertThat(topics.records(topics.beginnings()))
+          .extracting(record -> record.value() + TopicReader.headers(record))
+          .anyMatch(record -> record.contains("reset-1041"))
+          .noneMatch(record -> record.contains(token));
+    }
+    assertThat(kabar.databases().columnsWith(token)).containsExactly("email_request.secret_data");
+    assertThat(kabar.databases().shopColumnsWith(token)).containsExactly("kabar_outbox.payload");
+
+    kabar.databases().expireSecrets();
+    kabar.kill(ORDER_SERVICE); // it deletes them at its start, and then only once a minute
+    kabar.start(ORDER_SERVICE);
+
+    patiently("the token is in no database")
+        .until(
+            () ->
+                kabar.databases().columnsWith(token).isEmpty()
+                    && kabar.databases().shopColumnsWith(token).isEmpty());
+    assertThat(new Logs(stack.home()).linesWith(token)).isEmpty();
+  }
+
+  private static void assertInNoResponse(String token, JsonNode recorded) {
+    String id = recorded.required("id").asString();
+    String event = recorded.required("eventId").asString();
+    ServiceClient shop = kabar.shop().orders();
+    for (String view : List.of("", "/events", "/customer")) {
+      assertThat(shop.get("/emails/" + id + view).toString()).doesNotContain(token);
+    }
+    shop.call("GET", "/emails/" + id + "/secret", null).expect(403);
+
+    ServiceClient operator = kabar.management(NOTIFICATION);
+    String email = "/orders/" + id + "/emails/" + event;
+    for (ServiceClient role :
+        List.of(operator, ServiceClient.of(operator.service()).as("sari", SUPPORT_PASSWORD))) {
+      for (String view : List.of("/orders/" + id, "/emails")) {
+        assertThat(role.get(view).toString()).contains(event, "SENT").doesNotContain(token);
+      }
+      role.call("GET", email + "/preview", null).expect(409);
+      role.call(
+              "POST",
+              email + "/send-again",
+              Map.of("key", UUID.randomUUID(), "to", "budi@example.com"))
+          .expect(409);
+    }
   }
 
   @Test
