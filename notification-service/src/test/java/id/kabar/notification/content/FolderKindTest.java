@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Kinds that are only a folder, and fixed attachments. In the JSON, ' stands for ". */
 class FolderKindTest {
@@ -409,6 +412,27 @@ class FolderKindTest {
     content.templates.reload();
     Envelope copy = content.kinds.shopCopies(request(content, "low-stock", data(""))).getFirst();
     assertThat(content.email(copy).to()).isEqualTo("a@example.com");
+  }
+
+  @Test
+  void secretIsFetchedForItsOwnEmailAndHasNoCopy() throws IOException {
+    FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
+    GivenContent content = load("kinds.password-reset.copy-to", "a@example.com");
+    Envelope secret = request(content, "password-reset", "'secret': true, 'dataExpired': true");
+    String link = "https://shop.example/reset/c0de";
+    var fields = JsonMapper.shared().createObjectNode().put("customerEmail", "ani@example.com");
+    fields.putObject("details").putObject("data").put("resetUrl", link);
+    OrderService orders = mock();
+    when(orders.secretFields(secret.eventId())).thenReturn(fields);
+
+    Email email = content.composer(orders).compose(secret).orElseThrow();
+
+    assertThat(email.to()).isEqualTo("ani@example.com");
+    assertThat(email.text()).contains(link);
+    assertThat(email.html()).contains("href=\"" + link);
+    assertThat(content.kinds.shopCopy(secret)).isEmpty();
+    assertThatThrownBy(() -> content.composer(orders).compose(resent(content, secret)))
+        .hasMessageContaining("no resend");
   }
 
   private GivenContent load(String... settings) {

@@ -21,7 +21,7 @@ public final class SecretBodies {
 
   /** Also in JSON that is malformed, or was encoded twice. */
   private static final Pattern FLAG =
-      Pattern.compile("(?i)secret[\\\\\"']{0,4}\\s*+:\\s*+[\\\\\"']{0,4}(true|1|yes)");
+      Pattern.compile("(?i)\\bsecret[\\\\\"']{0,4}\\s*+:\\s*+[\\\\\"']{0,4}(true|1|yes)\\b");
 
   private SecretBodies() {}
 
@@ -33,8 +33,7 @@ public final class SecretBodies {
   /** Empty unless the body was meant to be secret. An invalid time counts as absent. */
   public static Optional<Instant> expiryOf(byte[] body, Instant createdAt) {
     JsonNode json = parse(body);
-    boolean secret =
-        json.isObject() ? isSecret(json) : FLAG.matcher(new String(body, ISO_8859_1)).find();
+    boolean secret = json.isObject() ? isSecret(json) : looksSecret(new String(body, ISO_8859_1));
     Instant requested = new Fields().read("expiresAt", json.get("expiresAt"), ScalarFields::time);
     return secret ? Optional.of(expiry(requested, createdAt)) : Optional.empty();
   }
@@ -52,6 +51,11 @@ public final class SecretBodies {
         .filter(field -> field.getValue().isValueNode())
         .anyMatch(
             field -> FLAG.matcher(field.getKey() + ":" + field.getValue().asString()).matches());
+  }
+
+  /** Without a kind, it is another report, whose data may have a field of that name. */
+  private static boolean looksSecret(String malformed) {
+    return malformed.contains("kind") && FLAG.matcher(malformed).find();
   }
 
   private static JsonNode parse(byte[] body) {

@@ -3,8 +3,12 @@ package id.kabar.orders.email;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Removes the template data of emails that are older than the retention period, and expired
@@ -12,6 +16,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class DataExpiry {
+
+  private static final Logger log = LoggerFactory.getLogger(DataExpiry.class);
 
   private static final int BATCH = 1000;
 
@@ -33,6 +39,11 @@ class DataExpiry {
 
   @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
   void pruneSecrets() {
-    while (emails.expireSecrets(clock.instant(), BATCH) == BATCH) {}
+    try {
+      while (emails.expireSecrets(clock.instant(), BATCH) == BATCH) {}
+    } catch (DataAccessException | TransactionException e) {
+      log.warn(
+          "Failed to delete expired secrets; retrying: {}", e.getMostSpecificCause().getMessage());
+    }
   }
 }
