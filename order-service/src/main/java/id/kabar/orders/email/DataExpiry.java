@@ -2,13 +2,14 @@ package id.kabar.orders.email;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 
 /**
  * Removes the template data of emails that are older than the retention period, and expired
@@ -23,11 +24,13 @@ class DataExpiry {
 
   private final EmailRequests emails;
   private final EmailSettings settings;
+  private final JdbcClient jdbc;
   private final Clock clock;
 
-  DataExpiry(EmailRequests emails, EmailSettings settings, Clock clock) {
+  DataExpiry(EmailRequests emails, EmailSettings settings, JdbcClient jdbc, Clock clock) {
     this.emails = emails;
     this.settings = settings;
+    this.jdbc = jdbc;
     this.clock = clock;
   }
 
@@ -40,8 +43,12 @@ class DataExpiry {
   @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
   void pruneSecrets() {
     try {
-      while (emails.expireSecrets(clock.instant(), BATCH) == BATCH) {}
-    } catch (DataAccessException | TransactionException e) {
+      var batch =
+          jdbc.sql(EmailSql.EXPIRE_SECRETS)
+              .param("now", clock.instant().atOffset(ZoneOffset.UTC))
+              .param("limit", BATCH);
+      while (batch.update() == BATCH) {}
+    } catch (DataAccessException e) {
       log.warn(
           "Failed to delete expired secrets; retrying: {}", e.getMostSpecificCause().getMessage());
     }

@@ -48,11 +48,6 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
   int expireData(Instant before, int limit);
 
   @Modifying
-  @Transactional
-  @NativeQuery(EmailSql.EXPIRE_SECRETS)
-  int expireSecrets(Instant now, int limit);
-
-  @Modifying
   @NativeQuery(EmailSql.ADD_SECRET_ROW)
   void addSecretRow(String rowKey, Instant expiresAt);
 

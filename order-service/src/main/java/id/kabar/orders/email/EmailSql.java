@@ -2,7 +2,7 @@ package id.kabar.orders.email;
 
 import id.kabar.orders.customer.CustomerSql;
 
-/** The native queries of {@link EmailRequests}. */
+/** The statements of {@link EmailRequests} and {@link DataExpiry}. */
 final class EmailSql {
 
   // A unique violation would abort the transaction, which may still have to store its response.
