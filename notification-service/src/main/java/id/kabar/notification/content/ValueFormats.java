@@ -2,7 +2,6 @@ package id.kabar.notification.content;
 
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.FormatTags.Format;
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.support.values.Times;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -61,6 +60,11 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
   /** A JSON number with a fraction or an exponent. Unlike such a string, it may be an amount. */
   record Decimal(String text) {
 
+    /** A DECIMAL column yields 49.00 for major units; a floating-point number has one zero. */
+    boolean isLikePrice() {
+      return text.matches(".*[1-9].*\\.00+");
+    }
+
     /** Drops the noise of binary arithmetic, as in 19.99 * 100 = 1998.9999999999998. */
     String plain() {
       BigDecimal number = new BigDecimal(text, new MathContext(15)).stripTrailingZeros();
@@ -111,10 +115,7 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
           field, "is missing; if it is optional, put it inside {{#" + field + "}}");
     }
     if (value instanceof Decimal number
-        && (format == Format.MONEY || !DECIMAL.matcher(text).matches())) {
-      if (text.matches(".*[1-9].*\\.00+")) {
-        RenderWarnings.add(field + " has decimal places, but was read as minor units");
-      }
+        && (format == Format.MONEY ? !number.isLikePrice() : !DECIMAL.matcher(text).matches())) {
       text = number.plain();
     }
     return switch (format) {

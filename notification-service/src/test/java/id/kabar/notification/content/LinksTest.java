@@ -37,6 +37,11 @@ class LinksTest {
       {{url}}/{{token}}                     | https://s.example/r      | /ab/cd                | https://s.example/r/%2Fab%2Fcd
       {{url}}{{x}}                          | https://s.example/?a=1   | &from=email           | https://s.example/?a=1&from=email
       https://www{{domain}}/a               | -                        | .s.example            | https://www.s.example/a
+      {{url}}/{{x}}                         | https://s.example        | login.php?a=rp&key=K  | https://s.example/login.php?a=rp&key=K
+      {{url}}/{{x}}                         | https://s.example        | 2026/12/a.pdf         | https://s.example/2026/12/a.pdf
+      {{url}}/{{x}}                         | https://s.example        | ab/Cdefghijklmnop=    | https://s.example/ab%2FCdefghijklmnop%3D
+      {{url}}?{{x}}                         | https://s.example/r      | a=1&b=2               | https://s.example/r?a=1&b=2
+      {{url}}{{path}}                       | https://s.example        | /#!/reset             | https://s.example/#!/reset
       {{url}}:{{x}}/a                       | https://s.example        | 8443                  | https://s.example:8443/a
       {{#url}}{{.}}{{/url}}{{path}}         | https://s.example        | /a                    | https://s.example/a
       {{url}}?code={{x}}                    | https://s.example/r      | a+b==                 | https://s.example/r?code=a%2Bb%3D%3D
@@ -163,6 +168,17 @@ class LinksTest {
             "https://s.example/商品/A%2F1");
     assertThat(email.html()).contains("</a>完成订单A/1，");
     assertThat(email.text()).startsWith("请点击https://s.example/r/ 完成订单A/1，或https://s.example/a店 。");
+  }
+
+  @Test
+  void linkAlsoEndsBeforeAsciiPunctuationInSuchASentence() throws IOException {
+    var kind =
+        new GivenKind(
+            folder, "body.txt", "{{data.url}},链接10分钟({{data.url}})を24時間https://s.example/r,链接10");
+
+    assertThat(hrefs(kind.email(Map.of("url", "https://s.example/r"))))
+        .hasSize(3)
+        .containsOnly("https://s.example/r");
   }
 
   @Test

@@ -142,12 +142,10 @@ class TemplateMistakesTest {
   void amountMayBeAnyWholeNumber() throws IOException {
     var kind = kind("{{#money}}{{data.left}}{{/money}}");
 
-    for (String whole : List.of("4990.0", "4.99e3", "4989.999999999999", "4990.00")) {
+    for (String whole : List.of("4990.0", "4.99e3", "4989.999999999999")) {
       assertThat(kind.email("{\"left\": " + whole + "}").text()).isEqualTo("€49.90");
     }
-    assertThat(kind.warnings)
-        .containsExactly("data.left has decimal places, but was read as minor units");
-    for (String other : List.of("49.90", "\"49.00\"", "1e999999999")) {
+    for (String other : List.of("49.90", "49.00", "\"49.00\"", "1e999999999")) {
       assertThatThrownBy(() -> kind.email("{\"left\": " + other + "}"))
           .hasMessageContaining("minor units");
     }

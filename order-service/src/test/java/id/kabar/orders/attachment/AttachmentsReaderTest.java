@@ -93,6 +93,7 @@ class AttachmentsReaderTest {
           Invoice 28.12.2026 | application/pdf              | %PDF-1.7                       | Invoice 28.12.2026.pdf | application/pdf                              | false
           invoice            | ''                           | ~%PDF-1.7                      | invoice.pdf            | application/pdf                              | false
           invoice.p7m        | application/octet-stream     | %PDF-1.7                       | invoice.p7m            | application/octet-stream                     | false
+          Invoice shop.com   | application/pdf              | %PDF-1.7                       | Invoice shop.com.pdf   | application/pdf                              | false
           list               | text/csv                     | a,b                            | list.csv               | text/csv                                     | false
           visit              | ''                           | BEGIN:VCALENDAR~METHOD:CANCEL~ | visit.ics              | text/calendar; charset=UTF-8; method=CANCEL  | false
           visit.ics          | ''                           | BEGIN:VCALENDAR~               | visit.ics              | text/calendar; charset=UTF-8                 | false

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileFormat {
 
   private static final String UNKNOWN = "application/octet-stream";
+  private static final String PDF = "application/pdf";
   private static final String CALENDAR = "text/calendar";
   private static final String OFFICE = "application/vnd.openxmlformats-officedocument.";
 
@@ -39,7 +40,7 @@ public final class FileFormat {
           new Format("image/jpeg", "jpg", "\\xFF\\xD8\\xFF"),
           new Format("image/gif", "gif", "GIF8[79]a"),
           new Format(CALENDAR, "ics", "(?i)(\\xEF\\xBB\\xBF)?\\s*BEGIN:VCALENDAR"),
-          new Format("application/pdf", "pdf", "[^\\x00]{0,1024}?%PDF-"),
+          new Format(PDF, "pdf", "[^\\x00]{0,1024}?%PDF-"),
           new Format("application/zip", "zip", null),
           new Format("application/xml", "xml", null),
           new Format("application/json", "json", null),
@@ -79,10 +80,17 @@ public final class FileFormat {
             : "");
   }
 
-  /** Returns the name with the extension of its type, if it has none. */
+  /**
+   * Returns the name with the extension of its type, if it has none. A PDF also gets it after
+   * another ending, as in "Invoice shop.com".
+   */
   public static String name(String given, String type) {
     return of(type)
-        .filter(_ -> !hasExtension(given))
+        .filter(
+            format ->
+                format.type().equals(PDF)
+                    ? !given.matches("(?i).*\\.(pdf|ai|p7m)")
+                    : !hasExtension(given))
         .map(format -> given + (given.endsWith(".") ? "" : ".") + format.extension())
         .orElse(given);
   }

@@ -12,7 +12,7 @@ public final class Links {
   /** Ends a link in running text, also in scripts that put no space after it. */
   static final Pattern END =
       Pattern.compile(
-          "[\\s<>\"\\p{Z}]|[\\p{P}&&\\P{ASCII}&&\\P{Pd}]|(?<=\\p{Alnum})(?=[\\p{IsHan}\\p{IsHiragana}"
+          "[\\s<>\"\\p{Z}]|[\\p{P}&&\\P{ASCII}&&\\P{Pd}]|(?<=[\\p{Alnum},;!)\\]])(?=[\\p{IsHan}\\p{IsHiragana}"
               + "\\p{IsKatakana}\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]++(?![/?]))");
 
   private static final Pattern HTTP_URL =
@@ -29,12 +29,14 @@ public final class Links {
   private static final Pattern ID_NAME =
       Pattern.compile("(?i).*(token|code|key|id|number|reference|sku)");
 
-  private static final Pattern LIKE_RELATIVE_PATH = Pattern.compile("[a-z][a-z-]+/.*|#[a-z].*");
+  /** A token that happens to contain a slash is no path. */
+  private static final String BASE64 = "(?=[^/]*[A-Z+]|.*[+=])[A-Za-z0-9+/]{15,}=*$";
+
+  private static final Pattern LIKE_RELATIVE_PATH =
+      Pattern.compile("(?!" + BASE64 + ")[a-z0-9][\\w.-]*(/|\\?\\w+=).*|#[a-z!/].*");
   private static final Pattern LIKE_QUERY = Pattern.compile("[?&]\\w+=.*");
 
-  /** Unlike a Base64 token that happens to start with a slash. */
-  private static final Pattern LIKE_PATH =
-      Pattern.compile("(?s)/(?!(?=[^/]*[A-Z+])[A-Za-z0-9+/]{15,}=*$).*|\\?\\w+=.*");
+  private static final Pattern LIKE_PATH = Pattern.compile("(?s)/(?!" + BASE64 + ").*|\\?\\w+=.*");
 
   /** As the encoders of PHP, JavaScript and Python write it, with at least one escape. */
   private static final Pattern ENCODED =
@@ -42,7 +44,7 @@ public final class Links {
 
   private static final Pattern NOT_IN_TOKEN = Pattern.compile("[^%+]+");
   private static final Pattern NOT_IN_PATH =
-      Pattern.compile("[^\\w.~/?#&=+,;:@%-]+|%(?!\\p{XDigit}{2})");
+      Pattern.compile("[^\\w.~/?#&=+,;:@!$*%-]+|%(?!\\p{XDigit}{2})");
 
   private Links() {}
 
@@ -94,7 +96,7 @@ public final class Links {
     if (link.contains("?") || link.contains("=")) {
       boolean named = QUERY_NAME.matcher(field).matches();
       boolean query =
-          (named && link.matches(".*([?&]|&amp;)"))
+          ((named || value.matches("\\w+=[^=].*")) && link.matches(".*([?&]|&amp;)"))
               || ((named || afterBase)
                   && !link.endsWith("=")
                   && LIKE_QUERY.matcher(value).matches());

@@ -34,6 +34,9 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   private static final Pattern ADJOINING =
       Pattern.compile("[\\p{L}\\x{3001}-\\x{303F}\\x{FF01}-\\x{FF65}&&\\P{ASCII}]");
 
+  private static final Pattern REST_OF_SENTENCE =
+      Pattern.compile("(?!:\\d)[,;:!?.()\\[\\]\\d]*" + ADJOINING.pattern());
+
   enum Output {
     TEXT,
     HTML,
@@ -194,7 +197,7 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   }
 
   private String end() {
-    return ADJOINING.matcher(place.next()).lookingAt() ? separator() : "";
+    return REST_OF_SENTENCE.matcher(place.next()).lookingAt() ? separator() : "";
   }
 
   private String separator() {
