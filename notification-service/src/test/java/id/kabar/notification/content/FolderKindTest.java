@@ -430,7 +430,7 @@ class FolderKindTest {
     assertThat(email.to()).isEqualTo("ani@example.com");
     assertThat(email.text()).contains(link);
     assertThat(email.html()).contains("href=\"" + link);
-    assertThat(content.kinds.shopCopy(secret)).isEmpty();
+    assertThat(content.kinds.shopCopies(secret)).isEmpty();
     assertThatThrownBy(() -> content.composer(orders).compose(resent(content, secret)))
         .hasMessageContaining("no resend");
   }
