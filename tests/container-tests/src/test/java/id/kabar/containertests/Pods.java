@@ -68,7 +68,7 @@ final class Pods implements AutoCloseable {
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofSeconds(1)) // each probe starts a Docker client
           .until(() -> pod.passes("startupProbe") && pod.passes("readinessProbe"));
-    } catch (ConditionTimeoutException e) {
+    } catch (ConditionTimeoutException | AssertionError e) {
       throw new AssertionError(e.getMessage() + "\n" + pod.logs(), e);
     }
     assertThat(pod.passes("livenessProbe")).as("%s is alive", workload).isTrue();
