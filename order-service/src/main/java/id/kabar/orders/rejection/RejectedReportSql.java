@@ -79,6 +79,17 @@ final class RejectedReportSql {
       """
           + NAMES_ANOTHER_CUSTOMER;
 
+  static final String AWAITS_REJECTED_PAYMENT =
+      """
+      select count(*) > 0
+      from rejected_report r
+      where coalesce(r.order_number, r.order_id::text) = :number
+        and kind = 'payment'
+        and exists (select from orders where order_number = :number and status <> 'PAID')
+        and not
+      """
+          + NAMES_ANOTHER_CUSTOMER;
+
   /** Takes a row's attempts out of its reports, and deletes a report that has no others. */
   static final String RELEASE_ROW =
       """

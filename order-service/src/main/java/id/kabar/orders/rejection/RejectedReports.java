@@ -110,6 +110,17 @@ public class RejectedReports {
     }
   }
 
+  /** Rejects a cancellation row that would tell a customer who has paid that no payment is due. */
+  public void requireNoRejectedPayment(String orderNumber) {
+    if (jdbc.sql(RejectedReportSql.AWAITS_REJECTED_PAYMENT)
+        .param("number", orderNumber)
+        .query(Boolean.class)
+        .single()) {
+      throw Problem.ORDER_NOT_PAID.exception(
+          "The payment of this order was rejected, so it would be cancelled as unpaid. Fix or dismiss that report, which `kabar rejected` lists. Then retry this row.");
+    }
+  }
+
   public boolean hasRow(String rowKey) {
     return jdbc.sql(RejectedReportSql.HAS_ROW).param("row", rowKey).query(Boolean.class).single();
   }

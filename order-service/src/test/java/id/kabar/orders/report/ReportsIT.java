@@ -95,6 +95,21 @@ class ReportsIT {
   }
 
   @Test
+  void orderWhosePaymentWasRejectedIsNotCancelledAsUnpaid() {
+    apply(1, "order", ORDER);
+    error(apply(2, "payment", ORDER.replace("totalAmount", "total")));
+    assertThat(error(apply(3, "cancellation", "{'orderNumber': '#'}")))
+        .contains("payment of this order was rejected");
+
+    apply(2, "payment", ORDER);
+
+    assertThat(apply(3, "cancellation", "{'orderNumber': '#'}")).isEqualTo(ACCEPTED);
+    assertThat(shop.inOutbox(order().get("id").asString(), "paidAt"))
+        .hasSize(2)
+        .doesNotContainNull();
+  }
+
+  @Test
   void orderWithTheNumberOfAnotherIsRejected() {
     apply(1, "order", ORDER);
 

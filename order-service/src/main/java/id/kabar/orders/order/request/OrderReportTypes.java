@@ -35,6 +35,7 @@ class OrderReportTypes {
         ReportCancellation.class,
         (body, _) -> {
           requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          rejected.requireNoRejectedPayment(body.orderNumber());
           return requests.cancel(body);
         });
   }
