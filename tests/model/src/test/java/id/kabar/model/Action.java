@@ -8,7 +8,9 @@ enum Action {
   /** Over HTTP, or with the target 2 through the table. An order keeps its entrance. */
   ORDER_CASH_ON_DELIVERY(Theme.ALWAYS, 2),
   PAY_ON_DELIVERY(Theme.ALWAYS, 2),
+  /** A paid or an unpaid order. */
   CANCEL(Theme.ALWAYS, 1),
+  REVISE(Theme.ALWAYS, 2),
   SHIP_OR_TRACK(Theme.ALWAYS, 2),
   CORRECT(Theme.ALWAYS, 2),
   /** The shop repeats reports that Kabar has. */

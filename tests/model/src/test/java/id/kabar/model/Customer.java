@@ -16,6 +16,10 @@ final class Customer {
   final String number;
 
   final boolean usesTable;
+
+  /** Otherwise the order never changes, and is cancelled by its id. */
+  final boolean usesRevisions;
+
   final List<Report> reports = new ArrayList<>();
 
   /** The one-off addresses to which support has sent an email. */
@@ -30,7 +34,8 @@ final class Customer {
   /** Whether a rejection, a bounce or a failed row justifies that an email waits for a person. */
   boolean hadFailure;
 
-  Customer(String number, boolean usesTable) {
+  Customer(String number, boolean usesTable, boolean usesRevisions) {
+    this.usesRevisions = usesRevisions;
     this.number = number;
     this.usesTable = usesTable;
   }

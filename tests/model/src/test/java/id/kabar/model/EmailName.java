@@ -23,7 +23,9 @@ record EmailName(String customer, String kind, String reference) {
           "OrderTrackingAdded",
           "tracking",
           "OrderCancelled",
-          "cancellation");
+          "cancellation",
+          "PaidOrderCancelled",
+          "paid-cancellation");
 
   static EmailName parse(String text) {
     String[] parts = text.split("/", -1);

@@ -25,9 +25,8 @@ final class Entrances {
     this.shop = shop;
   }
 
-  /** The table has no type for a cancellation. */
   void report(Report report) {
-    if (report.customer.usesTable && report.type != Report.Type.CANCELLATION) {
+    if (report.customer.usesTable && !isById(report)) {
       insert(report, report.body);
     } else {
       post(report);
@@ -77,9 +76,13 @@ final class Entrances {
   }
 
   private Optional<String> pathOf(Report report) {
-    return report.type == Report.Type.CANCELLATION
+    return isById(report)
         ? orderIdOf(report.customer).map(id -> "/orders/" + id + "/cancel")
         : Optional.of("/" + report.type.lowerCase() + "s");
+  }
+
+  private static boolean isById(Report report) {
+    return report.type == Report.Type.CANCELLATION && !report.customer.usesRevisions;
   }
 
   Optional<String> orderIdOf(Customer customer) {

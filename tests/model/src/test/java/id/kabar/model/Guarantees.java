@@ -37,6 +37,7 @@ final class Guarantees {
       privacy.checkRecipient(message, report);
       duplicates.check(message, report);
       expiries.check(message, report);
+      Edits.checkTotal(message, report);
     }
     checked = accepted.size();
     ledger.check();

@@ -4,15 +4,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Something that the shop has committed or a person has decided, and how far it has come. */
 final class Report {
 
-  static final List<String> TIMES = List.of("paidAt", "refundedAt", "shippedAt");
+  static final List<String> TIMES =
+      List.of("orderedAt", "paidAt", "cancelledAt", "refundedAt", "shippedAt");
 
   enum Type {
     ORDER,
+    REVISION,
     PAYMENT,
     REFUND,
     SHIPMENT,
@@ -23,7 +27,7 @@ final class Report {
     ERASURE_OF_FORMER_ADDRESS;
 
     String lowerCase() {
-      return name().toLowerCase(Locale.ROOT);
+      return (this == REVISION ? ORDER : this).name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -43,6 +47,9 @@ final class Report {
 
   /** The email that is due for it; null if none is. */
   final EmailName email;
+
+  /** Each total with which the shop has reported it. */
+  final Set<Integer> totals = new TreeSet<>();
 
   State state = State.OWED;
 
@@ -72,6 +79,11 @@ final class Report {
     this.type = type;
     this.email = email;
     this.body = new TreeMap<>(body);
+  }
+
+  void takeCurrentTotal() {
+    body.put("totalAmount", Edits.totalOf(customer));
+    totals.add(Edits.totalOf(customer));
   }
 
   String text(String field) {
@@ -108,11 +120,21 @@ final class Report {
     bind(now);
     for (Report other : customer.reports) {
       if (other.state != State.RECORDED) {
-        other.overtaken |= type == Type.PAYMENT && other.type == Type.ORDER;
+        other.overtaken |= makesObsolete(other);
         overtaken |=
             body.containsKey("trackingNumber") && text("reference").equals(other.text("reference"));
       }
     }
+  }
+
+  private boolean makesObsolete(Report other) {
+    List<String> kinds =
+        switch (type) {
+          case PAYMENT -> List.of("confirmation", "cancellation");
+          case CANCELLATION -> List.of("confirmation", "tracking");
+          default -> List.of();
+        };
+    return other.email != null && kinds.contains(other.email.kind());
   }
 
   @Override

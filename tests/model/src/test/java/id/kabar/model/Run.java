@@ -139,12 +139,9 @@ final class Run {
       case PAY_BY_INVALID_ROW -> entrances.insertInvalid(shop.pay(shop.newCustomer(true)));
       case ORDER_CASH_ON_DELIVERY ->
           entrances.report(shop.placeForCashOnDelivery(shop.newCustomer(step.target() == 2)));
-      case PAY_ON_DELIVERY -> report(step, Customer::isUnpaid, shop::pay);
-      case CANCEL ->
-          report(
-              step,
-              each -> each.isUnpaid() && each.isRecorded() && !each.has(Report.Type.SHIPMENT),
-              shop::cancel);
+      case PAY_ON_DELIVERY -> report(step, Edits::canPay, shop::pay);
+      case CANCEL -> report(step, Edits::canCancel, shop::cancel);
+      case REVISE -> report(step, Edits::canRevise, Edits::revise);
       case REFUND -> report(step, each -> each.has(Report.Type.PAYMENT), shop::refund);
       case REFUND_BY_INVALID_ROW ->
           pick(step, each -> each.usesTable && each.has(Report.Type.PAYMENT))
@@ -181,7 +178,11 @@ final class Run {
       case REQUEST_SECRET_BY_INVALID_ROW ->
           entrances.insertInvalid(guarantees.expiries.secret(true, step));
       case REPEAT_REPORTS ->
-          pick(step, each -> each.isRecorded() && !each.has(Report.Type.CANCELLATION))
+          pick(
+                  step,
+                  each ->
+                      each.isRecorded()
+                          && (each.usesRevisions || !each.has(Report.Type.CANCELLATION)))
               .ifPresent(
                   customer ->
                       customer.reports.stream()

@@ -13,7 +13,7 @@ final class Runbook {
   enum Source {
     /** It has kept each request. */
     LOG,
-    /** From its orders, which have the current address. */
+    /** From its orders, which have the current address and total. */
     ORDERS,
     /** The same, but it does not place an order again that has been paid since. */
     PAYMENTS
@@ -35,7 +35,7 @@ final class Runbook {
 
   void repeatReports() {
     List<Report> owed = new ArrayList<>(shop.reports(State.OWED));
-    owed.removeIf(each -> each.email == null);
+    owed.removeIf(each -> each.email == null && each.type != Report.Type.REVISION);
     if (source == Source.PAYMENTS) {
       owed.sort(Comparator.comparing(each -> each.type != Report.Type.PAYMENT));
     }
@@ -43,6 +43,9 @@ final class Runbook {
       world.advance(Duration.ofMillis(1));
       if (source != Source.LOG) {
         report.body.replace("customerEmail", report.customer.address());
+        if (report.body.containsKey("totalAmount")) {
+          report.takeCurrentTotal();
+        }
       }
       if (source == Source.PAYMENTS
           && report.type == Report.Type.ORDER

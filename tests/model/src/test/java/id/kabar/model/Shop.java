@@ -39,13 +39,18 @@ final class Shop {
   }
 
   Customer newCustomer(boolean usesTable) {
-    customers.add(new Customer("n" + customers.size(), usesTable));
+    customers.add(new Customer("n" + customers.size(), usesTable, customers.size() % 3 != 2));
     return customers.getLast();
   }
 
   Report placeForCashOnDelivery(Customer customer) {
     return withCustomer(
-        commit(customer, Report.Type.ORDER, "confirmation", "", Map.of("payLater", true)));
+        commit(
+            customer,
+            Report.Type.ORDER,
+            "confirmation",
+            "",
+            Map.of("payLater", true, "orderedAt", now())));
   }
 
   Report pay(Customer customer) {
@@ -54,7 +59,9 @@ final class Shop {
   }
 
   Report cancel(Customer customer) {
-    return commit(customer, Report.Type.CANCELLATION, "cancellation", "", Map.of());
+    String kind = customer.has(Report.Type.PAYMENT) ? "paid-cancellation" : "cancellation";
+    return withRevision(
+        commit(customer, Report.Type.CANCELLATION, kind, "", Map.of("cancelledAt", now())));
   }
 
   Report refund(Customer customer) {
@@ -64,7 +71,7 @@ final class Shop {
         Report.Type.REFUND,
         "refund",
         reference,
-        Map.of("reference", reference, "amount", 1, "refundedAt", now()));
+        Map.of("reference", reference, "amount", Edits.nextRefund(customer), "refundedAt", now()));
   }
 
   /** Adds tracking to the latest parcel, or ships another if that one has it. */
@@ -151,17 +158,23 @@ final class Shop {
     return report;
   }
 
-  private static Report withCustomer(Report report) {
+  static Report withCustomer(Report report) {
     report.body.putAll(
         Map.of(
             "customerEmail",
             report.customer.address(),
             "customerName",
             report.customer.marker() + "name",
-            "totalAmount",
-            1000,
             "currency",
             "EUR"));
+    report.takeCurrentTotal();
+    return withRevision(report);
+  }
+
+  private static Report withRevision(Report report) {
+    if (report.customer.usesRevisions) {
+      report.body.put("revision", report.customer.reports.size());
+    }
     return report;
   }
 

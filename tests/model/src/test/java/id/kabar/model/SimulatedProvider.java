@@ -25,7 +25,7 @@ final class SimulatedProvider implements EmailProvider {
     LOST
   }
 
-  record Message(String id, UUID key, EmailName email, String to, Instant at) {}
+  record Message(String id, UUID key, EmailName email, String to, String text, Instant at) {}
 
   private final Clock clock;
   private final List<Message> accepted = new ArrayList<>();
@@ -113,6 +113,7 @@ final class SimulatedProvider implements EmailProvider {
             key,
             EmailName.parse(email.subject()),
             email.to(),
+            email.text(),
             clock.instant());
     accepted.add(message);
     return message;
