@@ -100,7 +100,12 @@ public final class EventData {
    * The same for a field that a request's data may have in any form, for the shop's own templates.
    */
   Instant reportedTimeIfValid(String field) {
-    return time(Times.parse(text(field), null).isPresent() ? field : "occurredAt");
+    return time(
+        Times.parse(text(field), null)
+                .filter(it -> it.isAfter(Instant.EPOCH) && it.isBefore(LATEST))
+                .isPresent()
+            ? field
+            : "occurredAt");
   }
 
   /** Returns a field as it was written, or a missing node. */

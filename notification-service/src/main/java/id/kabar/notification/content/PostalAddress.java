@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +27,8 @@ final class PostalAddress {
   private static final Set<String> WITHOUT_REGION =
       countries(
           "AT BE BG CH CY CZ DE DK FI FR GR HR HU IL IS LI LU MA MC MT NL NO NZ PL PT RS SE SG SI SK");
+
+  private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");
 
   /** By two- and three-letter code and by English name, in lower case. */
   private static final Map<String, String> CODES = codes();
@@ -71,7 +75,7 @@ final class PostalAddress {
             fields.text("subdistrict kelurahan"),
             fields.text("district suburb dependentlocality kecamatan")));
     String city = fields.text("city locality town adminarea2 kota");
-    String region = WITHOUT_REGION.contains(place) ? "" : region(fields, place);
+    String region = region(fields, place);
     String postcode = fields.text("postalcode postcode zip zipcode kodepos");
     lines.add(
         POSTCODE_BEFORE_CITY.contains(place)
@@ -84,9 +88,13 @@ final class PostalAddress {
 
   /** Of an ISO 3166-2 code such as US-TX, an address has only the letters after the country. */
   private static String region(KnownFields fields, String country) {
-    return fields
-        .text("state province region stateorprovince administrativearea adminarea1 county provinsi")
-        .replaceFirst("^" + country + "-(?:\\d+|([A-Z]{1,3}))$", "$1");
+    String region =
+        fields.text(
+            "state province region stateorprovince administrativearea adminarea1 county provinsi");
+    Matcher code = REGION_CODE.matcher(region);
+    return WITHOUT_REGION.contains(code.matches() ? code.group(1) : country)
+        ? ""
+        : code.replaceFirst("$2");
   }
 
   private static List<String> street(KnownFields fields, boolean numberFirst) {

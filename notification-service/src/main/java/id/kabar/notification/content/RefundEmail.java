@@ -33,6 +33,8 @@ class RefundEmail implements EmailKind {
         total,
         "hasEarlierRefunds",
         !total.equals(refund),
+        "revisedAmount",
+        due.equals(event.total()) ? "" : due,
         "fullyRefunded",
         total.minorUnits() >= due.minorUnits(),
         "reference",

@@ -154,7 +154,8 @@ class FolderKindTest {
     "receipt, paidAt, 2026-12-26T10:15:00+00:00, 26",
     "shipment, shippedAt, 2026-12-26 10:15:00 UTC, 26",
     "cancellation, cancelledAt, 2026-12-26 17:15:00+07, 26",
-    "cancellation, cancelledAt, last night, 27"
+    "cancellation, cancelledAt, last night, 27",
+    "confirmation, orderedAt, 0001-01-01T00:00:00Z, 27"
   })
   void requestedEmailReadsItsTimeAsTheApiDoes(String kind, String field, String time, int day) {
     String fields =

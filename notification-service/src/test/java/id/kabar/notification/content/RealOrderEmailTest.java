@@ -103,6 +103,7 @@ class RealOrderEmailTest {
           paid-cancellation | 'cancelledAt': '2026-11-19T01:00:00Z'                | 19 November | No payment
           refund            | 'amount': 6000, 'revisedAmount': 6000                | in full     | part of
           refund            | 'amount': 4490, 'revisedAmount': 6000                | part of     | in full
+          refund            | 'amount': 100, 'revisedAmount': 6000                 | €60.00      | in full
           """)
   void printsNothingFalse(String kind, String fields, String right, String wrong) {
     Email email = CONTENT.email(kind, "{'currency': 'EUR', 'totalAmount': 4490, " + fields + "}");
@@ -152,6 +153,7 @@ class RealOrderEmailTest {
           {'city': 'Austin', 'state': 'US-TX', 'country': 'USA'} | Austin, TX/United States
           {'city': 'Bangkok', 'state': 'TH-10', 'country': 'TH'} | Bangkok/Thailand
           {'city': 'Port', 'state': 'North', 'country': 'ZZ'} | Port, North/ZZ
+          {'city': 'Ulm', 'state': 'DE-BW', 'country': 'Deutschland'} | Ulm/Deutschland
           {'lat': 1.5, 'lng': 2.5} |
           'Weg 1\\nBerlin' | Weg 1/Berlin
           """)

@@ -42,7 +42,10 @@ final class ScalarFields {
   }
 
   static long revision(JsonNode node) {
-    return wholeNumber(node, ", such as the order's modification time in seconds since 1970");
+    String hint = ", such as the order's modification time in seconds since 1970";
+    long revision = wholeNumber(node, hint);
+    require(revision >= 0 && revision < 1L << 53, "must be from 0 to 2^53 - 1" + hint);
+    return revision;
   }
 
   /** 150000, 150000.0 and 1.5e5 are equal. */

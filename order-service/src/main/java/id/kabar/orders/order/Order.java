@@ -143,7 +143,7 @@ public class Order implements Persistable<UUID> {
     paymentRecordedAt = payment.paidAt() == null ? null : now;
     paymentSilent = payment.silent();
     paymentEventId = eventId;
-    changes().noteRevision(payment.revision(), now);
+    changes().notePayment(payment.revision(), now);
     return paymentSilent
         ? Optional.empty()
         : Optional.of(new OrderPaid(eventId, snapshot(), now, position));
@@ -172,7 +172,7 @@ public class Order implements Persistable<UUID> {
     requirePending(OrderStatus.CANCELLED);
     status = OrderStatus.CANCELLED;
     UUID eventId = eventId(namespace, "cancellation");
-    Instant now = record(request, clock);
+    Instant now = recordCancellation(request, clock);
     return silent
         ? Optional.empty()
         : Optional.of(
@@ -183,7 +183,7 @@ public class Order implements Persistable<UUID> {
   /** The same for a paid order that is not cancelled yet. */
   Optional<PaidOrderCancelled> cancelPaid(Cancellation request, boolean silent, Clock clock) {
     UUID eventId = followUpEventId("cancellation");
-    Instant now = record(request, clock);
+    Instant now = recordCancellation(request, clock);
     return silent
         ? Optional.empty()
         : Optional.of(
@@ -191,7 +191,7 @@ public class Order implements Persistable<UUID> {
                 eventId, snapshot(), now, advance(eventId, now), request.cancelledAt()));
   }
 
-  private Instant record(Cancellation request, Clock clock) {
+  Instant recordCancellation(Cancellation request, Clock clock) {
     Instant now = now(clock);
     changes()
         .add(
@@ -206,7 +206,7 @@ public class Order implements Persistable<UUID> {
   /** Makes a CANCELLED order pending again. */
   void reopen(Clock clock) {
     status = OrderStatus.PENDING;
-    changes().add(ChangeType.REOPENED, null, totalAmount, now(clock), null);
+    changes().add(ChangeType.REOPENED, null, changes().total(), now(clock), null);
   }
 
   /** Replaces the items, amounts and data of an unpaid order. */
@@ -255,6 +255,9 @@ public class Order implements Persistable<UUID> {
       throw new RefundTooLarge(request.amount(), refundable, limit);
     }
     refundedAmount += request.amount();
+    // An item that was added and removed again leaves the limit raised, but not the total.
+    boolean raised =
+        limit > totalAmount && (changes().total() != totalAmount || refundedAmount > totalAmount);
     UUID eventId = followUpEventId("refund", request.reference(), Long.toString(request.amount()));
     Instant now = now(clock);
     // A second erasure could not find an erased order by its address, so it takes no personal data.
@@ -266,7 +269,7 @@ public class Order implements Persistable<UUID> {
         request.reference(),
         request.amount(),
         refundedAmount,
-        changes().total() > totalAmount ? changes().total() : null,
+        raised ? limit : null,
         isErased() ? null : request.reason(),
         request.refundedAt(),
         isErased() ? null : request.details());

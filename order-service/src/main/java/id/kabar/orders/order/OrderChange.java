@@ -26,8 +26,16 @@ public record OrderChange(
     /** Only the revision is new. */
     UNCHANGED,
     REVISED,
+    /** Keeps the revision at the time of the payment. */
+    PAID,
     REVISED_AFTER_PAYMENT,
     CANCELLED,
-    REOPENED
+    /** Keeps the revision of a repeated cancellation. */
+    CANCELLED_AGAIN,
+    REOPENED;
+
+    boolean isVisible() {
+      return this != UNCHANGED && this != PAID && this != CANCELLED_AGAIN;
+    }
   }
 }

@@ -30,7 +30,7 @@ public final class OrderChanges {
     var change =
         new OrderChange(
             type, isHigher(revision) ? revision : revision(), total(), total, now, reportedAt);
-    if (type == ChangeType.UNCHANGED && !all().isEmpty() && all().getLast().type() == type) {
+    if (!type.isVisible() && !all().isEmpty() && all().getLast().type() == ChangeType.UNCHANGED) {
       stored.set(stored.size() - 1, change); // a shop may report the same order periodically
     } else {
       stored.add(change);
@@ -41,6 +41,22 @@ public final class OrderChanges {
     if (isHigher(revision)) {
       add(ChangeType.UNCHANGED, revision, total(), now, null);
     }
+  }
+
+  void noteRepeatedCancellation(@Nullable Long revision, Instant now) {
+    if (isHigher(revision)) {
+      add(ChangeType.CANCELLED_AGAIN, revision, total(), now, null);
+    }
+  }
+
+  void notePayment(@Nullable Long revision, Instant now) {
+    if (revision != null || revision() != null) {
+      add(ChangeType.PAID, revision, total(), now, null);
+    }
+  }
+
+  private @Nullable Long revisionAtPayment() {
+    return of(ChangeType.PAID).findFirst().map(OrderChange::revision).orElse(null);
   }
 
   /** Two edits can share a revision, so a total that this revision has not had yet counts too. */
@@ -67,10 +83,16 @@ public final class OrderChanges {
     return revision != null && exceeds(revision(), revision);
   }
 
-  /** Of a reopened order, only its revision shows that a cancellation is not the earlier one. */
-  boolean isOutdatedCancellation(@Nullable Long revision) {
-    return isLower(revision)
-        || of(ChangeType.REOPENED).anyMatch(it -> !exceeds(revision, it.revision()));
+  /**
+   * An edit after the payment undoes no cancellation, so it may overtake one. Of a reopened order,
+   * only its revision shows that a cancellation is not the earlier one.
+   */
+  boolean isOutdatedCancellation(@Nullable Long revision, OrderStatus status) {
+    Long latest = status == OrderStatus.PAID ? revisionAtPayment() : revision();
+    return (revision != null && exceeds(latest, revision))
+        || of(ChangeType.CANCELLED, ChangeType.CANCELLED_AGAIN)
+            .anyMatch(it -> !exceeds(revision, it.revision()))
+        || (revision == null && of(ChangeType.REOPENED).findAny().isPresent());
   }
 
   private static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
@@ -82,9 +104,17 @@ public final class OrderChanges {
     return all().isEmpty() ? orderTotal : all().getLast().totalAmount();
   }
 
-  /** The most that all refunds together may return. */
+  /**
+   * The most that all refunds together may return. An edit with the payment's revision may have
+   * followed it.
+   */
   long refundLimit() {
-    return of(ChangeType.REVISED_AFTER_PAYMENT)
+    Long paid = revisionAtPayment();
+    return all().stream()
+        .filter(
+            it ->
+                it.type() == ChangeType.REVISED_AFTER_PAYMENT
+                    || (paid != null && paid.equals(it.revision())))
         .mapToLong(OrderChange::totalAmount)
         .reduce(orderTotal, Math::max);
   }
@@ -96,6 +126,13 @@ public final class OrderChanges {
         .filter(it -> it.type() == ChangeType.CANCELLED);
   }
 
+  /** The cancellation in effect, if the shop made it after this revision. */
+  Optional<Cancellation> cancellationAfter(@Nullable Long revision) {
+    return cancellation()
+        .filter(it -> exceeds(it.revision(), revision))
+        .map(it -> new Cancellation(it.revision(), cancelledAt()));
+  }
+
   public @Nullable Instant cancelledAt() {
     return cancellation()
         .map(it -> requireNonNullElse(it.reportedAt(), it.recordedAt()))
@@ -104,7 +141,7 @@ public final class OrderChanges {
 
   /** The entries that changed something. */
   public List<OrderChange> history() {
-    return all().stream().filter(it -> it.type() != ChangeType.UNCHANGED).toList();
+    return all().stream().filter(it -> it.type().isVisible()).toList();
   }
 
   private Stream<OrderChange> of(ChangeType... types) {

@@ -3,6 +3,7 @@ package id.kabar.orders.order;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.PaidOrderCancelled;
 import java.time.Clock;
 import java.time.Instant;
@@ -148,11 +149,19 @@ public class OrderPayments {
   }
 
   public Recorded<Order> pay(UUID id, Payment payment, @Nullable NewAttachments files) {
-    Order order = visible.lockToPayOrCancel(id);
+    return pay(visible.lockToPayOrCancel(id), payment, namespace(), files);
+  }
+
+  /** If a later cancellation has overtaken the payment, the order stays cancelled. */
+  private Recorded<Order> pay(
+      Order order, Payment payment, UUID installation, @Nullable NewAttachments files) {
+    Optional<Cancellation> later = order.changes().cancellationAfter(payment.revision());
     if (payment.revision() != null) {
       reopenIfCancelled(order);
     }
-    return save(order, order.pay(payment, namespace(), clock), files);
+    Optional<OrderPaid> paid = order.pay(payment, installation, clock);
+    later.ifPresent(it -> order.recordCancellation(it, clock));
+    return save(order, paid, files);
   }
 
   /**
@@ -173,12 +182,11 @@ public class OrderPayments {
       if (request.revision() == null) {
         order.takeDetails(request);
       } else {
-        reopenIfCancelled(order);
         order.reviseForPayment(request, clock);
       }
     }
     events.requirePublishable(order);
-    return save(order, order.pay(payment, installation, clock), files);
+    return pay(order, payment, installation, files);
   }
 
   private void reopenIfCancelled(Order order) {
@@ -191,7 +199,8 @@ public class OrderPayments {
   /** Cancels a pending order, and rejects any other. */
   public Recorded<Order> cancel(UUID id, Cancellation request, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
-    return request.revision() != null && order.changes().isOutdatedCancellation(request.revision())
+    return request.revision() != null
+            && order.changes().isOutdatedCancellation(request.revision(), order.status())
         ? outdated(repeatedCancellation(order, files))
         : cancelUnpaid(order, request, !settings.cancellations(), files);
   }
@@ -204,10 +213,10 @@ public class OrderPayments {
       @Nullable NewAttachments files) {
     Order order = visible.lock(selector);
     if (order.isCancelled()) {
-      order.changes().noteRevision(request.revision(), clock.instant());
+      order.changes().noteRepeatedCancellation(request.revision(), clock.instant());
       return repeatedCancellation(order, files);
     }
-    if (order.changes().isOutdatedCancellation(request.revision())) {
+    if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
       return outdated(repeatedCancellation(order, files));
     }
     return order.status() == OrderStatus.PAID

@@ -85,7 +85,7 @@ final class RejectedReportSql {
       from rejected_report r
       where coalesce(r.order_number, r.order_id::text) = :number
         and kind = 'payment'
-        and exists (select from orders where order_number = :number and status <> 'PAID')
+        and exists (select from orders where order_number = :number and status = 'PENDING')
         and not
       """
           + NAMES_ANOTHER_CUSTOMER;

@@ -117,7 +117,7 @@ public class RejectedReports {
         .query(Boolean.class)
         .single()) {
       throw Problem.ORDER_NOT_PAID.exception(
-          "The payment of this order was rejected, so it would be cancelled as unpaid. Fix or dismiss that report, which `kabar rejected` lists. Then retry this row.");
+          "The payment of this order was rejected, so it would be cancelled as unpaid. Fix that report without changing its revision, or dismiss it; `kabar rejected` lists it. Then retry this row.");
     }
   }
 

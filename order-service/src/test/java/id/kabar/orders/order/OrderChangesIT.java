@@ -45,7 +45,11 @@ class OrderChangesIT {
           place:10@1 confirm:15@1                          | 201 201             | PENDING 15   | Confirmed:15
           place:10@2 confirm:15@1                          | 201 201             | PENDING 10   | Confirmed:10
           place:15@5 pay:10@4 refund:15                    | 201 201 201         | PAID 10      | Paid:10 Refunded:10
-          place:15@1 pay:10@1 place:15@1 refund:15         | 201 201 200 409     | PAID 10      | Paid:10
+          place:15@1 pay:10@1 place:15@1 refund:15         | 201 201 200 201     | PAID 10      | Paid:10 Refunded:10
+          place:15@1 pay:10@2 place:15@1 refund:15         | 201 201 200 409     | PAID 10      | Paid:10
+          pay:10@1 place:15@6 cancel@5                     | 201 200 201         | PAID 10      | Paid:10 PaidCancelled:10
+          place:10 cancelById cancel@2 pay:10@2 cancel@2   | 201 200 200 201 200 | PAID 10      | Paid:10
+          confirm:10 ship cancel@5 pay:10@4 track          | 201 201 201 201 200 | PAID 10      | Confirmed:10 Shipped:10 Cancelled:10 Paid:10
           pay:10@2 place:15@1 refund:15                    | 201 200 409         | PAID 10      | Paid:10
           pay:10@1 pay:15@1 refund:16 refund:15            | 201 200 409 201     | PAID 10      | Paid:10 Refunded:10
           pay:10 confirm:15@2 place:5@3 refund:15          | 201 200 200 201     | PAID 10      | Paid:10 Refunded:10
@@ -106,6 +110,14 @@ class OrderChangesIT {
     assertThat(activity().get("changes").findValuesAsString("type"))
         .containsExactly(
             "CANCELLED", "REOPENED", "REVISED_AFTER_PAYMENT", "CANCELLED", "REVISED_AFTER_PAYMENT");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 15", "10,"})
+  void refundIsMeasuredAgainstTheRaisedTotalUnlessTheEditWasUndone(int total, String revised) {
+    reportAll("pay:10@1 place:15@2 place:" + total + "@3 refund:10");
+
+    assertThat(shop.inOutbox(id(), "revisedAmount")).containsExactly(null, revised);
   }
 
   @Test
@@ -207,7 +219,7 @@ class OrderChangesIT {
             order("/orders", "'totalAmount': 1, 'revision': '2026-01-01'").text("errors/0/message"))
         .contains("modification time");
     assertThat(shop.report("/cancellations", "{'revision': -1}").fieldsAtFault())
-        .containsExactly("orderNumber", "revision");
+        .containsExactlyInAnyOrder("orderNumber", "revision");
     assertThat(shop.report("/orders", Shop.ORDER.replace("}", ", 'revision': 1}")).fieldsAtFault())
         .containsExactly("orderNumber");
   }

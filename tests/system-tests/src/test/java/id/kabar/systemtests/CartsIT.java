@@ -26,10 +26,11 @@ class CartsIT {
   private static final int BATCH = 100;
 
   private static final String AMOUNT = "(-?)[^\\d\\s]+ ?([\\d,.]+)";
-  private static final Pattern ITEM = Pattern.compile("(?m)^  .* x .* = " + AMOUNT + "$");
+  private static final Pattern ITEM =
+      Pattern.compile("(?m)^  (?:.* x .* = |Quantity: .* \\(Total: )" + AMOUNT + "\\)?$");
   private static final Pattern CHARGE =
       Pattern.compile(
-          "(?m)^(?:Discount|Shipping|Tax|VAT \\d+ %|Gift card|Rounding): " + AMOUNT + "$");
+          "(?m)^(?:Discount|Shipping|Tax|VAT \\d+ %|Gift card|Rounding|Other): " + AMOUNT + "$");
   private static final Pattern SUBTOTAL = Pattern.compile("(?m)^Subtotal: " + AMOUNT);
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total: " + AMOUNT);
 

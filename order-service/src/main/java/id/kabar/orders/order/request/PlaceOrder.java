@@ -80,8 +80,7 @@ public record PlaceOrder(
                 "False records the payment, or the order with payLater, without its email")
         @JsonProperty("notify")
         @Nullable Boolean notifies,
-    @Schema(description = PlaceOrder.REVISION) @Min(0) @Max(Receipt.MAX_AMOUNT)
-        @Nullable Long revision,
+    @Schema(description = PlaceOrder.REVISION) @Nullable Long revision,
     @Schema(description = "With payLater: when the customer ordered; now if omitted")
         @Nullable Instant orderedAt,
     @Nullable NewAttachments attachments)

@@ -4,10 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.receipt.Receipt;
 import io.swagger.v3.oas.annotations.media.Schema;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record ReportCancellation(
     @Schema(example = "INV/2026/0042", maxLength = 100) @NotNull @PlainText(max = 100)
         String orderNumber,
-    @Schema(description = PlaceOrder.REVISION) @Min(0) @Max(Receipt.MAX_AMOUNT)
-        @Nullable Long revision,
+    @Schema(description = PlaceOrder.REVISION) @Nullable Long revision,
     @Schema(description = "When it was cancelled; now if omitted") @Nullable Instant cancelledAt,
     @Schema(description = "False records the cancellation without its email")
         @JsonProperty("notify")
