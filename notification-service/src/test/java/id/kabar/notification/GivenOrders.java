@@ -17,6 +17,7 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.attachment.GivenFiles;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.orderservice.OrderService;
+import java.io.Closeable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,16 @@ public final class GivenOrders {
   /** The bodies of the requests to correct this order. */
   public List<String> correctionsOf(UUID order) {
     return postsTo("/orders/" + order + "/corrections");
+  }
+
+  /** Until the result is closed. */
+  public Closeable forbidsSecrets() {
+    var stub =
+        server.stubFor(
+            get(urlPathMatching("/emails/.*/secret"))
+                .atPriority(1)
+                .willReturn(okJson("{}").withStatus(403)));
+    return () -> server.removeStub(stub);
   }
 
   public void forbidsPostsTo(String path) {

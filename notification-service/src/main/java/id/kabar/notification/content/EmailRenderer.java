@@ -46,6 +46,13 @@ class EmailRenderer {
 
   Email render(EmailKind kind, EventData event, Templates.Selection selection) {
     EmailTemplate template = selection.template();
+    if (event.isRequested()
+        && !event.has("secret")
+        && template.example() != null
+        && RequestExample.of(template.example()).body().path("secret").booleanValue(false)) {
+      RenderWarnings.add(
+          "the request lacks \"secret\": true, which example.json has, so support can read this email");
+    }
     Map<String, Object> context = context(kind, event, template, selection.branding());
     Object given = context.getOrDefault("data", "");
     context.put("data", ExpectedData.of(given, template));

@@ -124,6 +124,16 @@ public class OrderServiceClient {
     request(response -> response.toEntity(JsonNode.class), body, timeout, uriTemplate, variables);
   }
 
+  /** Whether a GET request gets HTTP 403. Its result does not change {@link #failure}. */
+  boolean isForbidden(Duration timeout, String path) {
+    try {
+      request(response -> response.toEntity(JsonNode.class), null, timeout, path);
+      return false;
+    } catch (OrderServiceException e) {
+      return e.status() == 403;
+    }
+  }
+
   private <T> T request(
       Function<RestClient.ResponseSpec, T> read,
       @Nullable Object body,

@@ -4,6 +4,8 @@ import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
@@ -13,10 +15,15 @@ class OrderServiceDiagnostic implements Diagnostic {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private final OrderServiceClient orders;
+  private static final String SECRET_WAITS =
+      "select exists (select from inbox where is_secret_email(payload))";
 
-  OrderServiceDiagnostic(OrderServiceClient orders) {
+  private final OrderServiceClient orders;
+  private final JdbcClient jdbc;
+
+  OrderServiceDiagnostic(OrderServiceClient orders, JdbcClient jdbc) {
     this.orders = orders;
+    this.jdbc = jdbc;
   }
 
   @Override
@@ -34,12 +41,27 @@ class OrderServiceDiagnostic implements Diagnostic {
     }
     try {
       orders.get(JsonNode.class, TIMEOUT, "/orders?limit=1");
-      return List.of(Finding.ok("order-service accepts this service's requests."));
+      return List.of(
+          orders.isForbidden(TIMEOUT, "/emails/" + new UUID(0, 0) + "/secret")
+              ? withoutSecrets()
+              : Finding.ok("order-service accepts this service's requests."));
     } catch (OrderServiceException e) {
       return List.of(
           Finding.error(
               "Cannot read orders: " + e.getMessage() + ".",
               "Start order-service or correct notification.orders.*; see docs/guides/authentication.md."));
     }
+  }
+
+  /** No problem for a shop that sends no secret emails. */
+  private Finding withoutSecrets() {
+    String fix =
+        "Grant this service's API key or OAuth client the scope emails:secrets; for a client, also add it to notification.orders.oauth2.scopes.";
+    return jdbc.sql(SECRET_WAITS).query(Boolean.class).single()
+        ? Finding.error(
+            "Secret emails are waiting and will expire: this service may not read them.", fix)
+        : Finding.ok(
+            "order-service accepts this service's requests, except for secret emails. Before you send any: "
+                + fix);
   }
 }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param from inclusive; null for no lower bound
  * @param to exclusive; null for no upper bound
  * @param waiting {@code unpublished + unread + queued}
- * @param notSent deliberately not sent: {@code discarded + erased }
+ * @param notSent closed without a recorded send: {@code discarded + erased }
+ * @param discarded by an operator or at its expiry, also after an unknown outcome
  * @param recovered events that were missing and are now counted under another outcome
  */
 record Balance(

@@ -4,12 +4,15 @@ with due as materialized (
         select from provider_permission
         where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
           and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
-    ), urgent as materialized ( -- secret emails go first, unless they keep failing: they would take every turn
+    ), urgent as materialized ( -- secret emails go first
         select *
         from inbox i
         where is_secret_email(payload) and due_at <= now() and large = :large
           and :mode in ('ACTIVE', 'FALLBACK') and exists (select from permitted)
-          and not exists (select from processed_event where event_id = i.event_id and attempts >= 5 offset 0)
+          and not exists ( -- ever more rarely if they keep failing, or they would take every turn
+              select from processed_event
+              where event_id = i.event_id and attempts >= 5 and last_failed_at > now() - attempts * interval '5 s'
+              offset 0)
         order by due_at
         limit :window
         for update skip locked

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
@@ -434,6 +435,18 @@ class FolderKindTest {
     assertThat(content.kinds.shopCopies(secret)).isEmpty();
     assertThatThrownBy(() -> content.composer(orders).compose(resent(content, secret)))
         .hasMessageContaining("no resend");
+  }
+
+  @Test
+  void warnsIfOnlyTheExampleIsSecret() throws IOException {
+    FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
+    GivenContent content = load();
+    var warnings = new RenderWarnings();
+
+    warnings.during(
+        () -> email(content, "password-reset", data("'resetUrl': 'https://shop.example'")));
+
+    assertThat(warnings.list()).singleElement().asString().contains("support can read");
   }
 
   private GivenContent load(String... settings) {

@@ -98,9 +98,10 @@ class ExpiredEmailsIT {
   }
 
   @Test
-  void secretGoesFirstForFiveAttempts() {
+  void secretGoesFirstButNotEveryTimeIfItKeepsFailing() {
     NewEmail earlier = receipt();
     store.enqueue(earlier);
+    store.enqueue(receipt());
     store.enqueue(email);
 
     for (int attempt = 1; attempt <= 5; attempt++) {
@@ -109,9 +110,13 @@ class ExpiredEmailsIT {
       store.retry(claimed.getFirst(), Cause.PROVIDER_UNAVAILABLE);
     }
 
-    assertThat(store.claims.claim(upTo(5)))
+    assertThat(store.claims.claim(upTo(1)))
         .extracting(ClaimedEmail::eventId)
-        .containsExactly(id(earlier), id(email));
+        .containsExactly(id(earlier));
+    store.run("update processed_event set last_failed_at = now() - interval '26 s'");
+    assertThat(store.claims.claim(upTo(1)))
+        .extracting(ClaimedEmail::eventId)
+        .containsExactly(id(email));
   }
 
   private void expire() {

@@ -3,6 +3,7 @@ package id.kabar.notification.orderservice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -148,7 +149,7 @@ class OrderServiceClientIT {
     }
 
     assertThat(issuer.tokenRequests()).isEqualTo(before + 1);
-    assertThat(new OrderServiceDiagnostic(client).run())
+    assertThat(new OrderServiceDiagnostic(client, mock()).run())
         .extracting(Finding::severity)
         .containsExactly(Severity.ERROR);
   }

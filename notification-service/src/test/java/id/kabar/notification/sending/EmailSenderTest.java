@@ -126,6 +126,18 @@ class EmailSenderTest {
   }
 
   @Test
+  void replyIsMaskedOnlyForASecret() {
+    EmailProvider quoting =
+        (_, _) -> {
+          throw new EmailNotSent(FailureReport.http(422, null, "listed: c0de"));
+        };
+
+    assertThat(((Failed) send(quoting)).attempt().detail()).endsWith("listed: c0de");
+    assertThat(((Failed) send(quoting, GivenEmails.secret())).attempt().detail())
+        .endsWith("listed: ***");
+  }
+
+  @Test
   void renderErrorIsNoUnknownOutcome() {
     when(composer.compose(any())).thenThrow(new IllegalStateException("broken template"));
     assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();

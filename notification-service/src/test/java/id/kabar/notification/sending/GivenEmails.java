@@ -42,6 +42,22 @@ public final class GivenEmails {
         envelope, "claim", Map.of(), 0, unknown, false, false, lane, bytes, System.nanoTime());
   }
 
+  public static ClaimedEmail secret() {
+    UUID id = UUID.randomUUID();
+    byte[] data = ("{\"secret\":true,\"emailId\":\"" + id + "\"}").getBytes(UTF_8);
+    return new ClaimedEmail(
+        new Envelope(id, id, "any", data),
+        "claim",
+        Map.of(),
+        0,
+        null,
+        false,
+        false,
+        Lane.SMALL,
+        null,
+        System.nanoTime());
+  }
+
   public static UnknownAttempts unknown(
       String provider, int count, Duration ago, boolean keyValid) {
     return new UnknownAttempts(

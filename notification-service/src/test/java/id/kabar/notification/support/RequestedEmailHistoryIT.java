@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import tools.jackson.databind.JsonNode;
 
 /** Operators find, preview and resend requested emails, with or without an order. */
@@ -227,6 +230,24 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
                 post(emails, again),
                 post(emails + "/" + secret.eventId + "/send-again", again)))
         .allSatisfy(response -> assertThat(response.expect(409).text()).contains("secret-email"));
+  }
+
+  @Test
+  void secretWaitsForAMissingScopeThatDoctorNames(
+      @Autowired @Qualifier("orderServiceDiagnostic") Diagnostic doctor) throws IOException {
+    GivenRequestedEmail secret = standalone(key);
+    ORDERS.requestedAsSecret(secret);
+
+    try (var _ = ORDERS.forbidsSecrets()) {
+      assertThat(doctor.run().toString()).contains("OK", "emails:secrets");
+      secret.publishTo(records());
+      eventually().until(() -> get("/orders/" + secret.id).toString().contains("emails:secrets"));
+      assertThat(doctor.run().toString()).contains("ERROR", "emails:secrets");
+    }
+
+    jdbc.sql("update inbox set due_at = now() where event_id = ?").param(secret.eventId).update();
+    awaitSent(secret.eventId);
+    assertThat(doctor.run().toString()).doesNotContain("secret");
   }
 
   @Test

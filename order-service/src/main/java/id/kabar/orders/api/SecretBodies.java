@@ -30,10 +30,13 @@ public final class SecretBodies {
     return requested == null ? createdAt.plus(LIFETIME) : requested;
   }
 
-  /** Empty unless the body was meant to be secret. An invalid time counts as absent. */
+  /** Empty unless the body was meant as a secret email. An invalid time counts as absent. */
   public static Optional<Instant> expiryOf(byte[] body, Instant createdAt) {
     JsonNode json = parse(body);
-    boolean secret = json.isObject() ? isSecret(json) : looksSecret(new String(body, ISO_8859_1));
+    boolean secret =
+        json.isObject()
+            ? (isSecret(json) && (json.has("kind") || json.has("to")))
+            : looksSecret(new String(body, ISO_8859_1));
     Instant requested = new Fields().read("expiresAt", json.get("expiresAt"), ScalarFields::time);
     return secret ? Optional.of(expiry(requested, createdAt)) : Optional.empty();
   }

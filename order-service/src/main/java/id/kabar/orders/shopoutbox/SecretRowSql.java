@@ -23,8 +23,11 @@ final class SecretRowSql {
   static final String BLANK =
       """
       update kabar_outbox
-      set payload = null, error = coalesce(error, 'expired')
-      where id = :id and lower(status) = :status
+      set payload = null,
+          error = case when status = 'done' then coalesce(error, 'expired')
+                       else concat_ws(' ', 'The secret has expired; dismiss this row.', error)
+                  end
+      where id = :id and lower(status) = :status and (payload is not null or error is null)
         and EPOCH_MS[coalesce(processed_at, created_at)] = :processedMs
       """;
 

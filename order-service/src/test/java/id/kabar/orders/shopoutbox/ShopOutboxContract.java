@@ -191,7 +191,7 @@ abstract class ShopOutboxContract {
     insert("email", "twice", '"' + secret.replace("\"", "\\\"") + '"');
     insert("email", "lasting", lasting);
     insert("email", "lasting-invalid", lasting.replace("@", ""));
-    insert("payment", "gift", "{\"orderNumber\": \"#\", \"data\": {\"secret\": true}}");
+    insert("payment", "gift", "{\"orderNumber\": \"#\", \"secret\": true}");
     shop.execute("update kabar_outbox set created_at = created_at - interval '61' minute");
     insert("email", "new", secret);
     insert("email", "new-invalid", secret.replace("@", ""));
@@ -204,6 +204,7 @@ abstract class ShopOutboxContract {
     assertThat(column("status")).isEqualTo(statuses).startsWith("done", "failed");
     assertThat(column("error")).startsWith("expired").asString().doesNotContain("c0de");
     assertThat(column("warnings").getFirst()).startsWith("expiresAt has passed");
+    assertThat(column("error").get(1)).contains("dismiss this row", "true or false");
     assertThat(api.get("/rejected-reports").body()).doesNotContain("c0de");
     for (long id = 1; id <= statuses.size(); id++) {
       outbox.dismiss(id); // other tests count the reports without a key

@@ -97,7 +97,7 @@ public final class Reconcile implements Callable<Integer> {
         balance.path("queued"));
     Terminal.info("%9s  dead letters", balance.path("deadLetters"));
     Terminal.info(
-        "%9s  deliberately not sent (%s discarded, %s erased)",
+        "%9s  closed without a recorded send (%s discarded or expired, %s erased)",
         balance.path("notSent"), balance.path("discarded"), balance.path("erased"));
     Terminal.info(
         "%9s  missing (%s were missing and have been recovered)",
