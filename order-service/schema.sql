@@ -141,6 +141,7 @@ CREATE TABLE public.email_request (
     expires_at timestamp with time zone,
     secret boolean DEFAULT false NOT NULL,
     secret_data json,
+    brand text,
     CONSTRAINT email_request_has_recipient CHECK (((order_id IS NOT NULL) OR (recipient IS NOT NULL)))
 );
 
@@ -186,6 +187,7 @@ CREATE TABLE public.orders (
     payment_silent boolean DEFAULT false NOT NULL,
     confirmation_event_id uuid,
     former_emails text[],
+    brand text,
     CONSTRAINT orders_currency_check CHECK ((currency ~ '^[A-Z]{3}$'::text)),
     CONSTRAINT orders_customer_email_check CHECK (((octet_length(customer_email) >= 3) AND (octet_length(customer_email) <= 254))),
     CONSTRAINT orders_paid_at_its_time CHECK (((status = 'PAID'::text) = (paid_at IS NOT NULL))),

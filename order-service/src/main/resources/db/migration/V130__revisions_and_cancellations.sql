@@ -1,4 +1,3 @@
--- orders gets no column, because that would invalidate the prepared "select *" of a running version 0.3.0.
 -- A revision after the payment can raise the refunds above total_amount.
 alter table orders
 	drop constraint orders_refunds_within_payment,

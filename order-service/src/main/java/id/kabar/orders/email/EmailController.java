@@ -3,6 +3,7 @@ package id.kabar.orders.email;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
@@ -100,7 +101,7 @@ class EmailController {
       @RequestParam(required = false) @Nullable String to) {
     Fields fields = new Fields();
     String wantedKey = fields.read("key", key, EmailController::key);
-    String wantedKind = fields.read("kind", kind, text -> EmailKind.read(text).value());
+    String wantedKind = fields.read("kind", kind, text -> FolderName.read(text).value());
     EmailAddress recipient = fields.read("to", to, EmailAddress::readStored);
     if (key == null && to == null) {
       fields.reject("key", "is required unless to is given");

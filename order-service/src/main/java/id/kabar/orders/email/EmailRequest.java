@@ -53,6 +53,7 @@ class EmailRequest implements Persistable<UUID> {
   @Nullable UUID orderId;
   private @Nullable String recipient; // null: the order's customer, so that corrections apply
   @Nullable String locale;
+  private @Nullable String brand; // null: that of the order
 
   @Convert(converter = DataColumn.class)
   @ColumnTransformer(write = "cast(? as json)")
@@ -90,6 +91,7 @@ class EmailRequest implements Persistable<UUID> {
     this.eventId = EventIds.named(namespace, "email event", kind, key, mailbox, orderNumber);
     this.recipient = request.to() == null ? null : request.to().value();
     this.locale = request.language();
+    this.brand = request.brandName();
     this.data = request.data();
     this.expiresAt = request.expiresAt();
     this.createdAt = now;
@@ -136,9 +138,13 @@ class EmailRequest implements Persistable<UUID> {
     }
   }
 
-  /** Rejects a request that has this email's kind and key but another order or recipient. */
+  /** Rejects a request that has this email's kind and key but another order, recipient or brand. */
   void requireSameAs(SendEmail request, @Nullable Order order, UUID namespace) {
-    List<Mismatch.Difference> differences = new ArrayList<>();
+    List<Mismatch.Difference> differences =
+        new ArrayList<>(
+            order == null
+                ? Mismatch.Difference.ofBrand(request.brandName(), brand)
+                : order.compareBrand(request.brandName()));
     if (!Objects.equals(request.orderNumber(), order == null ? null : order.orderNumber())) {
       differences.add(new Mismatch.Difference("orderNumber", "differs from the recorded one"));
     } else if (!isErased(order)
@@ -185,6 +191,10 @@ class EmailRequest implements Persistable<UUID> {
     return fields;
   }
 
+  @Nullable String brand(@Nullable Order order) {
+    return brand == null && order != null ? order.brand() : brand;
+  }
+
   EmailAddress recipient(@Nullable Order order) {
     return recipient == null ? requireNonNull(order).customerEmail() : new EmailAddress(recipient);
   }
@@ -209,7 +219,7 @@ class EmailRequest implements Persistable<UUID> {
     boolean otherRecipient = order != null && !order.isErased() && recipient != null;
     Addressee addressee;
     if (order == null) {
-      addressee = new Addressee.Standalone(to, locale);
+      addressee = new Addressee.Standalone(to, locale, brand);
     } else {
       OrderSnapshot snapshot =
           isErased(order)
@@ -217,7 +227,9 @@ class EmailRequest implements Persistable<UUID> {
               : order.snapshot(orderPaid);
       addressee =
           snapshot.addressedTo(
-              to, (locale != null || otherRecipient) ? locale : snapshot.customerLocale());
+              to,
+              (locale != null || otherRecipient) ? locale : snapshot.customerLocale(),
+              brand(order));
     }
     UUID paymentEventId =
         (order != null && orderPaid && order.hasReceipt()) ? order.paymentEventId() : null;

@@ -19,6 +19,7 @@ record EmailView(
     @Schema(type = "string", example = "ani@example.com") EmailAddress to,
     @Nullable UUID orderId,
     @Nullable String orderNumber,
+    @Schema(description = "Null for the default brand") @Nullable String brand,
     @Schema(description = "The request's language; null if it had none") @Nullable String locale,
     @Nullable JsonNode data,
     @Schema(
@@ -39,6 +40,7 @@ record EmailView(
         email.recipient(order),
         email.orderId,
         order == null ? null : order.orderNumber(),
+        email.brand(order),
         email.locale,
         email.data,
         email.dataExpired,

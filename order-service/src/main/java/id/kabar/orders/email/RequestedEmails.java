@@ -9,6 +9,7 @@ import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.SecretBodies;
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderEvents;
 import id.kabar.orders.order.OrderRejection;
@@ -107,6 +108,12 @@ class RequestedEmails {
         request.orderNumber() == null
             ? null
             : orders.lock(new OrderSelector(null, request.orderNumber(), null));
+    if (order != null) {
+      Mismatch.requireNone(
+          Mismatch.Subject.CUSTOMER,
+          "The email does not belong to order " + order.id(),
+          order.compareBrand(request.brandName()));
+    }
     var email =
         new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
     if (request.isSecret()) {

@@ -3,6 +3,7 @@ package id.kabar.orders.email;
 import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.MayBeFuture;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
@@ -22,7 +23,7 @@ record SendEmail(
             example = "ready-for-pickup",
             maxLength = 64)
         @NotNull
-        EmailKind kind,
+        FolderName kind,
     @Schema(
             description =
                 "The shop's id for this email, unique within the kind and case-sensitive. It is kept permanently, so it must not contain personal data",
@@ -60,7 +61,13 @@ record SendEmail(
     @Schema(
             description =
                 "Whether only the recipient may see the data and files, which are deleted at expiresAt. Requires to, and excludes orderNumber")
-        @Nullable Boolean secret)
+        @Nullable Boolean secret,
+    @Schema(
+            type = "string",
+            description =
+                "The folder in brands/ that gives the email its sender; the order's or the default brand if omitted",
+            maxLength = 64)
+        @Nullable FolderName brand)
     implements CrossChecked {
 
   @Override
@@ -81,6 +88,10 @@ record SendEmail(
 
   boolean isSecret() {
     return Boolean.TRUE.equals(secret);
+  }
+
+  @Nullable String brandName() {
+    return brand == null ? null : brand.value();
   }
 
   @Nullable String language() {

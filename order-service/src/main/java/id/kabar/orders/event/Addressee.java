@@ -11,6 +11,7 @@ public sealed interface Addressee permits OrderSnapshot, Addressee.Standalone {
 
   /** The recipient of an email without an order. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Standalone(EmailAddress customerEmail, @Nullable String customerLocale)
+  record Standalone(
+      EmailAddress customerEmail, @Nullable String customerLocale, @Nullable String brand)
       implements Addressee {}
 }

@@ -20,6 +20,7 @@ public record OrderSnapshot(
     @Nullable String customerLocale,
     @Nullable CustomerName customerName,
     @Nullable String orderNumber,
+    @Nullable String brand,
     @JsonUnwrapped Receipt receipt)
     implements Addressee {
 
@@ -33,10 +34,12 @@ public record OrderSnapshot(
         customerLocale,
         null,
         orderNumber,
+        brand,
         Receipt.EMPTY);
   }
 
-  public OrderSnapshot addressedTo(EmailAddress recipient, @Nullable String locale) {
+  public OrderSnapshot addressedTo(
+      EmailAddress recipient, @Nullable String locale, @Nullable String ownBrand) {
     return new OrderSnapshot(
         orderId,
         recipient,
@@ -46,6 +49,7 @@ public record OrderSnapshot(
         locale,
         customerName,
         orderNumber,
+        ownBrand,
         receipt);
   }
 }

@@ -1,8 +1,11 @@
 package id.kabar.orders.order;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A request names something that is already recorded, but with other values. */
 public final class Mismatch extends OrderRejection {
@@ -18,6 +21,17 @@ public final class Mismatch extends OrderRejection {
 
   /** The message completes a sentence that starts with the field. */
   public record Difference(String field, String message) {
+
+    /** Null is the default brand. */
+    public static List<Difference> ofBrand(@Nullable String given, @Nullable String recorded) {
+      return Objects.equals(given, recorded)
+          ? List.of()
+          : List.of(
+              of(
+                  "brand",
+                  requireNonNullElse(given, "omitted"),
+                  requireNonNullElse(recorded, "the default brand")));
+    }
 
     static Difference of(String field, Object given, Object recorded) {
       return new Difference(field, "is " + given + ", but " + recorded + " is recorded");

@@ -22,7 +22,8 @@ public record NewOrder(
     long totalAmount,
     String currency,
     Receipt receipt,
-    @Nullable Long revision) {
+    @Nullable Long revision,
+    @Nullable String brand) {
 
   @Override
   public String toString() {

@@ -65,6 +65,7 @@ public class Order implements Persistable<UUID> {
   @Version private @Nullable Integer version;
 
   private @Nullable String orderNumber;
+  private @Nullable String brand;
   @Embedded private Recipient recipient;
   private @Nullable String customerName;
   private @Nullable String customerLocale;
@@ -236,7 +237,7 @@ public class Order implements Persistable<UUID> {
     }
     changes().noteRevision(request.revision(), now(clock));
     if (!isErased()) {
-      takeNameAndLocale(request);
+      takeNameLocaleAndBrand(request);
     }
   }
 
@@ -323,8 +324,8 @@ public class Order implements Persistable<UUID> {
   }
 
   /**
-   * Rejects a request that has this order's number but another customer or currency, or another
-   * amount without a revision.
+   * Rejects a request that has this order's number but another customer, currency or brand, or
+   * another amount without a revision.
    */
   void requireSameAs(NewOrder request, Mismatch.Subject subject) {
     List<Difference> differences = new ArrayList<>(compareCustomer(request.customerEmail()));
@@ -334,6 +335,7 @@ public class Order implements Persistable<UUID> {
     if (!request.currency().equals(currency)) {
       differences.add(Difference.of("currency", request.currency(), currency));
     }
+    differences.addAll(compareBrand(request.brand()));
     Mismatch.requireNone(subject, "Order " + id + " already has this orderNumber", differences);
   }
 
@@ -343,6 +345,18 @@ public class Order implements Persistable<UUID> {
         Mismatch.Subject.CUSTOMER,
         "The report does not belong to order " + id,
         compareCustomer(address));
+  }
+
+  /** Returns the difference if both the order and a report have a brand. */
+  public List<Difference> compareBrand(@Nullable String given) {
+    return given == null || brand == null ? List.of() : Difference.ofBrand(given, brand);
+  }
+
+  /** An order from before the shop had brands takes the first one that is reported. */
+  void takeBrand(NewOrder request) {
+    if (brand == null) {
+      brand = request.brand();
+    }
   }
 
   private List<Difference> compareCustomer(@Nullable EmailAddress address) {
@@ -360,7 +374,7 @@ public class Order implements Persistable<UUID> {
       return;
     }
     receipt = updated(receipt(), request);
-    takeNameAndLocale(request);
+    takeNameLocaleAndBrand(request);
   }
 
   /** The confirmation and the parcels of an order that is paid later still need its data. */
@@ -368,7 +382,8 @@ public class Order implements Persistable<UUID> {
     return kept.updatedBy(isPaidLater() ? request.receipt().withDataFrom(kept) : request.receipt());
   }
 
-  private void takeNameAndLocale(NewOrder request) {
+  private void takeNameLocaleAndBrand(NewOrder request) {
+    takeBrand(request);
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }
@@ -463,6 +478,7 @@ public class Order implements Persistable<UUID> {
         customerLocale,
         customerName == null ? null : new CustomerName(customerName),
         orderNumber,
+        brand,
         receipt());
   }
 
@@ -559,6 +575,10 @@ public class Order implements Persistable<UUID> {
 
   public @Nullable String orderNumber() {
     return orderNumber;
+  }
+
+  public @Nullable String brand() {
+    return brand;
   }
 
   public EmailAddress customerEmail() {

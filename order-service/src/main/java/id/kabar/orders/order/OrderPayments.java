@@ -73,6 +73,7 @@ public class OrderPayments {
   /** Applies the revision of a request that causes no event. */
   private Recorded<Order> revise(Recorded<Order> repeated, NewOrder request) {
     Order order = repeated.value();
+    order.takeBrand(request);
     if (order.status() == OrderStatus.PAID) {
       order
           .changes()

@@ -66,6 +66,7 @@ class OrderPaidTest {
                 "zh-Hant-TW",
                 new CustomerName("山田 太郎"),
                 null,
+                null,
                 Receipt.EMPTY),
             Instant.EPOCH,
             EventPosition.FIRST);
@@ -108,6 +109,7 @@ class OrderPaidTest {
             15_000,
             "IDR",
             paidAt,
+            null,
             null,
             null,
             null,

@@ -44,7 +44,7 @@ class OrderTest {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final String BODY =
       """
-      {'customerEmail': 'private@example.com', 'customerName': 'private', 'customerLocale': 'id', 'orderNumber': 'INV/1',
+      {'customerEmail': 'private@example.com', 'customerName': 'private', 'customerLocale': 'id', 'brand': 'tee', 'orderNumber': 'INV/1',
        'totalAmount': 100, 'shippingAmount': 5, 'taxAmount': 5, 'discountAmount': 10, 'data': {'street': 'private'},
        'adjustments': [{'label': 'private', 'amount': -1}],
        'items': [{'name': 'private', 'quantity': 1, 'unitAmount': 100, 'description': 'private', 'unit': 'kg'}]}
@@ -121,7 +121,7 @@ class OrderTest {
   void requestedEmailsMatchTheirSchemaWithAndWithoutPersonalFields() throws IOException {
     Schema schema = schema(schemaOf(EmailRequested.TYPE));
     Schema released = EventSchemas.releasedSchema("5c86e2f", EmailRequested.TYPE);
-    var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id");
+    var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id", null);
     List<EmailRequested> emails = new ArrayList<>(List.of(email(standalone, EventPosition.FIRST)));
     events().forEach(event -> emails.add(email(event.order(), event.position())));
     Set<String> fields = new HashSet<>();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.CustomerLocale;
@@ -83,6 +84,12 @@ public record PlaceOrder(
     @Schema(description = PlaceOrder.REVISION) @Nullable Long revision,
     @Schema(description = "With payLater: when the customer ordered; now if omitted")
         @Nullable Instant orderedAt,
+    @Schema(
+            type = "string",
+            description =
+                "The folder in brands/ that gives the order's emails their sender; the default brand if omitted",
+            maxLength = 64)
+        @Nullable FolderName brand,
     @Nullable NewAttachments attachments)
     implements CrossChecked {
 
@@ -98,7 +105,8 @@ public record PlaceOrder(
         totalAmount,
         requireNonNull(currency).code(),
         receipt(new Fields()),
-        revision);
+        revision,
+        brand == null ? null : brand.value());
   }
 
   boolean isPaidLater() {
