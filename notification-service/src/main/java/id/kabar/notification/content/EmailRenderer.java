@@ -92,8 +92,8 @@ class EmailRenderer {
     Locale requested = locale(event);
     var formats =
         new ValueFormats(
-            formatLocale(requested, template.language(), branding),
-            requested == null ? branding.language() : null,
+            withLatinDigits(formatLocale(requested, template.language(), branding), branding),
+            requested == null ? withLatinDigits(branding.language(), branding) : null,
             branding.timeZone());
     Currency currency = event.hasOrder() ? event.currency() : null;
     Map<String, Object> variables = TemplateVariables.of(kind, event, branding);
@@ -111,6 +111,14 @@ class EmailRenderer {
     return branding.language().getLanguage().equals(template.getLanguage())
         ? branding.language()
         : template;
+  }
+
+  /** Amounts then match dates and quantities. Templates from before the list keep their digits. */
+  private static Locale withLatinDigits(Locale locale, Branding branding) {
+    return locale.getLanguage().equals("ar")
+            && branding.languages().stream().anyMatch(listed -> listed.getLanguage().equals("ar"))
+        ? Locale.forLanguageTag(locale.stripExtensions().toLanguageTag() + "-u-nu-latn")
+        : locale;
   }
 
   private static String execute(

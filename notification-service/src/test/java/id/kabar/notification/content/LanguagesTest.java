@@ -65,6 +65,13 @@ class LanguagesTest {
   }
 
   @Test
+  void arabicReceiptHasOneKindOfDigits() {
+    assertThat(load("languages", "ar").email("receipt", in("ar-SA")).text())
+        .contains("150,000")
+        .doesNotContainPattern("[٠-٩]");
+  }
+
+  @Test
   void upgradeKeepsTheShopsEnglishReceiptForGermanCustomers() throws IOException {
     write("en/receipt/subject.txt", "Our own");
     write("de/labels.properties", "greeting=Hallo\ntotal=Summe");
