@@ -10,12 +10,15 @@ import java.util.TreeSet;
  * One state of a brand's files, so that a new kind appears together with its attachments.
  *
  * @param source its own files; for the default brand, the template folder
+ * @param withheld the kinds that wait, because other templates must not stand in for its invalid
+ *     ones
  */
 record Brand(
     Branding branding,
     TemplateFolder source,
     TemplateCatalog catalog,
-    FixedAttachments attachments) {
+    FixedAttachments attachments,
+    Set<String> withheld) {
 
   /** The kinds that have templates, valid or not. */
   Set<String> kinds() {
@@ -27,6 +30,7 @@ record Brand(
   /** The kinds whose templates and fixed attachments are usable. */
   Set<String> usableKinds() {
     Set<String> kinds = new TreeSet<>(catalog.kinds());
+    kinds.removeAll(withheld);
     kinds.removeAll(attachments.errors().keySet());
     return kinds;
   }

@@ -11,6 +11,7 @@ import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +46,8 @@ final class BrandLoader {
             defaults,
             source,
             unchanged ? requireNonNull(before).catalog() : compile(source, defaults, before),
-            shopFiles.read(source));
+            shopFiles.read(source),
+            Set.of());
     var brands = new Brands(shop, new TreeMap<>(), new TreeMap<>());
     for (BrandFolder folder : source.brands()) {
       try {
@@ -88,12 +90,14 @@ final class BrandLoader {
       catalog =
           compile(own.asBrandOf(shop.source(), variables.ofClasses().keySet()), branding, before);
     }
+    Set<String> withheld = catalog.incompleteKinds();
+    withheld.removeAll(shop.catalog().incompleteKinds());
     long loaded =
         shopFiles.loadedBytes()
             + brands.named().keySet().stream().mapToLong(name -> filesOf(name).loadedBytes()).sum();
     FixedAttachments files =
         filesOf(folder.name()).read(own, loaded).over(shop.attachments(), own, branding.language());
-    brands.named().put(folder.name(), new Brand(branding, own, catalog, files));
+    brands.named().put(folder.name(), new Brand(branding, own, catalog, files, withheld));
   }
 
   private AttachmentFiles filesOf(String brand) {

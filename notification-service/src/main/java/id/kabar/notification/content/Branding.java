@@ -158,7 +158,8 @@ class Branding {
    */
   Branding ofBrand(Map<String, String> properties) {
     Map<Key, String> values = new EnumMap<>(Key.class);
-    properties.forEach((name, value) -> values.put(Key.named(name), value));
+    properties.forEach(
+        (name, value) -> values.put(Key.named(name), value.replaceFirst("^'([^']*)'$", "$1")));
     values.values().removeIf(String::isBlank);
     return new Branding(new Given(values, true), language, languages, timeZone);
   }

@@ -41,7 +41,7 @@ public class EmailComposer {
     this.corrected = corrected;
   }
 
-  /** Whether an email's sender is another than {@code email.from}. */
+  /** Whether an email's sender or reply address differs from the default brand's. */
   public boolean hasBrandSender(Email email) {
     return templates.hasBrandSender(email);
   }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -166,6 +167,7 @@ public class Templates implements Diagnostic {
     EmailTemplate template =
         from.catalog()
             .select(kind, requested)
+            .filter(_ -> !from.withheld().contains(kind))
             .orElseThrow(
                 () -> waiting(kind, error(brand, kind).orElseGet(() -> adviceForUnknown(kind))));
     try {
@@ -215,9 +217,10 @@ public class Templates implements Diagnostic {
     return current.find(brand).map(found -> found.branding().from());
   }
 
-  /** Whether an email's sender is another than {@code email.from}. */
+  /** Whether an email's sender or reply address differs from the default brand's. */
   boolean hasBrandSender(Email email) {
-    return !email.from().equals(branding.from());
+    return !email.from().equals(branding.from())
+        || !Objects.equals(email.replyTo(), branding.replyTo());
   }
 
   /** Describes what makes a kind usable. */
@@ -338,8 +341,7 @@ public class Templates implements Diagnostic {
     for (List<String> warnings :
         List.of(
             brand.catalog().warnings(), brand.attachments().warnings(brand.catalog().kinds()))) {
-      warnings.forEach(
-          warning -> problems.add(new Problem(false, warning, "Fix or remove the folder.")));
+      warnings.forEach(warning -> problems.add(new Problem(false, warning, "Fix or remove it.")));
     }
     Stream.concat(
             brand.branding().languages().stream(),

@@ -35,7 +35,7 @@ class BrandsTest {
         SETTINGS,
         FROM
             + """
-        EMAIL_SHOP_COLOR=#7c2d12
+        EMAIL_SHOP_COLOR='#7c2d12'
         supportEmail=hilfe@tee.example
         logo-url=https://tee.example/logo.png
         language=de_DE
@@ -69,7 +69,7 @@ class BrandsTest {
 
   @Test
   void inheritsNothingThatNamesTheDefaultBrandAndFollowsTheLinksOfAConfigMap() throws IOException {
-    write("..2026/brands/Tee/brand.properties", "from=post@tee.example\nname=");
+    write("..2026/brands/Tee/Brand.properties", "from=post@tee.example\nname=");
     Files.createSymbolicLink(folder.resolve("..data"), Path.of("..2026"));
     Files.createSymbolicLink(folder.resolve("brands"), Path.of("..data/brands"));
 
@@ -147,6 +147,21 @@ class BrandsTest {
     assertWaits(content, "create ");
     assertThatThrownBy(() -> content.email("receipt", "{'brand': 7}"))
         .hasMessageContaining("the brand 7");
+  }
+
+  @Test
+  void noOtherTemplateStandsInForItsInvalidOne() throws IOException {
+    write(SETTINGS, FROM);
+    write("brands/tee/en/receipt/subject.txt", "{{#broken");
+    write("brands/tee/labels.properties", "");
+    write("brands/kopi.properties", FROM);
+    GivenContent content = load();
+
+    assertThatThrownBy(() -> content.email("receipt", TEE))
+        .hasMessageContainingAll("Waiting", "tee/en/receipt/subject.txt");
+    assertThat(content.templates.usableKinds("tee")).contains("refund").doesNotContain("receipt");
+    assertThat(content.templates.run().toString())
+        .contains("kopi.properties is not used", "labels.properties is not used");
   }
 
   @Test

@@ -326,6 +326,22 @@ class FolderKindTest {
   }
 
   @Test
+  void secondRecipientGetsTheCustomersReceiptWithoutThePersonalSentences() {
+    GivenContent content = load();
+    String order =
+        ORDER
+            + ", 'paidAt': '2026-11-20T10:15:30Z', 'items': [{'name': 'Tea', 'quantity': 3, 'unitAmount': 800}]";
+    Email receipt = content.email("receipt", "{" + order + "}");
+
+    Email second = email(content, "receipt", order + ", 'otherRecipient': true");
+
+    assertThat(second.subject()).isEqualTo(receipt.subject());
+    assertThat(second.text())
+        .contains("3 x €8.00")
+        .isEqualTo(receipt.text().replaceAll("Dear Sari,\n\n|You are receiving.*", ""));
+  }
+
+  @Test
   void attachmentsFollowTheLanguageAndGoWithTheShopsCopy() throws IOException {
     write("en/receipt/attachments/Terms.PDF", "terms");
     write("de/receipt/Attachments/agb.pdf", "agb");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The folder {@code brands/NAME/}: one file of settings, and the templates that differ. */
 public record BrandFolder(Path path) {
@@ -36,7 +37,12 @@ public record BrandFolder(Path path) {
           path + " is not used: the name of a brand has only a-z, 0-9, - and _");
     }
     Path file = path.resolve(SETTINGS);
-    try {
+    try (Stream<Path> entries = Files.list(path)) {
+      file =
+          entries
+              .filter(each -> SETTINGS.equalsIgnoreCase(String.valueOf(each.getFileName())))
+              .findFirst()
+              .orElse(file);
       var content =
           new TemplateFile(file.toString(), "", ByteBuffer.wrap(Files.readAllBytes(file)), null);
       return parser.apply(content.properties());

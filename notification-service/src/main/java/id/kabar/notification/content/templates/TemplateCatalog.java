@@ -53,6 +53,7 @@ public final class TemplateCatalog {
   /** The first error of each kind. */
   private final Map<String, String> errors = new TreeMap<>();
 
+  private final Set<String> incomplete = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
   private final TemplateFolder shop;
   private final TemplateFolder builtIn;
@@ -126,7 +127,9 @@ public final class TemplateCatalog {
                   : folder.location() + ": " + e);
           template = previous.getOrDefault(folder.kind(), Map.of()).get(folder.language());
         }
-        if (template != null) {
+        if (template == null) {
+          incomplete.add(folder.kind());
+        } else {
           target
               .computeIfAbsent(folder.kind(), _ -> new LinkedHashMap<>())
               .put(folder.language(), template);
@@ -196,6 +199,11 @@ public final class TemplateCatalog {
   /** The first error of each kind that has an invalid folder. */
   public Map<String, String> errors() {
     return new TreeMap<>(errors);
+  }
+
+  /** The kinds that have an invalid folder without previous templates. */
+  public Set<String> incompleteKinds() {
+    return new TreeSet<>(incomplete);
   }
 
   /** Describes folders that are never used, or not as their author may expect. */

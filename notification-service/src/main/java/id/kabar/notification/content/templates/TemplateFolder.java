@@ -168,6 +168,11 @@ public final class TemplateFolder {
       } else if (!Files.isDirectory(entry)) {
         if (isTemplate(path)) {
           addFile(path, entry);
+        } else if (prefix.equalsIgnoreCase(BrandFolder.PARENT + "/")
+            && name.endsWith(".properties")) {
+          warnings.add(entry + " is not used: it belongs at " + BrandFolder.settingsOf("NAME"));
+        } else if (depth == 1 && name.equals(LABELS)) {
+          warnings.add(entry + " is not used: it belongs in a language folder, such as en/");
         } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
           warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
         }

@@ -7,7 +7,7 @@ import java.util.UUID;
  * One call to a provider.
  *
  * @param recipient a hash that tells recipients apart without keeping their addresses in memory
- * @param brandSender whether its sender is another than {@code email.from}
+ * @param brandSender whether its sender or reply address differs from the default brand's
  * @param startedAt by {@link System#nanoTime()}
  */
 public record Call(

@@ -82,7 +82,10 @@ public final class FailureClassifier {
           "not (logged in|authenticated)",
           "starttls",
           "client host",
-          "helo",
+          "\\bhelo\\b",
+          "credentials",
+          "relay(ing)? (access )?denied",
+          "blocked using|bl[ao]cklist",
           "account\\b.{0,20}\\b(paused|suspended|disabled|pending)");
   private static final Predicate<String> NAMES_MAILBOX =
       anyOf(

@@ -120,6 +120,7 @@ public class Routes {
       return primary;
     }
     if (!fallback.provider().supportsBrands()
+        && email.envelope().type().startsWith("id.kabar.")
         && StoredEvent.of(email.envelope().data()).text("brand") != null) {
       return primary;
     }

@@ -126,7 +126,7 @@ class DeadLetterSummaries {
         ? templates
             .sender(brand)
             .map(from -> "<" + deadLetter.eventId() + "@" + Mailbox.parse(from).domain() + ">")
-            .orElse(null)
+            .orElse("<" + deadLetter.eventId() + "@")
         : null;
   }
 }

@@ -76,13 +76,15 @@ class FailureDetectorTest {
           false | END_OF_DATA  | 554 | Message rejected: Email address is not verified.
           false | HTTP_REQUEST | 400 | MailFromDomainNotVerifiedException
           false | HTTP_REQUEST | 403 | The from address does not match a verified Sender Identity.
-          false | HTTP_REQUEST | 403 | The tee.example domain is not verified.
+          false | HTTP_REQUEST | 403 | The theloft.example domain is not verified.
           false | HTTP_REQUEST | 403 | This API key is not authorized to send emails from tee.example
           false | HTTP_REQUEST | 422 | The 'From' address you supplied is not a Sender Signature on your account.
           false | HTTP_REQUEST | 400 | from parameter is not a valid address
           true  | SENDER       | 530 | 5.7.0 Must issue a STARTTLS command first
           true  | SENDER       | 550 | 5.4.5 Daily SMTP relay limit exceeded for user.
           true  | RECIPIENT    | 553 | 5.7.1 <a@tee.example>: Sender address rejected: not logged in
+          true  | SENDER       | 550 | 5.7.1 Invalid credentials for relay
+          true  | SENDER       | 554 | 5.7.1 Service unavailable; blocked using a list
           true  | LOGIN        | 535 | 5.7.8 Error: authentication failed
           true  | END_OF_DATA  | 554 | Message rejected: Sending paused for this account.
           true  | HTTP_REQUEST | 401 | Unknown sender
