@@ -20,6 +20,9 @@ final class Customer {
   /** Otherwise the order never changes, and is cancelled by its id. */
   final boolean usesRevisions;
 
+  /** Empty for the default brand. */
+  String brand = "";
+
   final List<Report> reports = new ArrayList<>();
 
   /** The one-off addresses to which support has sent an email. */

@@ -12,6 +12,7 @@ final class Guarantees {
   final Privacy privacy;
   final Accounts accounts;
   final Expiries expiries;
+  final Brands brands;
 
   private final World world;
   private final Shop shop;
@@ -26,6 +27,7 @@ final class Guarantees {
     views = new Views(world);
     accounts = new Accounts(world, shop, ledger, views);
     expiries = new Expiries(world, shop, views, duplicates);
+    brands = new Brands(world, views);
     privacy = new Privacy(world, shop);
   }
 
@@ -35,6 +37,7 @@ final class Guarantees {
     for (Message message : accepted.subList(checked, accepted.size())) {
       Report report = shop.reportOf(message.email());
       privacy.checkRecipient(message, report);
+      brands.checkSender(message, report);
       duplicates.check(message, report);
       expiries.check(message, report);
       Edits.checkTotal(message, report);
@@ -46,6 +49,7 @@ final class Guarantees {
   void checkAfterRecovery() {
     accounts.check();
     expiries.checkAfterRecovery();
+    brands.checkNothingWaits();
     privacy.checkErasures();
   }
 }

@@ -79,6 +79,11 @@ final class Report {
     this.type = type;
     this.email = email;
     this.body = new TreeMap<>(body);
+    boolean mayBeFirst =
+        type == Type.ORDER || type == Type.PAYMENT || (type == Type.EMAIL && !customer.hasOrder());
+    if (mayBeFirst && !customer.brand.isEmpty()) {
+      this.body.put("brand", customer.brand);
+    }
   }
 
   void takeCurrentTotal() {

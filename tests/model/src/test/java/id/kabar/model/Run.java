@@ -135,6 +135,9 @@ final class Run {
         pay();
         sender.receive();
       }
+      case PAY_FOR_NEW_BRAND ->
+          entrances.report(shop.pay(Brands.ofNewBrand(shop.newCustomer(step.target() == 2))));
+      case ADD_BRAND -> guarantees.brands.addFolder();
       case PAY_BY_ROW -> entrances.report(shop.pay(shop.newCustomer(true)));
       case PAY_BY_INVALID_ROW -> entrances.insertInvalid(shop.pay(shop.newCustomer(true)));
       case ORDER_CASH_ON_DELIVERY ->

@@ -40,6 +40,8 @@ final class Shop {
 
   Customer newCustomer(boolean usesTable) {
     customers.add(new Customer("n" + customers.size(), usesTable, customers.size() % 3 != 2));
+    customers.getLast().brand =
+        Brands.EXISTING.get((customers.size() - 1) % Brands.EXISTING.size());
     return customers.getLast();
   }
 

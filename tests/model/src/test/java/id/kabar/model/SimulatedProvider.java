@@ -25,7 +25,8 @@ final class SimulatedProvider implements EmailProvider {
     LOST
   }
 
-  record Message(String id, UUID key, EmailName email, String to, String text, Instant at) {}
+  record Message(
+      String id, UUID key, EmailName email, String from, String to, String text, Instant at) {}
 
   private final Clock clock;
   private final List<Message> accepted = new ArrayList<>();
@@ -112,6 +113,7 @@ final class SimulatedProvider implements EmailProvider {
             "message-" + accepted.size(),
             key,
             EmailName.parse(email.subject()),
+            email.from(),
             email.to(),
             email.text(),
             clock.instant());

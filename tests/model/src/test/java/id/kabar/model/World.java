@@ -54,6 +54,7 @@ final class World implements AutoCloseable {
   private final Ids ids = new Ids();
 
   World() {
+    Brands.resetFolders();
     orderService =
         new SteppedService(
             "order-service",
@@ -64,7 +65,10 @@ final class World implements AutoCloseable {
     beans.put("simulated", provider);
     notificationService =
         new SteppedService(
-            "notification-service", "id.kabar.notification.NotificationServiceApplication", beans);
+            "notification-service",
+            "id.kabar.notification.NotificationServiceApplication",
+            beans,
+            "--email.templates=" + Brands.TEMPLATES);
     link = new OrderServiceLink(orderService);
     link.connect(notificationService);
   }
@@ -108,6 +112,12 @@ final class World implements AutoCloseable {
     ids.next = new TimeOrderedIds(time, new SplittableRandom(0));
     link.up = true;
     orderService.crash();
+    Brands.resetFolders();
+    reloadTemplates();
+  }
+
+  void reloadTemplates() {
+    notificationService.get("/email/kinds");
   }
 
   /** Also expires notification-service's list of corrections, which follows the real clock. */
