@@ -26,7 +26,7 @@ public final class CustomerSql {
       """
       update orders
       set former_emails = coalesce(former_emails, array[customer_email]) || cast(:stored as text)
-      where order_number = :number and :digest ~ '^[0-9a-f]{64}$'
+      where order_number = :number
         and not exists (select from erased_order where order_id = orders.id)
         and not exists (select from unnest(former_emails) former where starts_with(former, :digest))
       """;

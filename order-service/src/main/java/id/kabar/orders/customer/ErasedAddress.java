@@ -6,6 +6,7 @@ import id.kabar.support.digest.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,6 +17,10 @@ import java.util.stream.Collectors;
 public record ErasedAddress(String digest, List<UUID> eventIds) {
 
   private static final String DOMAIN = "@kabar.invalid";
+  private static final Pattern STORED =
+      Pattern.compile(
+          "[0-9a-f]{64}((\\.[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}){3})?"
+              + Pattern.quote(DOMAIN));
 
   /** The salt keeps the digests of one address in two orders from being linked. */
   public static ErasedAddress of(EmailAddress address, String salt, List<UUID> eventIds) {
@@ -25,7 +30,7 @@ public record ErasedAddress(String digest, List<UUID> eventIds) {
 
   /** Returns nothing for an ordinary address. */
   public static Optional<ErasedAddress> parse(String stored) {
-    if (!stored.endsWith(DOMAIN) || !stored.matches("\\p{XDigit}{64}[.@].*")) {
+    if (!stored.endsWith(DOMAIN) || !STORED.matcher(stored).matches()) {
       return Optional.empty();
     }
     List<String> parts = List.of(stored.replace(DOMAIN, "").split("\\."));

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderCancelled;
@@ -311,6 +312,10 @@ public class Order implements Persistable<UUID> {
     }
     recipient = recipient.correctedTo(address);
     return true;
+  }
+
+  void restoreFirstAddress(ErasedAddress first) {
+    recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()));
   }
 
   /** The mailbox before any correction, or what has replaced it in an erasure. */

@@ -1,6 +1,7 @@
 package id.kabar.orders.order;
 
 import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
@@ -107,6 +108,13 @@ public class OrderPayments {
   public void placeIfAbsent(NewOrder request) {
     if (findLocked(request.orderNumber()).isEmpty()) {
       create(request);
+    }
+  }
+
+  /** The same, for an order that was first placed with an address that has been erased since. */
+  public void placeIfAbsent(NewOrder request, ErasedAddress first) {
+    if (findLocked(request.orderNumber()).isEmpty()) {
+      create(request).restoreFirstAddress(first);
     }
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.orders.report;
 
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.Recorded;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,6 +15,12 @@ public interface CorrectionRows {
    * @param related by id
    */
   Recorded<?> applyBefore(Object request, Supplier<Recorded<?>> useCase, List<RelatedRow> related);
+
+  /**
+   * Creates the lost order of a readdressed row with its erased first address, so that its events
+   * get the ids that they had.
+   */
+  void placeAsBefore(Object request, ErasedAddress first);
 
   /** Gives an unresolved correction a rejected report if it has none, as after a restore. */
   void keepRejected(RelatedRow failed);

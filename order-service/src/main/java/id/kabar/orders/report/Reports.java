@@ -148,15 +148,18 @@ public class Reports {
     String[] alsoRequired = type.needsOrder() ? new String[] {"orderNumber"} : new String[0];
     JsonBodies.Body<T> read = bodies.read(body, type.body(), alsoRequired);
     T request = read.request();
+    List<ErasedAddress> erased =
+        read.erasedAddresses().stream().flatMap(it -> ErasedAddress.parse(it).stream()).toList();
     List<InvalidField> warnings = new ArrayList<>(read.warnings());
     Report report = Report.ofRow(type.name(), body);
     return transaction.execute(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
+          erased.stream().findFirst().ifPresent(first -> corrections.placeAsBefore(request, first));
           Recorded<?> result =
               corrections.applyBefore(
                   request, () -> type.useCase().apply(request, rowKey), related);
-          read.erasedAddresses().forEach(erased -> keepMatching(report, erased));
+          erased.forEach(address -> keepMatching(report, address));
           rejected.resolve(report, result.created(), rowKey);
           keepRejected(related); // an older correction has resolved the report that they share
           warnings.addAll(Warnings.of(result));
@@ -166,11 +169,11 @@ public class Reports {
   }
 
   /** The shop's later reports may still have the address that an erasure replaced in this row. */
-  private void keepMatching(Report report, String erased) {
+  private void keepMatching(Report report, ErasedAddress erased) {
     jdbc.sql(CustomerSql.ADD_ERASED_ADDRESS)
         .param("number", report.orderNumber())
-        .param("digest", erased)
-        .param("stored", new ErasedAddress(erased, List.of()).stored())
+        .param("digest", erased.digest())
+        .param("stored", erased.stored())
         .update();
   }
 

@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.Reports;
 import java.sql.ResultSet;
@@ -79,13 +80,10 @@ record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   }
 
   /** Returns false if the row has changed. */
-  boolean readdress(Stored row, EmailAddress former, EmailAddress current) {
+  boolean readdress(Stored row, EmailAddress former, EmailAddress current, ErasedAddress erased) {
     return read(List.of(row.id()), maxPayloadBytes).values().stream()
         .map(
-            payload ->
-                Ascii.escape(
-                    new PayloadAddresses(payload)
-                        .replace(former, current, row.report().orderNumber())))
+            payload -> Ascii.escape(new PayloadAddresses(payload).replace(former, current, erased)))
         .allMatch(
             text ->
                 shop.inTransaction(

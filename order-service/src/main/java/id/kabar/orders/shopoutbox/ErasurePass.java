@@ -1,5 +1,7 @@
 package id.kabar.orders.shopoutbox;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.report.Reports;
@@ -37,6 +39,14 @@ final class ErasurePass {
 
   /** The order or redirected email that Kabar has recorded for a row. */
   private record Owner(String salt, EmailAddress address, List<String> former) {
+
+    ErasedAddress remainsOf(EmailAddress erased) {
+      return former.stream()
+          .filter(it -> ErasedAddress.matches(it, erased, salt))
+          .flatMap(it -> ErasedAddress.parse(it).stream())
+          .findFirst()
+          .orElseGet(() -> ErasedAddress.of(erased, salt, List.of()));
+    }
 
     boolean formerlyHad(EmailAddress erased) {
       return !address.isSameMailbox(erased)
@@ -133,7 +143,11 @@ final class ErasurePass {
     if (unrecorded.contains(row.report().orderNumber())) {
       EmailAddress current = correctedTo.get(row.report().orderNumber());
       return (request.formerOnly() && current != null)
-          ? (mention == null || count(rows.readdress(row, mention, current)))
+          ? (mention == null
+              || readdress(
+                  row,
+                  mention,
+                  new Owner(requireNonNull(row.report().orderNumber()), current, List.of())))
           : close(row);
     }
     if (mention == null) {
@@ -149,7 +163,7 @@ final class ErasurePass {
         && !correctsToIt
         && (owner.formerlyHad(mention)
             || (!candidate.addressed() && row.is("correction", "refund")))) {
-      return count(rows.readdress(row, mention, owner.address()));
+      return readdress(row, mention, owner);
     }
     if (!candidate.addressed()) {
       return true;
@@ -158,6 +172,10 @@ final class ErasurePass {
     return (owner != null && !row.isDone() && !row.is("email"))
         ? count(rows.blank(row, "failed"))
         : close(row);
+  }
+
+  private boolean readdress(Stored row, EmailAddress former, Owner owner) {
+    return count(rows.readdress(row, former, owner.address(), owner.remainsOf(former)));
   }
 
   private boolean close(Stored row) {

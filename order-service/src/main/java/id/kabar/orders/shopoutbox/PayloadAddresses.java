@@ -8,11 +8,9 @@ import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,7 +57,7 @@ final class PayloadAddresses {
    * Returns the payload with the current address in place of the former one. A row of an order
    * keeps a digest, by which later reports still match if the order is created from it.
    */
-  String replace(EmailAddress former, EmailAddress current, @Nullable String orderNumber) {
+  String replace(EmailAddress former, EmailAddress current, ErasedAddress erased) {
     String replaced = text.replaceAll(new StoredAddress(former.spellings()).pattern(), "erased");
     if (!(parse(replaced.getBytes(UTF_8)) instanceof ObjectNode payload)) {
       return replaced;
@@ -70,10 +68,10 @@ final class PayloadAddresses {
         .forEach(name -> payload.set(name, json.get(name)));
     if (recipient().filter(former::isSameMailbox).isPresent()) {
       payload.put(field, current.value());
-      if (orderNumber != null && !json.has("to")) {
+      if (json.has("orderNumber") && !json.has("to")) {
         payload
             .withArray("/" + JsonBodies.ERASED_ADDRESSES, JsonNode.OverwriteMode.ALL, true)
-            .add(ErasedAddress.of(former, orderNumber, List.of()).digest());
+            .add(erased.stored());
       }
     }
     return payload.toString();

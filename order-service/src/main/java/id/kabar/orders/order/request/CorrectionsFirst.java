@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderCorrections;
 import id.kabar.orders.order.OrderPayments;
 import id.kabar.orders.order.OrderRejection;
@@ -51,6 +52,13 @@ record CorrectionsFirst(
       related.forEach(this::requireResolved);
     }
     return result;
+  }
+
+  @Override
+  public void placeAsBefore(Object request, ErasedAddress first) {
+    if (request instanceof PlaceOrder order && !first.eventIds().isEmpty()) {
+      payments.placeIfAbsent(order.toNewOrder(), first);
+    }
   }
 
   private void applyWaiting(List<RelatedRow> related) {
