@@ -87,6 +87,10 @@ final class RequestReader {
 
   /** Returns the valid request, or throws {@link InvalidRequest} with every error. */
   <T> Result<T> read(JsonNode body, Class<T> type, String... alsoRequired) {
+    if (body.isString()) {
+      throw new InvalidRequest(
+          "The body must be a JSON object, not a string. It was probably encoded twice; encode it only once.");
+    }
     if (!body.isObject()) {
       throw new InvalidRequest("The body must be a JSON object.");
     }

@@ -146,6 +146,14 @@ class ReportsIT {
   }
 
   @Test
+  void errorNamesAPayloadThatWasEncodedTwice() {
+    String twice = "'" + ORDER.replace("'", "\\'") + "'";
+
+    assertThat(error(apply(1, "payment", twice))).contains("encoded twice").doesNotContain(number);
+    assertThat(shop.post("/payments", json(twice)).text("detail")).contains("encoded twice");
+  }
+
+  @Test
   void errorsAndWarningsAreThoseOfTheApi() {
     for (String body :
         List.of(
