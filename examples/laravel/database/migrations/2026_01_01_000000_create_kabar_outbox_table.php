@@ -10,8 +10,15 @@ return new class extends Migration
 {
     public function up(): void
     {
-        // A copy of Kabar's examples/sql/mysql.sql
-        DB::unprepared(File::get(database_path('sql/mysql.sql')));
+        $driver = DB::getDriverName();
+        DB::unprepared(match ($driver) {
+            // Copies of the scripts in Kabar's examples/sql
+            'mysql', 'mariadb' => File::get(database_path('sql/mysql.sql')),
+            'pgsql' => File::get(database_path('sql/postgresql.sql')),
+            // Only for the shop's own tests: Kabar cannot read SQLite.
+            'sqlite' => 'create table kabar_outbox (id integer primary key, type text, payload text)',
+            default => throw new RuntimeException("Kabar cannot read a $driver database. Report over HTTP instead."),
+        });
     }
 
     public function down(): void

@@ -8,12 +8,15 @@ import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** examples/laravel on the real framework and MariaDB. */
 @ExtendWith(RunningKabar.class)
@@ -60,6 +63,17 @@ class LaravelExampleIT {
           .extracting(message -> message.required("text").asString(), as(STRING))
           .contains(item.name() + "\n  " + item.quantity() + " x ")
           .doesNotContain("Rounding");
+    }
+  }
+
+  @Test
+  void migratesAndReportsOnSqlite(@TempDir Path folder) throws Exception {
+    String url = "sqlite:///" + Files.createFile(folder.resolve("shop.sqlite"));
+
+    for (String script : List.of("migrate.php", "shop.php")) {
+      Run run =
+          Script.run(Map.of("SHOP_SEED", "1", "SHOP_ORDERS", "3"), LaravelShop.php(script, url));
+      assertThat(run.code()).as(run.output()).isZero();
     }
   }
 

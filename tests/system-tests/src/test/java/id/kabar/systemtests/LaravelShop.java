@@ -22,12 +22,14 @@ record LaravelShop(ExampleDatabase database, String url) implements ExampleShop 
 
   static final Path SOURCES = Script.CHECKOUT.resolve("tests/system-tests/src/test/php");
 
-  /** Skips the test unless PHP finds Laravel and its MySQL driver. */
+  /** Skips the test unless PHP finds Laravel and its drivers for MySQL and SQLite. */
   static void requireInstalled() {
     String php = ExternalProgram.require("php").toString();
-    String probe = "require 'Illuminate/autoload.php'; exit((int) !extension_loaded('pdo_mysql'));";
+    String probe =
+        "require 'Illuminate/autoload.php'; exit((int) !(extension_loaded('pdo_mysql') && extension_loaded('pdo_sqlite')));";
     if (Programs.run(List.of(php, "-r", probe)).code() != 0) {
-      throw ExternalProgram.missing("php-laravel-framework or php-mysql is not installed");
+      throw ExternalProgram.missing(
+          "php-laravel-framework, php-mysql or php-sqlite3 is not installed");
     }
   }
 
@@ -40,7 +42,7 @@ record LaravelShop(ExampleDatabase database, String url) implements ExampleShop 
     return new LaravelShop(new ExampleDatabase(owner, reader), url);
   }
 
-  private static List<String> php(String script, String url) {
+  static List<String> php(String script, String url) {
     return List.of("php", SOURCES.resolve(script).toString(), url);
   }
 
