@@ -1,6 +1,6 @@
 import { OnModuleInit } from '@nestjs/common';
 import {
-  EventBus, FulfillmentStateTransitionEvent, Logger, Order, OrderPlacedEvent, OrderStateTransitionEvent, Payment,
+  EventBus, FulfillmentStateTransitionEvent, Logger, Order, OrderEvent, OrderPlacedEvent, OrderStateTransitionEvent, Payment,
   PaymentStateTransitionEvent, PluginCommonModule, RefundStateTransitionEvent, RequestContext, TransactionalConnection,
   Type, VendureEvent, VendurePlugin,
 } from '@vendure/core';
@@ -24,14 +24,19 @@ export class KabarPlugin implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    // Later requests come from a webhook or an administrator, in another language. Vendure saves the order after this event.
-    this.on(OrderStateTransitionEvent, ({ ctx, order, toState }) => {
+    this.on(OrderStateTransitionEvent, async ({ ctx, order, toState }) => {
+      // Later requests come from a webhook or an administrator, in another language. Vendure saves the order after this event.
       if (toState === 'ArrangingPayment') order.customFields.checkoutLanguage = ctx.languageCode;
+      if (toState === 'Cancelled' && order.orderPlacedAt) await this.insert(ctx, 'cancellation', order, () => this.reports.cancellation());
     });
 
     this.on(OrderPlacedEvent, async ({ ctx, order }) => {
       const paid = (await this.settledAmount(ctx, order)) >= order.totalWithTax;
       await this.insert(ctx, paid ? 'payment' : 'order', order, tx => this.reports.placedOrder(tx, order, paid));
+    });
+
+    this.on(OrderEvent, async ({ ctx, order }) => {
+      if (order.state === 'Modifying') await this.insert(ctx, 'order', order, tx => this.reports.modifiedOrder(tx, order));
     });
 
     // Not the order's transition to PaymentSettled: that repeats after every modification.

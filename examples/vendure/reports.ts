@@ -24,11 +24,19 @@ export class Reports {
 
   async placedOrder(ctx: RequestContext, order: Order, paid: boolean): Promise<object> {
     const loaded = await this.load(ctx, order);
-    const when = paid ? { paidAt: new Date() } : { payLater: true };
+    const when = paid ? { paidAt: new Date() } : { payLater: true, orderedAt: order.orderPlacedAt };
     return { ...this.summary(ctx, loaded, order.totalWithTax), ...this.details(ctx, loaded), ...when };
   }
 
-  /** Kabar keeps the items as they were placed. They still match the amount if lines have been cancelled since. */
+  async modifiedOrder(ctx: RequestContext, order: Order): Promise<object> {
+    return { ...await this.placedOrder(ctx, order, false), notify: false };
+  }
+
+  cancellation(): Promise<object> {
+    return Promise.resolve({ revision: Date.now(), cancelledAt: new Date() });
+  }
+
+  /** Kabar keeps the items that were last reported. They still match the amount if lines have been cancelled since. */
   async laterPayment(ctx: RequestContext, order: Order, amount: number): Promise<object> {
     return { ...this.summary(ctx, await this.load(ctx, order), amount), paidAt: new Date() };
   }
@@ -65,6 +73,7 @@ export class Reports {
   private summary(ctx: RequestContext, order: Order, total: number): object {
     if (!order.customer) throw new Error('The order has no customer');
     return {
+      revision: Date.now(),
       customerEmail: order.customer.emailAddress,
       customerName: `${order.customer.firstName} ${order.customer.lastName}`,
       customerLocale: this.language(ctx, order).replace('_', '-'),
@@ -78,7 +87,7 @@ export class Reports {
     const included = order.lines.some(line => line.listPriceIncludesTax);
     const price = (net: number, gross: number): number => this.minorUnits(order, included ? gross : net);
     return {
-      items: order.lines.map(line => ({
+      items: order.lines.filter(line => line.quantity > 0).map(line => ({
         ...this.item(ctx, order, line, line.quantity),
         unitAmount: price(line.unitPrice, line.unitPriceWithTax),
         lineAmount: price(line.linePrice, line.linePriceWithTax),

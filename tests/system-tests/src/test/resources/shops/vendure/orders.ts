@@ -32,14 +32,16 @@ export class OrderSteps {
 
   async complete(): Promise<void> {
     await this.checkOut();
-    if (this.plan.rolledBack) return this.rollBack(await this.webhook(), tx => this.addPayment(tx, 'Settled'));
+    if (this.plan.rolledBack) return this.abandon();
     await this.pay();
+    await this.modify();
     // The administrator works in the default channel, and not in the customer's language.
     const admin = await this.app.get(RequestContextService).create({ apiType: 'admin', languageCode: LanguageCode.id });
     await this.ship(admin);
     await this.cancelOneUnit(admin);
     await this.settle();
     await this.refund(admin);
+    await this.cancel(admin);
   }
 
   async checkOut(): Promise<void> {
@@ -77,6 +79,41 @@ export class OrderSteps {
       if (this.plan.declinedFirst && payments.length === 0) await this.addPayment(tx, 'Declined');
       if (this.plan.twoPayments) await this.addPayment(tx, 'Settled', true);
       await this.addPayment(tx, this.plan.authorized ? 'Authorized' : 'Settled');
+    });
+  }
+
+  private async abandon(): Promise<void> {
+    const { id, state } = await this.order();
+    if (state === 'Cancelled') return;
+    await this.rollBack(await this.webhook(), tx => this.addPayment(tx, 'Settled'));
+    ok(await this.orders.transitionToState(await this.webhook(), id, 'Cancelled'));
+  }
+
+  /** Adds a surcharge, which the customer pays separately. */
+  private async modify(): Promise<void> {
+    const { id: orderId, state, payments } = await this.order();
+    if (!this.plan.modified || payments.some(payment => payment.metadata.additional)) return;
+    const { step, currency } = this.plan.market;
+    await this.connection.withTransaction(await this.webhook(), async tx => {
+      ok(await this.orders.transitionToState(tx, orderId, 'Modifying'));
+      const surcharges = [{ description: 'Engraving', price: 900 * step, priceIncludesTax: true }];
+      ok(await this.orders.modifyOrder(tx, { orderId, dryRun: false, surcharges }));
+      ok(await this.orders.transitionToState(tx, orderId, 'ArrangingAdditionalPayment'));
+      const paid = ok(await this.orders.addManualPaymentToOrder(tx, { orderId, method: currency, metadata: { additional: true } }));
+      if (paid.state !== state) ok(await this.orders.transitionToState(tx, orderId, state));
+    });
+  }
+
+  /** Then refunds each payment less a fee, which in sum exceeds the receipt of a modified order. */
+  private async cancel(admin: RequestContext): Promise<void> {
+    const { id, state, payments } = await this.order();
+    if (!this.plan.cancelled || state === 'Cancelled') return;
+    await this.connection.withTransaction(admin, async tx => {
+      ok(await this.orders.cancelOrder(tx, { orderId: id }));
+      for (const payment of payments.filter(each => each.state === 'Settled')) {
+        const refund = ok(await this.orders.refundOrder(tx, { paymentId: payment.id, amount: payment.amount - 100, shipping: 0, adjustment: 0 }));
+        if (refund.state === 'Pending') await this.orders.settleRefund(tx, { id: refund.id, transactionId: 'transfer' });
+      }
     });
   }
 

@@ -15,6 +15,8 @@ export function planOf(seed: string, position: number) {
     rolledBack: position % 6 === 0,
     authorized: position % 3 === 1,
     outOfStock: position % 12 === 4,
+    modified: position % 4 === 3,
+    cancelled: position % 12 === 3,
     refunds: position % 4 === 0 ? 1 + below(2) : 0,
     parcels: position % 3 === 2 || position % 9 === 4 ? 1 + below(2) : 0,
     registered: oneIn(4),

@@ -34,6 +34,8 @@ class VendureExampleIT {
         select "orderId", 'RECEIPT', title || "orderPlacedQuantity" || ' x ' from line
         union all
         select "orderId", 'RECEIPT', description || ': ' from surcharge
+        where "orderModificationId" is null
+           or "orderId" in (select "orderId" from payment where metadata::json ->> 'state' = 'Authorized')
         union all
         select id, 'RECEIPT', 'Coupon ' || unnest(string_to_array("couponCodes", ',')) || ': -' from "order"
         union all

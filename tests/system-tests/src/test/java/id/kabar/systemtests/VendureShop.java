@@ -24,18 +24,20 @@ record VendureShop(Path project, ExampleDatabase database) implements ExampleSho
   private static final String ORDERS =
       """
       with orders as (
-        select o.id, o.code, o."currencyCode" as currency, c."emailAddress" as email,
+        select o.id, o.code, o.state, o."currencyCode" as currency, c."emailAddress" as email,
                c."firstName" || ' ' || c."lastName" as name
         from "order" o
         join customer c on c.id = o."customerId"
         where o.code like 'VEN-%')
       """;
 
+  /** A receipt includes an additional payment only if the first one was settled after it. */
   private static final String PAYMENTS =
       """
-      select o.*, p.amount
+      select o.*, p.placed, case when p.authorized then p.amount else p.placed end as amount
       from orders o
-      join (select "orderId", sum(amount) as amount, bool_or(metadata::json ->> 'state' = 'Authorized') as authorized
+      join (select "orderId", sum(amount) as amount, bool_or(metadata::json ->> 'state' = 'Authorized') as authorized,
+                   sum(amount) filter (where metadata::json ->> 'additional' is null) as placed
             from payment
             where state = 'Settled'
             group by 1) p on p."orderId" = o.id
@@ -95,8 +97,9 @@ record VendureShop(Path project, ExampleDatabase database) implements ExampleSho
   @Override
   public List<OrderEmail> committed() {
     return Stream.of(
-            emails(PAYMENTS, (row, _) -> receipt(row)),
-            emails(PAYMENTS + "where p.authorized", (row, _) -> confirmation(receipt(row))),
+            emails(PAYMENTS, (row, _) -> receipt(row, "amount")),
+            emails(PAYMENTS + "where p.authorized", (row, _) -> notice(row)),
+            emails(PAYMENTS + "where o.state = 'Cancelled'", (row, _) -> notice(row)),
             emails(REFUNDS, (row, _) -> refund(row)),
             emails(SHIPMENTS, (row, _) -> shipment(row)))
         .flatMap(List::stream)
@@ -107,16 +110,18 @@ record VendureShop(Path project, ExampleDatabase database) implements ExampleSho
     return database.sql(ORDERS + query).query(mapper).list();
   }
 
-  private static OrderEmail receipt(ResultSet row) throws SQLException {
+  private static OrderEmail receipt(ResultSet row, String total) throws SQLException {
     return OrderEmail.receipt(
         row.getString("email"),
         row.getString("name"),
         row.getString("code"),
         row.getString("currency"),
-        amount(row));
+        amount(row, total));
   }
 
-  private static OrderEmail confirmation(OrderEmail receipt) {
+  /** A confirmation or a cancellation. */
+  private static OrderEmail notice(ResultSet row) throws SQLException {
+    OrderEmail receipt = receipt(row, "placed");
     return new OrderEmail(
         Kind.OTHER, receipt.to(), receipt.name(), receipt.orderNumber(), "", receipt.amount());
   }
@@ -128,7 +133,7 @@ record VendureShop(Path project, ExampleDatabase database) implements ExampleSho
         row.getString("code"),
         row.getString("reference"),
         row.getString("currency"),
-        amount(row));
+        amount(row, "amount"));
   }
 
   private static OrderEmail shipment(ResultSet row) throws SQLException {
@@ -140,8 +145,8 @@ record VendureShop(Path project, ExampleDatabase database) implements ExampleSho
   }
 
   /** Vendure stores hundredths of every currency. */
-  private static BigDecimal amount(ResultSet row) throws SQLException {
+  private static BigDecimal amount(ResultSet row, String column) throws SQLException {
     int decimals = Currency.getInstance(row.getString("currency")).getDefaultFractionDigits();
-    return BigDecimal.valueOf(row.getLong("amount"), 2).setScale(decimals, RoundingMode.HALF_UP);
+    return BigDecimal.valueOf(row.getLong(column), 2).setScale(decimals, RoundingMode.HALF_UP);
   }
 }
