@@ -2,7 +2,7 @@
 -- The shop inserts only type and payload.
 create table kabar_outbox (
   id           bigint not null auto_increment primary key,
-  type         text,     -- order, payment, refund, shipment, correction or email
+  type         text,     -- order, payment, cancellation, refund, shipment, correction or email
   payload      longtext, -- JSON as text, so that an invalid report cannot fail the transaction
   created_at   datetime(6) not null default (utc_timestamp(6)),
   -- Kabar writes the other columns.

@@ -2,7 +2,7 @@
 -- The shop inserts only type and payload.
 create table kabar_outbox (
   id           bigint generated always as identity primary key,
-  type         text, -- order, payment, refund, shipment, correction or email
+  type         text, -- order, payment, cancellation, refund, shipment, correction or email
   payload      text, -- JSON as text, so that an invalid report cannot fail the transaction
   created_at   timestamptz not null default clock_timestamp(),
   -- Kabar writes the other columns.

@@ -1,0 +1,98 @@
+package id.kabar.orders.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.orders.Shop;
+import id.kabar.orders.WholeService;
+import id.kabar.serviceclient.Programs;
+import id.kabar.testservers.ExternalProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/**
+ * Lints examples/woocommerce, and replays rows that it wrote in WooCommerce 10.7.0. The file is the
+ * output of {@code select type, payload from kabar_outbox order by id} for these orders.
+ */
+@WholeService
+class WooCommerceExampleIT {
+
+  private static final Path PLUGIN = Path.of("../examples/woocommerce/kabar");
+  private static final Path ROWS = Path.of("src/test/resources/woocommerce-rows.tsv");
+
+  @Autowired Shop shop;
+  @Autowired Reports reports;
+
+  @ParameterizedTest(name = "{1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2051 | an item is added before the transfer   | Confirmed Paid Shipped
+          2019 | an item is added after the payment     | Paid Refunded
+          2023 | paid twice at once, in yen             | Paid PaidCancelled Refunded
+          2026 | cash on delivery, with fewer items     | Confirmed Paid Shipped Refunded
+          2033 | an edit is not recalculated            | Confirmed Paid
+          2034 | the address changes                    | Paid Shipped Refunded Refunded
+          2044 | the money arrives after a cancellation | Confirmed Cancelled Paid PaidCancelled Refunded
+          2082 | a paid order is reopened               | Paid PaidCancelled Shipped
+          2001 | paid before the activation             | Refunded
+          2003 | placed before the activation           | Cancelled
+          """)
+  void rowsYieldEachEventOnceAlsoWhenRepeated(String recordedNumber, String story, String events)
+      throws IOException {
+    String number = UUID.randomUUID().toString();
+    String field = "\"orderNumber\":\"" + recordedNumber + "\"";
+    List<String> rows =
+        Files.readAllLines(ROWS).stream().filter(row -> row.contains(field)).toList();
+
+    for (int id = 0; id < 2 * rows.size(); id++) {
+      String[] row = rows.get(id % rows.size()).split("\t", 2);
+      String payload = row[1].replace(field, field.replace(recordedNumber, number));
+      Outcome outcome = reports.apply(row[0], payload.getBytes(UTF_8), number + "/" + id, false);
+
+      assertThat(outcome).as(payload).isInstanceOf(Outcome.Accepted.class);
+      if (id < rows.size()) {
+        assertThat(outcome).as(payload).isEqualTo(new Outcome.Accepted(List.of()));
+      }
+    }
+
+    String id = shop.get("/orders?orderNumber=" + number).text("orders/0/id");
+    assertThat(shop.get("/orders/" + id + "/events").json().get("events"))
+        .as(story)
+        .extracting(event -> event.get("type").asString().replaceAll("id.kabar.|Order|.v1", ""))
+        .containsExactly(events.split(" ", -1));
+  }
+
+  @Test
+  void createsTheDocumentedTable() {
+    assertThat(PLUGIN.resolve("mysql.sql"))
+        .hasSameTextualContentAs(Path.of("../examples/sql/mysql.sql"));
+  }
+
+  /** Generic.PHP.Syntax runs {@code php -l}. */
+  @Test
+  @Tag("slow")
+  void codeSnifferFindsNothing() {
+    String phpcs = ExternalProgram.require("phpcs").toString();
+
+    assertThat(
+            List.of(
+                List.of(phpcs, "--standard=PSR12", PLUGIN.toString()),
+                List.of(
+                    phpcs,
+                    "--standard=Generic",
+                    "--sniffs=Generic.PHP.Syntax,Generic.PHP.RequireStrictTypes",
+                    PLUGIN.toString())))
+        .map(Programs::run)
+        .allMatch(result -> result.code() == 0);
+  }
+}
