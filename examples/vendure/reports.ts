@@ -29,7 +29,8 @@ export class Reports {
   }
 
   async modifiedOrder(ctx: RequestContext, order: Order): Promise<object> {
-    return { ...await this.placedOrder(ctx, order, false), notify: false };
+    const loaded = await this.load(ctx, order);
+    return { ...this.summary(ctx, loaded, order.totalWithTax), ...this.details(ctx, loaded) };
   }
 
   cancellation(): Promise<object> {
