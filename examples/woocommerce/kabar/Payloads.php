@@ -23,11 +23,23 @@ final class Payloads
     /** @return array<string, mixed> */
     public function content(): array
     {
+        $gross = get_option('woocommerce_tax_display_cart') === 'incl';
+        return $this->summary($this->total()) + $this->amounts($this->order, $gross);
+    }
+
+    public function total(): int
+    {
+        return max(0, $this->minorUnits($this->order->get_total()));
+    }
+
+    /** @return array<string, mixed> */
+    public function summary(int $total): array
+    {
         return [
             'customerName' => self::text($this->order->get_formatted_billing_full_name()),
             'customerLocale' => preg_replace('/_(in)?formal$/', '', get_option('WPLANG') ?: 'en_US'),
             'currency' => $this->order->get_currency(),
-            ...$this->amounts($this->order, get_option('woocommerce_tax_display_cart') === 'incl'),
+            'totalAmount' => $total,
             'data' => ['paymentMethod' => self::text($this->order->get_payment_method_title())] + $this->address(),
         ];
     }
@@ -96,18 +108,17 @@ final class Payloads
         foreach ($order->get_tax_totals() as $tax) {
             $taxes[] = ['label' => self::text($tax->label), 'amount' => $price($tax->amount), 'included' => $gross];
         }
-        $totalAmount = max(0, $this->minorUnits($order->get_total()));
         $shipping = (float) $order->get_shipping_total() + ($gross ? (float) $order->get_shipping_tax() : 0);
         $shippingAmount = max(0, $price($shipping));
         $discountAmount = max(0, $price($order->get_total_discount(!$gross)));
         $adjustments = [...$fees, ...$taxes];
         // Kabar rejects parts that do not add up, as after an edit without "Recalculate" or with some gift cards.
-        $rest = $totalAmount - array_sum(array_column($items, 'lineAmount')) - $shippingAmount + $discountAmount
+        $rest = $this->total() - array_sum(array_column($items, 'lineAmount')) - $shippingAmount + $discountAmount
             - array_sum(array_column($gross ? $fees : $adjustments, 'amount'));
-        if (abs($rest) > count($items)) {
+        if ($items ? abs($rest) > count($items) : $rest < 0) {
             $adjustments[] = ['label' => __('Other', 'woocommerce'), 'amount' => $rest];
         }
-        return compact('totalAmount', 'items', 'shippingAmount', 'discountAmount', 'adjustments');
+        return compact('items', 'shippingAmount', 'discountAmount', 'adjustments');
     }
 
     private function minorUnits(float|string $amount): int

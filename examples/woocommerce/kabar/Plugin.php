@@ -25,7 +25,7 @@ final class Plugin
     public function register(string $file): void
     {
         register_activation_hook($file, $this->activate(...));
-        register_deactivation_hook($file, fn () => wp_clear_scheduled_hook('kabar_sweep'));
+        register_deactivation_hook($file, $this->deactivate(...));
         add_filter('cron_schedules', fn (array $all) => $all + ['kabar' => ['interval' => 60, 'display' => 'Kabar']]);
         add_action('init', $this->init(...));
         add_action('kabar_sweep', $this->sweep(...));
@@ -38,7 +38,8 @@ final class Plugin
         add_action('shutdown', fn () => array_map($this->report(...), $this->changed)); // an edit takes several saves
 
         foreach (self::EMAILS as $email) {
-            $filter = fn (mixed $enabled, mixed $order = null): bool => $enabled && $this->keeps($email, $order);
+            $filter = fn (mixed $enabled, mixed $order = null): bool
+                => $enabled && $order instanceof WC_Order && $this->keeps($email, $order);
             add_filter("woocommerce_email_enabled_customer_{$email}_order", $filter, 10, 2);
         }
     }
@@ -60,13 +61,25 @@ final class Plugin
         update_option('kabar_swept_at', time(), false);
     }
 
-    /** Whether WooCommerce's email has something that Kabar's lack. */
-    private function keeps(string $email, mixed $order): bool
+    /** The next activation treats everything earlier as mailed, so nothing may be left to the sweep. */
+    private function deactivate(): void
     {
-        return $order instanceof WC_Order && match ($email) {
+        wp_clear_scheduled_hook('kabar_sweep');
+        if (did_action('woocommerce_init')) {
+            $this->tables->create();
+            $this->tables->makeAllDue();
+            array_map($this->report(...), $this->tables->due(PHP_INT_MAX));
+        }
+    }
+
+    /** Whether WooCommerce's email has something that Kabar's lack. */
+    private function keeps(string $email, WC_Order $order): bool
+    {
+        $reported = $this->tables->reported($order->get_id());
+        return $reported->ignores($order) || match ($email) {
             'processing' => $order->has_downloadable_item(),
             'completed' => $order->has_downloadable_item() || !(new Payloads($order))->parcel(),
-            'refunded', 'partially_refunded' => !$this->tables->reported($order->get_id())->has('payment'),
+            'refunded', 'partially_refunded' => !$reported->has('payment'),
             default => false,
         };
     }
@@ -86,7 +99,7 @@ final class Plugin
 
     private function sweep(): void
     {
-        array_map($this->report(...), $this->tables->due());
+        array_map($this->report(...), $this->tables->due(500));
         // Finds a new order whose request died before any hook had its id.
         $now = time();
         $query = ['type' => 'shop_order', 'date_modified' => '>=' . ((int) get_option('kabar_swept_at') - 10)];

@@ -15,13 +15,16 @@ final class Reported
     /**
      * @param array<int|string, int> $mailed the events that need no further email; a refund's key is its id
      * @param ?string $number null until the first report
+     * @param ?int $oldTotal what was paid before the activation
      */
     public function __construct(
         public int $activatedAt = 0,
         public array $mailed = [],
         public ?string $number = null,
         public int $revision = 0,
+        public bool $confirmed = false,
         public bool $paid = false,
+        public ?int $oldTotal = null,
         public string $addressHash = '',
         public string $contentHash = '',
     ) {
@@ -30,6 +33,14 @@ final class Reported
     public function has(int|string $event): bool
     {
         return isset($this->mailed[$event]);
+    }
+
+    /** The second address is that of an anonymized order. The point of sale has its own emails. */
+    public function ignores(WC_Order $order): bool
+    {
+        return in_array($order->get_billing_email(), ['', 'deleted@site.invalid'], true)
+            || $order->is_created_via('pos-rest-api')
+            || ($this->number === null && !$order->get_items() && $order->get_total() <= 0); // still being created
     }
 
     /**
@@ -42,6 +53,7 @@ final class Reported
         $paid = $this->has('payment') || isset($events['payment']);
         if ($this->activatedAt !== $activatedAt) { // WooCommerce has mailed what happened before the activation
             $this->mailed += array_filter($events, fn (int $time): bool => $time <= $activatedAt);
+            $this->oldTotal = $this->has('payment') ? (new Payloads($order))->total() : null;
             $this->activatedAt = $activatedAt;
         }
         if (!$paid) { // Kabar accepts no refund without a payment, so WooCommerce mails it
@@ -52,10 +64,7 @@ final class Reported
         }
         $isNew = fn (int|string $event): bool => !$this->has($event) && (is_string($event) || $isFinal($event));
         $new = array_filter($events, $isNew, ARRAY_FILTER_USE_KEY);
-        // The second address is that of an anonymized order. The point of sale has its own emails.
-        $skip = in_array($order->get_billing_email(), ['', 'deleted@site.invalid'], true)
-            || $order->is_created_via('pos-rest-api') || !$order->get_items(['line_item', 'fee', 'shipping']);
-        if ($skip || (!$new && $this->number === null)) {
+        if ($this->ignores($order) || (!$new && $this->number === null)) {
             return [];
         }
         $this->mailed += $new;
@@ -101,9 +110,16 @@ final class Reported
         }
         if ($this->has('payment') && !$this->paid) {
             $fields = ['paidAt' => $payloads->time($order->get_date_paid()), 'notify' => isset($new['payment'])];
-            yield ['payment', $this->nextRevision() + $fields + $customer + $content];
-        } elseif ($contentHash !== $this->contentHash && ($this->paid || $new || !$this->has('cancellation'))) {
-            $fields = ['orderedAt' => $payloads->time($order->get_date_created()), 'notify' => isset($new['order'])];
+            $edited = $this->oldTotal !== null && $this->oldTotal !== $payloads->total();
+            yield ['payment', $this->nextRevision() + $fields + $customer
+                + ($edited ? $payloads->summary($this->oldTotal) : $content)];
+            [$this->paid, $this->contentHash] = [true, $edited ? '' : $contentHash];
+        }
+        // This report would reopen an order that was cancelled as unpaid.
+        if ($contentHash !== $this->contentHash && ($this->paid || $new || !$this->has('cancellation'))) {
+            // An edit requests the confirmation again, in case the first report has failed.
+            $this->confirmed = !$this->paid && ($this->confirmed || isset($new['order']));
+            $fields = ['orderedAt' => $payloads->time($order->get_date_created()), 'notify' => $this->confirmed];
             $content['data'] += array_filter(['paymentInstructions' => $payloads->instructions()]);
             yield ['order', $this->nextRevision() + $fields + ['payLater' => true] + $customer + $content];
         }
@@ -116,7 +132,7 @@ final class Reported
         foreach (array_filter(array_keys($new), is_int(...)) as $id) {
             yield ['refund', $customer + $payloads->refund(new WC_Order_Refund($id))];
         }
-        [$this->paid, $this->addressHash, $this->contentHash] = [$this->has('payment'), $addressHash, $contentHash];
+        [$this->addressHash, $this->contentHash] = [$addressHash, $contentHash];
     }
 
     /** @return array{revision: int} not the modification time, which the posts storage leaves unchanged in an edit */

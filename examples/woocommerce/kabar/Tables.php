@@ -34,11 +34,16 @@ final class Tables
             on duplicate key update due_at = values(due_at)", $id, self::SWEEP_DELAY);
     }
 
-    /** @return list<int> in random order, so that orders that always fail block no others */
-    public function due(): array
+    public function makeAllDue(): void
     {
-        $rows = $this->query("select id from $this->orders where due_at <= unix_timestamp() order by rand() limit 500");
-        return array_map(intval(...), array_column($rows, 'id'));
+        $this->query("update $this->orders set due_at = unix_timestamp() where due_at is not null");
+    }
+
+    /** @return list<int> in random order, so that orders that always fail block no others */
+    public function due(int $limit): array
+    {
+        $sql = "select id from $this->orders where due_at <= unix_timestamp() order by rand() limit %d";
+        return array_map(intval(...), array_column($this->query($sql, $limit), 'id'));
     }
 
     public function reported(int $id): Reported

@@ -36,16 +36,17 @@ class WooCommerceExampleIT {
       delimiter = '|',
       textBlock =
           """
-          2051 | an item is added before the transfer   | Confirmed Paid Shipped
-          2019 | an item is added after the payment     | Paid Refunded
-          2023 | paid twice at once, in yen             | Paid PaidCancelled Refunded
-          2026 | cash on delivery, with fewer items     | Confirmed Paid Shipped Refunded
-          2033 | an edit is not recalculated            | Confirmed Paid
-          2034 | the address changes                    | Paid Shipped Refunded Refunded
-          2044 | the money arrives after a cancellation | Confirmed Cancelled Paid PaidCancelled Refunded
-          2082 | a paid order is reopened               | Paid PaidCancelled Shipped
-          2001 | paid before the activation             | Refunded
-          2003 | placed before the activation           | Cancelled
+          1060 | an item is added before the transfer   | Confirmed Paid Shipped
+          1019 | an item is added after the payment     | Paid Refunded
+          1023 | paid twice at once, in yen             | Paid PaidCancelled Refunded
+          1073 | cash on delivery, with fewer items     | Confirmed Paid Shipped Refunded
+          1035 | an edit is not recalculated            | Confirmed Paid
+          1036 | the address changes                    | Paid Refunded Shipped Refunded
+          1048 | the money arrives after a cancellation | Confirmed Cancelled Paid PaidCancelled Refunded
+          1051 | a paid order is reopened               | Paid PaidCancelled Shipped
+          1056 | an order without lines                 | Paid Refunded
+          1008 | paid before the activation, and edited | Refunded
+          1003 | placed before the activation           | Cancelled
           """)
   void rowsYieldEachEventOnceAlsoWhenRepeated(String recordedNumber, String story, String events)
       throws IOException {
