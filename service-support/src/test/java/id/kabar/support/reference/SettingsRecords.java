@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.source.doctree.DocCommentTree;
 import com.sun.source.doctree.ParamTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
@@ -97,11 +98,27 @@ final class SettingsRecords {
       name += ".<name>";
       type = map.group(1);
     }
-    String defaultValue = annotation(component.getModifiers(), "DefaultValue").orElse("");
+    String defaultValue =
+        annotation(component.getModifiers(), "DefaultValue")
+            .map(value -> resolved(value, record))
+            .orElse("");
     Optional<TreePath> group = recordNamed(type, record);
     return group.isPresent() && defaultValue.isEmpty()
         ? settings(name, group.get())
         : Stream.of(new Setting(name, defaultValue, meaning(record, component)));
+  }
+
+  /** A default may name a constant of the record's file. */
+  private static String resolved(String value, TreePath record) {
+    var outer = (ClassTree) record.getCompilationUnit().getTypeDecls().getFirst();
+    for (var member : outer.getMembers()) {
+      if (member instanceof VariableTree constant
+          && constant.getName().contentEquals(value)
+          && constant.getInitializer() instanceof LiteralTree literal) {
+        return literal.getValue().toString();
+      }
+    }
+    return value;
   }
 
   /** Searches the package of the record that uses the name, starting with its own file. */
