@@ -72,7 +72,6 @@ public class EmailComposer {
     ObjectNode json = EventJson.parse(envelope.data());
     var event = new EventData(json);
     EmailKind kind = kinds.of(envelope.type(), event);
-    String address = event.address("customerEmail");
     UUID original =
         Stream.of(EmailKinds.COPY_OF, EmailKinds.RESEND_OF)
             .filter(event::has)
@@ -80,8 +79,7 @@ public class EmailComposer {
             .map(event::id)
             .orElse(envelope.eventId());
     boolean requested = EmailKinds.isRequested(envelope.type());
-    if (address.equals(OrderService.ERASED)
-        || corrected.isErased(requested ? event.id("emailId") : null, original)) {
+    if (isErased(event) || corrected.isErased(requested ? event.id("emailId") : null, original)) {
       return Optional.empty();
     }
     if (new StoredEvent(json).isSecret()) {
@@ -89,15 +87,18 @@ public class EmailComposer {
         throw new UnreadableRecord("a secret email has no copy and no resend; discard this one");
       }
       json.setAll(orders.secretFields(original));
-    } else if (requested && event.raw("dataExpired").booleanValue(false)) {
-      throw new UnreadableRecord(
-          "the data of this email has expired; request the email again with a new key");
     } else {
       updatePersonalFields(json, envelope, original);
+      if (requested && event.raw("dataExpired").booleanValue(false) && !isErased(event)) {
+        throw new UnreadableRecord(
+            "the data of this email has expired; request the email again with a new key");
+      }
     }
-    return event.address("customerEmail").equals(OrderService.ERASED)
-        ? Optional.empty()
-        : Optional.of(renderer.render(kind, event));
+    return isErased(event) ? Optional.empty() : Optional.of(renderer.render(kind, event));
+  }
+
+  private static boolean isErased(EventData event) {
+    return event.address("customerEmail").equals(OrderService.ERASED);
   }
 
   private void updatePersonalFields(ObjectNode json, Envelope envelope, UUID original) {

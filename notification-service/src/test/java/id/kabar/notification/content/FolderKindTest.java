@@ -454,6 +454,27 @@ class FolderKindTest {
   }
 
   @Test
+  void withheldDataThatHasExpiredSinceIsNotSent() throws IOException {
+    FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
+    GivenContent content = load();
+    Envelope complete = request(content, "low-stock", data(""));
+    var event = EventJson.parse(complete.data()).put("customerEmail", OrderService.WITHHELD);
+    var withheld =
+        new Envelope(
+            complete.eventId(),
+            complete.orderId(),
+            complete.type(),
+            JsonMapper.shared().writeValueAsBytes(event));
+    var fields = JsonMapper.shared().createObjectNode().put("customerEmail", "ani@example.com");
+    OrderService orders = mock();
+    when(orders.personalFields(withheld, withheld.eventId()))
+        .thenReturn(fields.put("dataExpired", true));
+
+    assertThatThrownBy(() -> content.composer(orders).compose(withheld))
+        .hasMessageContaining("has expired");
+  }
+
+  @Test
   void warnsIfOnlyTheExampleIsSecret() throws IOException {
     FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
     GivenContent content = load();
