@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
     name = "reconcile",
     description = {
       "Show whether every event that should cause an email is accounted for.",
-      "Exits with 1 if an event is or may be missing, reconciliation is not running, or the shop's outbox has failed or late rows or cannot be read."
+      "Exits with 1 if an event is or may be missing, reconciliation is not running, a restore has left a period unchecked, or the shop's outbox has failed or late rows or cannot be read."
     })
 public final class Reconcile implements Callable<Integer> {
 
