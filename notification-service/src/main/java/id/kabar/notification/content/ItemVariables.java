@@ -64,8 +64,9 @@ final class ItemVariables {
       }
       BigDecimal unit = integer(item.raw("unitAmount"));
       BigDecimal line = integer(item.raw("lineAmount"));
-      if (unit == null && line != null) {
-        unit = line.divide(quantity, 0, RoundingMode.HALF_UP);
+      BigDecimal derived = line == null ? null : line.divide(quantity, 0, RoundingMode.HALF_UP);
+      if (unit == null) {
+        unit = derived;
       }
       Object price = money(unit, currency);
       Object product = money(unit == null ? null : unit.multiply(quantity), currency);
@@ -86,8 +87,8 @@ final class ItemVariables {
               item.text("unit"),
               "unitAmount",
               price,
-              "exactUnitAmount",
-              product.equals(amount) ? price : "",
+              "shownUnitAmount",
+              product.equals(amount) || !price.equals(money(derived, currency)) ? price : "",
               "lineAmount",
               amount));
     }

@@ -124,6 +124,17 @@ class RealOrderEmailTest {
   }
 
   @Test
+  void discountedLineKeepsThePriceThatTheShopGave() {
+    String items = "[{'name': 'Mug', 'quantity': 2, 'unitAmount': 1000, 'lineAmount': 1800}]";
+
+    assertThat(
+            CONTENT
+                .email("refund", "{'currency': 'EUR', 'details': {'items': " + items + "}}")
+                .text())
+        .contains("€10.00", "€18.00");
+  }
+
+  @Test
   void parcelShowsItsOwnItemsAndAddress() {
     String parcel =
         "{'details': {'items': [{'name': 'Mug', 'quantity': 1}], 'data': {'deliveryAddress': 'Locker 7'}}}";
