@@ -64,6 +64,18 @@ final class Operator {
             });
   }
 
+  /** An email of another kind that this removes is missed at the end of the run. */
+  void discardWaitingReceipts() {
+    List<UUID> before = guarantees.ledger.waiting();
+    require(
+        world.notificationService.post(
+            "/waiting-emails/discard", Map.of("kind", "receipt", "reason", "a runaway loop")));
+    List<UUID> after = guarantees.ledger.waiting();
+    before.stream()
+        .filter(id -> !after.contains(id) && guarantees.ledger.nameOf(id).kind().equals("receipt"))
+        .forEach(guarantees.accounts::noteDiscarded);
+  }
+
   void pause() {
     everPaused = true;
     world.notificationService.post("/provider/pause", Map.of("reason", "maintenance"));

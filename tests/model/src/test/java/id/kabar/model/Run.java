@@ -272,6 +272,7 @@ final class Run {
       case FORCE_REPLAY -> operator.forceReplay();
       case DISCARD -> operator.discard();
       case DISCARD_WAITING -> operator.discardWaiting(step);
+      case DISCARD_WAITING_RECEIPTS -> operator.discardWaitingReceipts();
       case PAUSE -> operator.pause();
       case RESUME -> operator.resume();
       case RETRY_ROW -> step.pick(operator.failedRows()).ifPresent(operator::retry);
