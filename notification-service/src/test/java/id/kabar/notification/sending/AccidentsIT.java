@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Requests that a shop did not mean: too many, or with the wrong fields. */
+@Tag("slow")
 class AccidentsIT extends RunningService {
 
   @Test
