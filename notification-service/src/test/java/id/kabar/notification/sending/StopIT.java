@@ -18,8 +18,8 @@ class StopIT extends SeveralInstances {
     TestKafka.shared().createTopic(topic, 1); // as outbox-relay does
     start(
         "email.idempotency-keys=false",
-        "email.timeout=16s",
-        "notification.ledger.claim-lifetime=55s");
+        "email.timeout=25s",
+        "notification.ledger.claim-lifetime=85s");
     PROVIDER.acceptsAfter(Duration.ofSeconds(13));
     UUID event = pay(1).getFirst();
     eventually().until(() -> PROVIDER.callsFor(event) == 1);
