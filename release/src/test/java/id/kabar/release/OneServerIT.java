@@ -129,6 +129,8 @@ class OneServerIT {
           .contains("Saved the current state");
     }
     backUpWithAnInvalidComposeFile();
+    assertThat(run("kabar doctor --strict")).satisfies(failsWith("unknown outcome"));
+    kabar("dead-letters --cause OUTCOME_UNKNOWN --discard checked");
     kabar("doctor --strict");
   }
 

@@ -202,6 +202,7 @@ class LostOrderIT extends RunningService {
     assertThat(PROVIDER.callsOf(event)).isEmpty();
     assertThat(get("/dead-letters?orderId=" + reportedAgain).toString())
         .contains("<" + event + "@kabar.id>", "RECORD_LOST");
+    assertThat(get("/diagnostics").toString()).contains("with an unknown outcome");
     assertThat(get("/orders/" + reportedAgain).toString())
         .contains("in a restore", "[\"SEND_AGAIN\",\"CONFIRM_ARRIVED\"]")
         .doesNotContain("did not confirm");

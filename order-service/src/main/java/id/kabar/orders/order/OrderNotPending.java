@@ -21,7 +21,13 @@ public final class OrderNotPending extends OrderRejection {
   private static String describe(
       UUID id, OrderStatus status, OrderStatus wanted, @Nullable Instant paidAt) {
     if (status != wanted) {
-      return "Order %s is %s; only a PENDING order can be paid or cancelled.".formatted(id, status);
+      return "Order %s is %s; only a PENDING order can be paid or cancelled. %s"
+          .formatted(
+              id,
+              status,
+              wanted == OrderStatus.PAID
+                  ? "To record a payment that arrived after the cancellation, add a revision."
+                  : "To cancel a paid order, use POST /cancellations.");
     }
     return paidAt == null
         ? "Order %s is CANCELLED. This request changed nothing.".formatted(id)

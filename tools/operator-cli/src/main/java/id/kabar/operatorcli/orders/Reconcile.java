@@ -124,7 +124,7 @@ public final class Reconcile implements Callable<Integer> {
                     "The notifications database was restored to an earlier state (detected at %s).%s",
                     at,
                     balance.path("deadLetters").asLong() > 0
-                        ? " Review the OUTCOME_UNKNOWN dead letters."
+                        ? " Resolve any open OUTCOME_UNKNOWN dead letters."
                         : ""));
     RejectedReports.print(rejected, 10);
     if (!report.at("/ledger/verified").asBoolean()) {
