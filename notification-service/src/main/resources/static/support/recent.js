@@ -24,6 +24,9 @@ let filter = NO_FILTER;
 let latestRequest = 0;
 let pointerMovedAt = 0;
 
+/** Whether the user waits for the list. A background request can replace theirs. */
+let awaited = false;
+
 /** The rejected reports that are shown, as JSON; null until the filter's first page has loaded. @type {string | null} */
 let shownReports = null;
 
@@ -115,23 +118,25 @@ function offerPage({ emails, rejectedReports = [] }) {
  */
 export async function loadRecent(get, background) {
   const request = ++latestRequest;
+  awaited ||= !background;
   try {
     /** @type {EmailPage} */
     const page = await get('/emails?' + query());
     if (request !== latestRequest) return;
     offerKinds(page.kinds);
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
-    if (background && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
+    if (!awaited && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
     else showPage(page);
-    if (!background) byId('list-status').textContent = page.emails.length > 0 ? `${plural(page.emails.length, 'email')} shown.` : emptyText();
+    if (awaited) byId('list-status').textContent = page.emails.length > 0 ? `${plural(page.emails.length, 'email')} shown.` : emptyText();
   } catch (problem) {
     if (request !== latestRequest) return;
     if (shownReports !== null) throw problem; // the list stays, marked as out of date
     showPage({ emails: [], kinds: [] });
     shownReports = null;
     byId('empty-text').textContent = `The emails could not be loaded: ${messageOf(problem)}`;
-    if (!background) byId('list-status').textContent = byId('empty-text').textContent;
+    if (awaited) byId('list-status').textContent = byId('empty-text').textContent;
   }
+  awaited = false;
   byId('recent').removeAttribute('aria-busy');
 }
 

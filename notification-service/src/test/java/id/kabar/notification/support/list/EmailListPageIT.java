@@ -68,6 +68,21 @@ class EmailListPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void pollThatOvertakesTheUsersRequestShowsTheList() {
+    paidOrder(event);
+    awaitSent(event);
+    open("");
+    browser.tabTo("#row-" + event + " a");
+    UUID newer = records().paid();
+    browser.shows("#show-new", "Show 1 new email");
+
+    browser.run(
+        "import('/support/recent.js').then(list => void list.loadRecent(() => new Promise(() => {}), false))");
+
+    browser.find("#row-" + newer + ":first-child");
+  }
+
+  @Test
   void hiddenTabSendsNoRequests() {
     open("");
 
