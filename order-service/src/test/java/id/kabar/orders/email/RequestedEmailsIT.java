@@ -62,35 +62,35 @@ class RequestedEmailsIT {
 
   @Test
   void secretIsInNoEventOrViewAndIsDeletedAtItsExpiry() {
-    Response email = send(secret("c0de-1"));
+    Response email = send(secret("z0ne-1"));
     String path = "/emails/" + email.text("id");
 
     assertThat(Instant.parse(email.text("expiresAt")))
         .isEqualTo(Instant.parse(email.text("createdAt")).plusSeconds(3600));
-    assertThat(shop.payloadOf(email.text("id"))).doesNotContain("c0de", customer);
+    assertThat(shop.payloadOf(email.text("id"))).doesNotContain("z0ne", customer);
     assertRebuiltAsPublished(email.text("id"));
     for (String view : List.of(path, path + "/events", path + "/customer", "/emails?key=" + key)) {
-      assertThat(shop.get(view).body()).contains(customer).doesNotContain("c0de", "sha256");
+      assertThat(shop.get(view).body()).contains(customer).doesNotContain("z0ne", "sha256");
     }
     assertThat(shop.report(path + "/recipients", "{'to': 'budi@example.com'}").status())
         .isEqualTo(400);
     expiry.pruneSecrets();
-    assertThat(shop.get(path + "/secret").text("details/data/code")).isEqualTo("c0de-1");
+    assertThat(shop.get(path + "/secret").text("details/data/code")).isEqualTo("z0ne-1");
 
     shop.sql().update("update email_request set expires_at = created_at where key = ?", key);
-    assertThat(shop.get(path + "/secret").body()).doesNotContain("c0de");
+    assertThat(shop.get(path + "/secret").body()).doesNotContain("z0ne");
     expiry.pruneSecrets();
-    await().untilAsserted(() -> assertThat(stored()).doesNotContain("c0de", "text/plain"));
+    await().untilAsserted(() -> assertThat(stored()).doesNotContain("z0ne", "text/plain"));
   }
 
   @Test
   void expiredSecretIsRecordedWithoutItsDataAndFiles() {
-    Response email = send(secret("c0de-1") + ", 'expiresAt': '2020-01-01 07:00:00+07'");
+    Response email = send(secret("z0ne-1") + ", 'expiresAt': '2020-01-01 07:00:00+07'");
 
     assertThat(email.text("warnings/0/field")).isEqualTo("expiresAt");
     assertThat(shop.inOutbox(email.text("id"), "expiresAt"))
         .containsExactly("2020-01-01T00:00:00Z");
-    assertThat(stored()).doesNotContain("c0de", "text/plain");
+    assertThat(stored()).doesNotContain("z0ne", "text/plain");
   }
 
   @Test

@@ -148,6 +148,13 @@ class AddressCorrectionIT {
   @Test
   void listsOlderChangesInPagesAndRecentOnesAtOnce() {
     correct(right);
+    shop.sql() // the changes of earlier tests would otherwise fill a page once they are old enough
+        .execute(
+            """
+            update address_correction set corrected_at = now();
+            update address_confirmation set confirmed_at = now();
+            update erased_order set erased_at = now()
+            """);
     shop.sql()
         .update(
             "update address_correction set corrected_at = '2001-01-02Z' where order_id = ?::uuid",

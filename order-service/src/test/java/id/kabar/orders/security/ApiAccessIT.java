@@ -261,8 +261,8 @@ class ApiAccessIT {
     String[] ofService = token("orders:read orders:all emails:secrets", Map.of());
     String body =
         """
-        {"kind": "login", "key": 1, "to": "ani@secret.example", "secret": true, "data": {"code": "c0de"},
-         "attachments": [{"name": "c0de.txt", "content": "YzBkZQ=="}]}
+        {"kind": "login", "key": 1, "to": "ani@secret.example", "secret": true, "data": {"code": "z0ne"},
+         "attachments": [{"name": "z0ne.txt", "content": "ejBuZQ=="}]}
         """;
     String event = shop.post("/emails", body, ofShop).text("eventId");
     String files = "/events/" + event + "/attachments";
@@ -270,7 +270,7 @@ class ApiAccessIT {
     for (String path : List.of("/emails/" + event + "/secret", files, files + "/0")) {
       assertThat(shop.get(path).status()).isEqualTo(401);
       assertThat(shop.get(path, ofShop).text("detail")).contains("emails:secrets");
-      assertThat(shop.get(path, ofService).body()).contains("c0de");
+      assertThat(shop.get(path, ofService).body()).contains("z0ne");
     }
   }
 

@@ -183,7 +183,7 @@ abstract class ShopOutboxContract {
   @Test
   void secretsLeaveDoneAndFailedRowsAnHourAfterTheirCreation() {
     String secret =
-        STANDALONE_EMAIL.replace("}", ", \"secret\": true, \"data\": {\"code\": \"c0de\"}}");
+        STANDALONE_EMAIL.replace("}", ", \"secret\": true, \"data\": {\"code\": \"z0ne\"}}");
     String lasting = secret.replace("true", "true, \"expiresAt\": \"2999-01-01T00:00:00Z\"");
     insert("email", "done", secret);
     insert("email", "invalid", secret.replace("true", "1"));
@@ -202,10 +202,10 @@ abstract class ShopOutboxContract {
     assertThat(column("payload").subList(0, 4)).containsOnlyNulls();
     assertThat(column("payload").subList(4, 9)).doesNotContainNull();
     assertThat(column("status")).isEqualTo(statuses).startsWith("done", "failed");
-    assertThat(column("error")).startsWith("expired").asString().doesNotContain("c0de");
+    assertThat(column("error")).startsWith("expired").asString().doesNotContain("z0ne");
     assertThat(column("warnings").getFirst()).startsWith("expiresAt has passed");
     assertThat(column("error").get(1)).contains("dismiss this row", "true or false");
-    assertThat(api.get("/rejected-reports").body()).doesNotContain("c0de");
+    assertThat(api.get("/rejected-reports").body()).doesNotContain("z0ne");
     for (long id = 1; id <= statuses.size(); id++) {
       outbox.dismiss(id); // other tests count the reports without a key
     }
