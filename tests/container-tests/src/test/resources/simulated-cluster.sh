@@ -187,9 +187,17 @@ ctr() {
   esac
 }
 
+check_syntax() { # the real kubectl rejects unknown commands and options without contacting a server; it is slow to start
+  local line
+  printf -v line '%q ' "$@"
+  if grep -sqxF -- "$line" "${CHECKED_COMMANDS:?}"; then return; fi
+  "${REAL_KUBECTL:?}" "$@" --help >/dev/null
+  echo "$line" >>"$CHECKED_COMMANDS"
+}
+
 kubectl() {
   local each folder template
-  "${REAL_KUBECTL:?}" "$@" --help >/dev/null # rejects unknown commands and options without contacting a server
+  check_syntax "$@"
   [ "$(option --context "$@")" = "kind-$(<"$cluster/name")" ] || fail 'no such context'
   [ "$(option --namespace "$@")" = "$(<"$SIMULATION/namespace")" ] || fail 'no such namespace'
   shift 4

@@ -1,5 +1,6 @@
 package id.kabar.notification;
 
+import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.notification.provider.FakeProvider;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Database;
@@ -20,7 +21,6 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Several instances on a database and topics of their own, which the tests of a class share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -33,9 +33,20 @@ public abstract class SeveralInstances {
 
   protected final Database database =
       TestPostgres.shared().freshDatabase("notifications", "notification_service");
-  protected final JdbcClient jdbc =
-      JdbcClient.create(
-          new DriverManagerDataSource(database.jdbcUrl(), database.user(), database.password()));
+
+  /** Without a pool, every poll of a test would start a PostgreSQL process. */
+  private final HikariDataSource pool = poolOf(database);
+
+  protected final JdbcClient jdbc = JdbcClient.create(pool);
+
+  private static HikariDataSource poolOf(Database database) {
+    var pool = new HikariDataSource();
+    pool.setJdbcUrl(database.jdbcUrl());
+    pool.setUsername(database.user());
+    pool.setPassword(database.password());
+    pool.setMinimumIdle(0);
+    return pool;
+  }
 
   @BeforeEach
   void freshProvider() {
@@ -45,6 +56,7 @@ public abstract class SeveralInstances {
   @AfterAll
   void stopInstances() {
     instances.forEach(ConfigurableApplicationContext::close);
+    pool.close();
   }
 
   /** Starts an instance; each setting is {@code name=value}, and the last of a name counts. */

@@ -14,6 +14,8 @@ final class Docker {
   private static final boolean ANSWERS =
       Programs.isInstalled("docker") && tryToRun("version").code() == 0;
 
+  private static boolean imagesBuilt;
+
   private Docker() {}
 
   static void assumeItAnswers() {
@@ -28,9 +30,12 @@ final class Docker {
     }
   }
 
-  /** Builds every image of compose.yaml that is not up to date. */
+  /** Builds every image of compose.yaml that is not up to date, once for all test classes. */
   static synchronized void buildImages() {
-    run("compose", "build", "--quiet");
+    if (!imagesBuilt) {
+      run("compose", "build", "--quiet");
+      imagesBuilt = true;
+    }
   }
 
   /**

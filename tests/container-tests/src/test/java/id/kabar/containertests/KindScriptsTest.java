@@ -22,11 +22,13 @@ class KindScriptsTest {
   private static final String UP = "k8s/kind/up.sh";
   private static final String CHAOS = "on=kind heal=; . chaos/lib.sh; ";
 
+  @TempDir private static Path shared;
+
   private SimulatedCluster cluster;
 
   @BeforeEach
   void createSimulation(@TempDir Path folder) throws IOException {
-    cluster = new SimulatedCluster(folder);
+    cluster = new SimulatedCluster(folder, shared);
   }
 
   @Test

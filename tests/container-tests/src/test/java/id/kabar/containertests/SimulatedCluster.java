@@ -53,8 +53,13 @@ final class SimulatedCluster {
 
   private final Manifests manifests = Manifests.rendered(Manifests.KIND);
   private final Path folder;
+  private final Path checkedCommands;
 
-  SimulatedCluster(Path folder) throws IOException {
+  /**
+   * @param shared a folder in which all simulations list the commands that kubectl has accepted
+   */
+  SimulatedCluster(Path folder, Path shared) throws IOException {
+    this.checkedCommands = shared.resolve("checked-commands");
     this.folder = folder;
     Path bin = Files.createDirectory(folder.resolve("bin"));
     for (String tool : SHELL_TOOLS) {
@@ -94,6 +99,7 @@ final class SimulatedCluster {
             "env",
             "PATH=" + folder.resolve("bin"),
             "SIMULATION=" + folder,
+            "CHECKED_COMMANDS=" + checkedCommands,
             "REAL_KUBECTL=" + ExternalProgram.require("kubectl"),
             "sh",
             "-c",

@@ -204,7 +204,7 @@ public final class Browser
       Object violations =
           driver.executeScript(
               """
-      return axe.run({ iframes: false, preload: false }).then(result => result.violations.flatMap(
+      return axe.run({ iframes: false, preload: false, resultTypes: ['violations'] }).then(result => result.violations.flatMap(
           rule => rule.nodes.map(node => `${rule.id} at ${node.target}: ${node.failureSummary}`)))
       """);
       assertThat(violations).as("%s, %s", name, scheme).isEqualTo(List.of());
