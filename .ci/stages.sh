@@ -59,8 +59,9 @@ verify() {
   return "$code"
 }
 
+# prove NAME TEST_SERVERS
 prove() {
-  local -x MAVEN_ARGS="${MAVEN_ARGS:-} -Dkabar.test-servers=embedded"
+  local -x MAVEN_ARGS="${MAVEN_ARGS:-} -Dkabar.test-servers=$2"
   local proof=$1 code
   reports -delete
   ./kabar prove "$proof"

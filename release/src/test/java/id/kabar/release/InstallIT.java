@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import id.kabar.localstack.servers.Java;
 import id.kabar.testservers.ExternalProgram;
+import id.kabar.testservers.LongScenario;
 import id.kabar.testservers.MarkdownLinks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,8 +164,9 @@ class InstallIT {
   }
 
   @Test
+  @LongScenario(coveredBy = {"OneServerIT", "ComposeIT"})
   void archiveBuildsAndStartsItsImagesFromAReadOnlyFolder() throws Exception {
-    requireImages();
+    UnpackedRelease.requireDocker();
 
     Run installed =
         run(

@@ -37,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * outbox, and are never reported again.
  */
 @Tag("slow")
+@Tag("scenario")
 class OneServerIT {
 
   /** {@code ./kabar prove one-server} adds an upgrade and a second restore. */

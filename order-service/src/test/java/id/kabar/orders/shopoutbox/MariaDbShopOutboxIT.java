@@ -2,12 +2,14 @@ package id.kabar.orders.shopoutbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.testservers.LongScenario;
 import id.kabar.testservers.MySqlServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
+@LongScenario(coveredBy = {"MySqlShopOutboxIT", "LaravelExampleIT"})
 class MariaDbShopOutboxIT extends InnoDbContract {
 
   @ParameterizedTest

@@ -14,12 +14,13 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Real relay processes, killed at random and frozen in the middle of a batch. */
 @Tag("slow")
 class CrashIT {
 
-  private static final int KILLS = Proof.size("kabar.crash.kills", 2, 20);
+  private static final int KILLS = Integer.getInteger("kabar.crash.kills", 20);
   private static final int KEYS = 1000;
 
   /** Of each key, between two kills. */
@@ -31,6 +32,10 @@ class CrashIT {
   private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
+  @EnabledIfSystemProperty(
+      named = "kabar.prove",
+      matches = "true",
+      disabledReason = "./kabar prove outbox")
   void relaysKilledAtRandomLoseNothingAndKeepTheOrderOfEveryKey() {
     Random random = new Random(Proof.seed("kabar.crash.seed"));
     List<ServerProcess> relays = new ArrayList<>();

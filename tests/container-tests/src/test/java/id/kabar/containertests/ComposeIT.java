@@ -8,6 +8,7 @@ import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.LongScenario;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,9 @@ class ComposeIT {
     Docker.assumeItAnswers();
     Docker.buildImages();
     stack = new Compose();
+    if (!Boolean.getBoolean("kabar.prove")) {
+      stack.startQuickly(); // only the test of the memory limits needs the optimizing compiler
+    }
     Duration untilHealthy = stack.up();
     System.out.printf("container-tests: compose.yaml was healthy after %s%n", untilHealthy);
   }
@@ -158,6 +162,7 @@ class ComposeIT {
 
   @Test
   @Order(1) // with the JVM options as delivered
+  @LongScenario(coveredBy = {"LanesIT", "LargeAttachmentsIT"})
   void backlogOfTheLargestOrdersFitsTheMemoryLimits() {
     int paidBefore = stack.verdict().figures().payments();
     Shop shop = stack.shop();
@@ -190,6 +195,7 @@ class ComposeIT {
 
   @Test
   @Order(2) // it recreates the containers, with options that shorten every later restart
+  @LongScenario(coveredBy = "ReleasedServerIT")
   void dataSurvivesDownAndUp() {
     stack.shop().buy(5);
     int paid = stack.verdict().figures().payments();
@@ -262,6 +268,7 @@ class ComposeIT {
   }
 
   @Test
+  @LongScenario(coveredBy = "ReplicasIT")
   void relaysScaleOutAndIn() {
     stack.up("--scale", "outbox-relay=4", "--no-recreate");
     assertThat(relays()).hasSize(4);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.ShopDatabase.Row;
+import id.kabar.testservers.LongScenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 @Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@LongScenario(coveredBy = {"ProductionPodsIT", "ManifestWiringTest", "ComposeIT"})
 class KindPodsIT {
 
   private static final List<String> IN_ORDER =

@@ -45,7 +45,7 @@ class ModelIT {
   static LongStream seeds() {
     String[] range =
         System.getProperty(
-                "kabar.model.seeds", Boolean.getBoolean("kabar.prove") ? "1-1000" : "1-49")
+                "kabar.model.seeds", Boolean.getBoolean("kabar.prove") ? "1-1000" : "1-10")
             .split("-", 2);
     return LongStream.rangeClosed(
         Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));

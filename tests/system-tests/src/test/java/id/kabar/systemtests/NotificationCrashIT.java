@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Provider.Delivery;
 import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.LongScenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -86,6 +87,7 @@ class NotificationCrashIT {
   }
 
   @Test
+  @LongScenario(coveredBy = {"ReplayJobIT", "ReplayItemsIT"})
   void replayThatAKillInterruptsIsTakenUpWhereItWasLeft(Kabar kabar) {
     kabar.provider().breaks("{\"mode\":\"status\",\"status\":422,\"address\":\"^refused\"}");
     List<Purchase> purchases =
@@ -109,6 +111,7 @@ class NotificationCrashIT {
   }
 
   @Test
+  @LongScenario(coveredBy = {"TakeOverIT", "EndToEndIT"})
   void consumerFrozenPastItsClaimAndItsGroupMailsOnceWhenItThaws(Kabar kabar) {
     kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":2500,\"afterAccepting\":true}");
     String event = kabar.eventOf(kabar.shop().buy());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.Service;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.LongScenario;
 import id.kabar.testservers.OidcIssuer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The runbooks, run through the remote CLI against standalone jars that require tokens. */
 @Tag("slow")
+@LongScenario(
+    coveredBy = {
+      "RemoteTargetTest",
+      "OperatorCommandsTest",
+      "OidcAccessIT",
+      "OrderServiceClientIT"
+    })
 class RemoteOperationIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

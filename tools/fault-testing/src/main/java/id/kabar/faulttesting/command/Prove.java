@@ -38,22 +38,29 @@ public final class Prove implements Callable<Integer> {
   /** Matches the reason that a test prints when it is skipped. */
   private static final Pattern NOT_POSSIBLE = Pattern.compile("(?m)^SKIPPED: (.*)$");
 
+  /** For classes that mostly wait. */
+  private static final String THREE_CLASSES_AT_ONCE =
+      " -Djunit.jupiter.execution.parallel.config.fixed.parallelism=3"
+          + " -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=3";
+
   /** Name, minutes on two cores, tests, and what they show. */
   private static final Map<String, Proof> PROOFS =
       """
       schedules    | 16 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
       model        | 15 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
-      crashes      | 12 | system-tests: NotificationCrashIT | consumers killed 100 times under load send each customer one email
-      outage       |  4 | system-tests: ProviderOutageIT    | 2,000 events survive a provider outage, and each customer gets one email
+      crashes      | 11 | system-tests: NotificationCrashIT#consumersKilled* | consumers killed 100 times under load send each customer one email
+      outage       |  3 | system-tests: ProviderOutageIT#whatOutlasts* | 2,000 events survive a provider outage, and each customer gets one email
       data-loss    |  8 | system-tests: *DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       shops        |  9 | system-tests: LaravelExampleIT,VendureExampleIT | Laravel and Vendure each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       carts        |  3 | system-tests: CartsIT             | each of 1,000 random carts gets a receipt that adds up
-      scripts      |  6 | system-tests: ChaosIT             | the chaos scripts pass with their fault, and fail without it
+      scripts      |  5 | system-tests: ChaosIT,!ChaosIT#lostDataIsRecovered | the chaos scripts pass with their fault, and fail without it
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
       outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
       upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
-      one-server   |  7 | kabar-release: OneServerIT        | a server is upgraded, restored on a new disk and restored in place, and every email is accounted for; requires Docker
+      scenarios    | 14 | system-tests: *IT -Dgroups=scenario,slow&sql | crashes in a burst, Postfix, the remote CLI, MariaDB, and the slow SQL tests on PostgreSQL 18
+      containers   |  7 | container-tests: id.kabar.containertests.*IT -Dgroups=scenario | Compose keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
+      one-server   | 10 | kabar-release: *IT -Dgroups=scenario | a server is upgraded, restored on a new disk and restored in place, and every email is accounted for; requires Docker
       training     |  9 | container-tests: TrainedImagesIT  | with either AOT_TRAINING, each service image has a usable cache and stays within its size; requires Docker
       soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
       """
@@ -69,7 +76,8 @@ public final class Prove implements Callable<Integer> {
   /**
    * A proof.
    *
-   * @param tests their module and their classes; a soak has none
+   * @param tests their module, their classes there and in its dependencies, and any further Maven
+   *     options; a soak has none
    */
   private record Proof(String name, int minutes, String tests, String claim) {
 
@@ -80,9 +88,7 @@ public final class Prove implements Callable<Integer> {
               ("./mvnw -B -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
                       + " -Dmaven.test.redirectTestOutputToFile=false"
                       + (tests.startsWith("kabar-release:") ? " -Prelease" : "")
-                      // The classes of a proof mostly wait, so all of them run at once.
-                      + " -Djunit.jupiter.execution.parallel.config.fixed.parallelism=3"
-                      + " -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=3"
+                      + (name.equals("data-loss") ? THREE_CLASSES_AT_ONCE : "")
                       + " -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.prove.seed=%s -Dit.test=%s")
                   .formatted(tests.split(": ", -1)[0], seed, tests.split(": ", -1)[1])
                   .split(" ", -1));
