@@ -5,6 +5,7 @@ import id.kabar.benchmarks.outbox.HeldSnapshot;
 import id.kabar.benchmarks.outbox.Steady;
 import id.kabar.benchmarks.payments.AttachmentBacklog;
 import id.kabar.benchmarks.payments.ColdStart;
+import id.kabar.benchmarks.payments.EarlierVersion;
 import id.kabar.benchmarks.payments.EmailBacklog;
 import id.kabar.benchmarks.payments.EmailList;
 import id.kabar.benchmarks.payments.Pipeline;
@@ -42,21 +43,6 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     usageHelpAutoWidth = true)
 final class Benchmarks implements Callable<Integer> {
-
-  /** In the order of the report. */
-  private static final List<Workload> ALL =
-      List.of(
-          new BurnDown(),
-          new Steady(500),
-          new Steady(2_000),
-          new HeldSnapshot(),
-          new Pipeline(),
-          new EmailBacklog(),
-          new EmailList(),
-          new AttachmentBacklog(),
-          new ShopOutbox(),
-          new ColdStart(),
-          new Size());
 
   /** The default workloads. */
   private static final List<String> QUICK = List.of("burn-down", "steady-500");
@@ -100,8 +86,23 @@ final class Benchmarks implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      description = "Warm-up of each variant of pipeline, email-backlog and shop-outbox.")
+      description = "Fixed warm-up of each variant of pipeline, email-backlog and shop-outbox.")
   private @Nullable Integer warmUpSeconds;
+
+  @Option(
+      names = "--max-warm-up",
+      paramLabel = "SECONDS",
+      description =
+          "Limit of pipeline's warm-up, which otherwise lasts until a variant's rate is flat (default: 600; 20 without --full).")
+  private @Nullable Integer maxWarmUpSeconds;
+
+  @Option(
+      names = "--before",
+      paramLabel = "PATH",
+      defaultValue = "${env:KABAR_BENCH_BEFORE}",
+      description =
+          "The version for pipeline's variant `before`: a release's .tar.gz, its unpacked folder, or a built checkout.")
+  private @Nullable Path before;
 
   @Option(
       names = "--out",
@@ -122,12 +123,13 @@ final class Benchmarks implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    List<Workload> all = allWorkloads();
     if (list) {
-      ALL.forEach(w -> System.out.printf("%-20s %s%n", w.name(), String.join(" | ", w.variants())));
+      all.forEach(w -> System.out.printf("%-20s %s%n", w.name(), String.join(" | ", w.variants())));
       return CommandLine.ExitCode.OK;
     }
     Path checkout = Checkout.find().sources();
-    Map<Workload, List<String>> chosen = chosen();
+    Map<Workload, List<String>> chosen = chosen(all);
     int runs = repeats != null ? repeats : full ? 3 : 1;
     Workload.Plan plan =
         new Workload.Plan(
@@ -147,10 +149,11 @@ final class Benchmarks implements Callable<Integer> {
           new Report(
               folder,
               Circumstances.of(checkout, runs, plan, servers),
-              ALL.stream()
+              all.stream()
                   .map(w -> new Report.Section(w.name(), w.description(), w.variants()))
                   .toList());
       for (Map.Entry<Workload, List<String>> load : chosen.entrySet()) {
+        load.getKey().prepare(load.getValue(), new Bench(servers, checkout, plan, 1));
         for (Turn turn : turns(load.getValue(), runs, load.getKey().alternates())) {
           Bench bench = new Bench(servers, checkout, plan, turn.repeat());
           proven &= measure(load.getKey(), turn.variant(), bench, report);
@@ -160,6 +163,34 @@ final class Benchmarks implements Callable<Integer> {
     }
     System.out.printf("Report: %s, logs: %s%n", folder.resolve("report.md"), logs);
     return proven ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** In the order of the report. */
+  private List<Workload> allWorkloads() {
+    int maxWarmUp = maxWarmUpSeconds != null ? maxWarmUpSeconds : full ? 600 : 20;
+    return List.of(
+        new BurnDown(),
+        new Steady(500),
+        new Steady(2_000),
+        new HeldSnapshot(),
+        new Pipeline(earlierVersion(), Duration.ofSeconds(maxWarmUp)),
+        new EmailBacklog(),
+        new EmailList(),
+        new AttachmentBacklog(),
+        new ShopOutbox(),
+        new ColdStart(),
+        new Size());
+  }
+
+  private @Nullable EarlierVersion earlierVersion() {
+    if (before == null && variants.contains("before")) {
+      throw new ParameterException(spec.commandLine(), "The variant `before` needs --before PATH.");
+    }
+    try {
+      return before == null ? null : new EarlierVersion(before);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
   }
 
   private record Turn(String variant, int repeat) {}
@@ -198,10 +229,10 @@ final class Benchmarks implements Callable<Integer> {
   }
 
   /** The loads to be measured, each with its variants. */
-  private Map<Workload, List<String>> chosen() {
+  private Map<Workload, List<String>> chosen(List<Workload> all) {
     List<String> named = Stream.concat(workloads.stream(), namedWorkloads.stream()).toList();
     List<String> unknown = new ArrayList<>(named);
-    unknown.removeAll(ALL.stream().map(Workload::name).toList());
+    unknown.removeAll(all.stream().map(Workload::name).toList());
     if (!unknown.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(), "Unknown workload '%s'. See --list.".formatted(unknown.getFirst()));
@@ -209,7 +240,7 @@ final class Benchmarks implements Callable<Integer> {
     List<String> wanted =
         full || !named.isEmpty() || !variants.isEmpty() ? named : QUICK; // empty for all
     Map<Workload, List<String>> chosen = new LinkedHashMap<>();
-    for (Workload load : ALL) {
+    for (Workload load : all) {
       List<String> some =
           load.variants().stream()
               .filter(variant -> variants.isEmpty() || variants.contains(variant))

@@ -38,6 +38,9 @@ public interface Workload {
   /** About how long one run of one variant takes. */
   int seconds(Plan plan);
 
+  /** Starts whatever keeps running between the runs of these variants. */
+  default void prepare(List<String> variants, Bench bench) throws Exception {}
+
   /** Measures the variant once; databases that it takes from the servers are dropped afterwards. */
   Sample run(String variant, Bench bench) throws Exception;
 

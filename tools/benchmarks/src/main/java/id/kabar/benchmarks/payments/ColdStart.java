@@ -79,7 +79,7 @@ public final class ColdStart implements Workload {
           new AotTraining(
               bench.servers().folder().resolve("aot-" + mode.label()),
               ShopLauncher.jar(bench.checkout(), "email-stub"),
-              ShopLauncher.JVM_OPTIONS);
+              ImageOptions.of(bench.checkout()));
       for (String service : AotTraining.SERVICES) {
         Folders.copyWithLibraries(
             ShopLauncher.jar(bench.checkout(), service), training.jar(service));

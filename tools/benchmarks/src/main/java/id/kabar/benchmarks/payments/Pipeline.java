@@ -1,5 +1,8 @@
 package id.kabar.benchmarks.payments;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.benchmarks.Bench;
 import id.kabar.benchmarks.Workload;
 import id.kabar.benchmarks.report.Sample;
@@ -19,13 +22,19 @@ import org.jspecify.annotations.Nullable;
 /** Throughput, cost and latency from order to email. A variant stays warm between its runs. */
 public final class Pipeline implements Workload {
 
-  /** A checkout of another version, with its services built. */
-  private static final @Nullable String BEFORE = System.getenv("KABAR_BENCH_BEFORE");
-
-  private static final Duration WARM_UP_STEP = Duration.ofSeconds(30);
+  private static final int FIXED_RATE = 100;
+  private static final Duration WARM_UP_STEP = Duration.ofSeconds(20);
   private static final int SLOW_PROVIDER_MILLIS = 100;
 
   private final Map<Variant, Shop> shops = new EnumMap<>(Variant.class);
+  private final Map<Variant, Sample> warmUps = new EnumMap<>(Variant.class);
+  private final @Nullable EarlierVersion earlier;
+  private final Duration maxWarmUp;
+
+  public Pipeline(@Nullable EarlierVersion earlier, Duration maxWarmUp) {
+    this.earlier = earlier;
+    this.maxWarmUp = maxWarmUp;
+  }
 
   @Override
   public String name() {
@@ -36,23 +45,38 @@ public final class Pipeline implements Workload {
   public String description() {
     return """
     wrk places and pays orders on 16 connections; rates are measured up to the last email. Latency runs from an order's \
-    `paid_at` to the provider's acceptance, at half of the variant's own saturation rate and for lone orders. `slow` is a \
-    provider that takes %d ms. `before` is the checkout in KABAR_BENCH_BEFORE.\
+    `paid_at` to the provider's acceptance, at %d orders/s and for lone orders. `slow` is a \
+    provider that takes %d ms. `before` is the version given with `--before`.\
     """
-        .formatted(SLOW_PROVIDER_MILLIS);
+        .formatted(FIXED_RATE, SLOW_PROVIDER_MILLIS);
   }
 
   @Override
   public List<String> variants() {
     return Stream.of(Variant.values())
-        .filter(variant -> variant != Variant.BEFORE || BEFORE != null)
+        .filter(variant -> variant != Variant.BEFORE || earlier != null)
         .map(Variant::label)
         .toList();
   }
 
   @Override
   public int seconds(Plan plan) {
-    return (int) plan.steady().multipliedBy(7).toSeconds() + 120;
+    return (int) plan.steady().multipliedBy(4).toSeconds() + 110;
+  }
+
+  /** Warms all variants first, so that every run has the same idle variants beside it. */
+  @Override
+  public void prepare(List<String> variants, Bench bench) throws Exception {
+    if (!Load.isAvailable()) {
+      return;
+    }
+    for (String label : variants) {
+      Variant variant = Variant.named(label);
+      Shop shop = launcher(variant, bench).start();
+      shops.put(variant, shop);
+      warmUps.put(variant, warmUp(bench, shop));
+      busyWhileIdle(shop).forEach(ServerProcess::freeze);
+    }
   }
 
   @Override
@@ -60,11 +84,11 @@ public final class Pipeline implements Workload {
     if (!Load.isAvailable()) {
       return new Sample().reject(Load.UNAVAILABLE);
     }
-    Shop shop = warm(Variant.named(variant), bench);
+    Shop shop = requireNonNull(shops.get(Variant.named(variant)));
     List<ServerProcess> pollers = busyWhileIdle(shop);
     pollers.forEach(ServerProcess::thaw);
     try {
-      return measure(bench, shop);
+      return measure(bench, shop).include("warm-up", requireNonNull(warmUps.get(shop.variant())));
     } finally {
       pollers.forEach(ServerProcess::freeze);
     }
@@ -79,49 +103,62 @@ public final class Pipeline implements Workload {
 
   private static Sample measure(Bench bench, Shop shop) throws SQLException, IOException {
     Sample sample = new Sample();
-    shop.delayProvider(0);
-    Sample twoCalls = throughput(bench, shop, 2, "two-calls");
-    sample.include("two calls", twoCalls);
-    if (shop.hasPaymentsRoute()) {
-      sample.include("one call", throughput(bench, shop, 1, "one-call"));
-    }
-    sample.include("half load", latency(bench, shop, Load.at(twoCalls.figure("orders/s") / 2)));
-    sample.include("lone orders", latency(bench, shop, Load.LONE_ORDERS));
+    Duration whole = bench.steady();
+    Duration half = Duration.ofSeconds(Math.ceilDiv(whole.toSeconds(), 2));
+    String fixedRate = "at " + FIXED_RATE + "/s";
     shop.delayProvider(SLOW_PROVIDER_MILLIS);
-    Sample slow = throughput(bench, shop, 2, "slow");
-    sample.include("slow", slow);
-    sample.include("slow, half load", latency(bench, shop, Load.at(slow.figure("orders/s") / 2)));
-    return sample.include("memory MB", memory(shop));
-  }
-
-  private Shop warm(Variant variant, Bench bench) throws Exception {
-    Shop shop = shops.get(variant);
-    if (shop == null) {
-      Path checkout =
-          variant == Variant.BEFORE && BEFORE != null ? Path.of(BEFORE) : bench.checkout();
-      shop = ShopLauncher.ofJars(bench, variant, checkout, "pipeline-" + variant.label()).start();
-      shops.put(variant, shop);
-      warmUp(bench, shop);
+    Sample slow = throughput(bench, shop, 2, half, "slow");
+    Sample slowLatency = latency(bench, shop, Load.at(FIXED_RATE), half);
+    shop.delayProvider(0);
+    sample.include(fixedRate, latency(bench, shop, Load.at(FIXED_RATE), whole));
+    sample.include("lone orders", latency(bench, shop, Load.LONE_ORDERS, half));
+    shop.awaitReconciled();
+    sample.include("two calls", throughput(bench, shop, 2, whole, "two-calls"));
+    if (shop.hasPaymentsRoute()) {
+      sample.include("one call", throughput(bench, shop, 1, half, "one-call"));
     }
-    return shop;
+    return sample
+        .include("slow", slow)
+        .include("slow, " + fixedRate, slowLatency)
+        .include("memory MB", memory(shop));
   }
 
-  private static void warmUp(Bench bench, Shop shop) {
+  private ShopLauncher launcher(Variant variant, Bench bench) throws IOException {
+    String name = "pipeline-" + variant.label();
+    if (variant != Variant.BEFORE) {
+      return ShopLauncher.ofJars(bench, variant, bench.checkout(), name);
+    }
+    Path copy = bench.servers().folder().resolve(name, "data");
+    Map<String, Path> jars = requireNonNull(earlier).copyTo(copy);
+    return new ShopLauncher(
+        bench,
+        variant,
+        name,
+        copy,
+        service -> List.of("-jar", requireNonNull(jars.get(service)).toString()));
+  }
+
+  private Sample warmUp(Bench bench, Shop shop) {
     WarmUp warmUp = new WarmUp();
     Duration fixed = bench.plan().warmUp();
-    long steps = fixed == null ? bench.full(20, 1) : fixed.dividedBy(WARM_UP_STEP);
-    for (int step = 0; step < steps && (fixed != null || !warmUp.isSteady()); step++) {
+    Instant start = Instant.now();
+    Instant end = start.plus(requireNonNullElse(fixed, maxWarmUp));
+    while (Instant.now().isBefore(end) && (fixed != null || !warmUp.isSteady())) {
       if (shop.hasPaymentsRoute()) {
         rate(bench, shop, Load.saturating(1), WARM_UP_STEP.dividedBy(6));
       }
-      double rate = rate(bench, shop, Load.saturating(2), WARM_UP_STEP.dividedBy(2));
-      warmUp.add(rate);
+      warmUp.add(rate(bench, shop, Load.saturating(2), WARM_UP_STEP.dividedBy(2)));
       // Small batches take other paths, and the JIT compilers get the spare CPU time.
-      rate(bench, shop, Load.at(rate / 2), WARM_UP_STEP.dividedBy(3));
+      rate(bench, shop, Load.at(FIXED_RATE), WARM_UP_STEP.dividedBy(3));
     }
     System.out.printf(
         "Warm-up of %s in orders/s, %s: %s%n",
-        shop.variant().label(), warmUp.isSteady() ? "steady" : "not yet steady", warmUp);
+        shop.variant().label(), warmUp.isSteady() ? "flat" : "not yet flat", warmUp);
+    Sample sample =
+        new Sample().put("seconds", (double) Duration.between(start, Instant.now()).toSeconds());
+    warmUp.growth().ifPresent(growth -> sample.put("final growth %", 100 * (growth - 1)));
+    shop.awaitReconciled();
+    return sample;
   }
 
   /** Ignores failed requests: a cold service may reject some. */
@@ -132,15 +169,16 @@ public final class Pipeline implements Workload {
     return shop.awaitMailedSince(start).perSecond();
   }
 
-  private static Sample throughput(Bench bench, Shop shop, int calls, String profile)
+  /** Call it when all earlier orders are reconciled. */
+  private static Sample throughput(
+      Bench bench, Shop shop, int calls, Duration length, String profile)
       throws SQLException, IOException {
-    shop.awaitReconciled();
     shop.clearEmails();
     StatementCounts statements = StatementCounts.fromNow(shop.postgres());
     Map<String, Double> before = shop.cpuSeconds();
     Instant start = Instant.now();
 
-    Load.Result client = Load.saturating(calls).run(bench.checkout(), shop, bench.steady());
+    Load.Result client = Load.saturating(calls).run(bench.checkout(), shop, length);
     shop.awaitEmails(client.paid());
     shop.awaitReconciled();
 
@@ -155,10 +193,10 @@ public final class Pipeline implements Workload {
     return sample;
   }
 
-  private static Sample latency(Bench bench, Shop shop, Load load) {
+  private static Sample latency(Bench bench, Shop shop, Load load, Duration length) {
     shop.clearEmails();
     Instant start = Instant.now();
-    Load.Result client = load.run(bench.checkout(), shop, bench.steady());
+    Load.Result client = load.run(bench.checkout(), shop, length);
     shop.awaitEmails(client.paid());
     Shop.Mailed mailed = shop.awaitMailedSince(start);
     return sample(client, mailed)

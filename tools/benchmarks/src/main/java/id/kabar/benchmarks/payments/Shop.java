@@ -75,7 +75,7 @@ record Shop(
 
   /** Reconciliation runs some seconds behind, and its cost belongs to the same orders. */
   void awaitReconciled() {
-    if (variant == Variant.KABAR) {
+    if (variant == Variant.KABAR || variant == Variant.BEFORE) {
       Instant now = Instant.now();
       String sql =
           """

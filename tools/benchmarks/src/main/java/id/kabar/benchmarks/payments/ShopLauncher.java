@@ -30,23 +30,12 @@ import org.apache.kafka.clients.admin.NewTopic;
  */
 final class ShopLauncher {
 
-  /** The options of the images, in a container of 512 MB. */
-  static final List<String> JVM_OPTIONS =
-      List.of(
-          "-XX:+UseSerialGC",
-          "-XX:MaxRAM=512m",
-          "-XX:MaxRAMPercentage=45",
-          "-XX:InitialRAMPercentage=20",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-AOTAdapterCaching",
-          "-XX:ArchiveRelocationMode=0");
-
   static final String TOPIC = "order.paid";
 
   private final Bench bench;
   private final Variant variant;
   private final Function<String, List<String>> services;
+  private final List<String> jvmOptions;
   private final Path folder;
   private final PostgresServer postgres;
   private final KafkaServer kafka;
@@ -60,6 +49,19 @@ final class ShopLauncher {
    * @param services returns the Java arguments that start an instance of the named service
    */
   ShopLauncher(Bench bench, Variant variant, String name, Function<String, List<String>> services) {
+    this(bench, variant, name, bench.checkout(), services);
+  }
+
+  /**
+   * @param version the checkout or release whose JVM options the services get
+   */
+  ShopLauncher(
+      Bench bench,
+      Variant variant,
+      String name,
+      Path version,
+      Function<String, List<String>> services) {
+    this.jvmOptions = ImageOptions.of(version);
     this.bench = bench;
     this.variant = variant;
     this.services = services;
@@ -309,7 +311,7 @@ final class ShopLauncher {
   private void launchJava(
       String role, String started, Map<String, Object> variables, String... program) {
     List<String> command = new ArrayList<>(Java.command());
-    command.addAll(JVM_OPTIONS);
+    command.addAll(role.equals("provider") ? ImageOptions.of(bench.checkout()) : jvmOptions);
     command.addAll(List.of(program));
     Map<String, String> environment = new HashMap<>();
     environment.put("SERVER_ADDRESS", "127.0.0.1");

@@ -2,6 +2,7 @@ package id.kabar.benchmarks.payments;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** Decides from successive rates when the JIT compilers have stopped making a difference. */
 final class WarmUp {
@@ -18,9 +19,15 @@ final class WarmUp {
   }
 
   boolean isSteady() {
+    return growth().stream().anyMatch(growth -> growth <= TOLERATED_GROWTH);
+  }
+
+  /** The latest group of rates divided by the one before; empty until there are two. */
+  OptionalDouble growth() {
     int count = rates.size();
-    return count >= 2 * GROUP
-        && sumFrom(count - GROUP) <= TOLERATED_GROWTH * sumFrom(count - 2 * GROUP);
+    return count < 2 * GROUP
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(sumFrom(count - GROUP) / sumFrom(count - 2 * GROUP));
   }
 
   private double sumFrom(int first) {
