@@ -49,7 +49,6 @@ public class NewEmails {
   public List<NewEmail> of(ConsumerRecord<byte[], byte @Nullable []> record) {
     Envelope event =
         kinds.read(StoredHeaders.text(record.headers(), StoredHeaders.TYPE), record.value());
-    followErasure(event);
     return withCopies(email(event, record.key(), record.headers(), Origin.of(record)));
   }
 
@@ -58,7 +57,6 @@ public class NewEmails {
    * because it may record an erasure.
    */
   public List<NewEmail> of(Envelope event, Headers headers, @Nullable Origin origin) {
-    followErasure(event);
     return withCopies(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
   }
 
@@ -78,9 +76,8 @@ public class NewEmails {
    * An erased order that is lost in a restore and reported again has a new id. An email to another
    * recipient may have been erased without its order.
    */
-  private void followErasure(Envelope event) {
+  private void followErasure(Envelope event, StoredEvent fields) {
     orders.refreshIfStale();
-    StoredEvent fields = StoredEvent.of(event.data());
     if ((orders.isErased(null, event.eventId()) && !fields.hasOtherRecipient())
         || orders.isErased(null, fields.uuid("previousEventId"))) {
       orders.addErased(List.of(event.orderId()));
@@ -90,6 +87,7 @@ public class NewEmails {
   private NewEmail email(
       Envelope event, byte @Nullable [] key, Headers headers, @Nullable Origin origin) {
     StoredEvent fields = StoredEvent.of(event.data());
+    followErasure(event, fields);
     Instant occurredAt = StoredEvent.parseTime(StoredHeaders.text(headers, "ce_time"));
     if (occurredAt == null) {
       occurredAt = origin == null ? clock.instant() : origin.at();

@@ -71,7 +71,11 @@ public record Receipt(
       return this;
     }
     var sum =
-        new Sum(repaired, total, new Rounding(currency, requireNonNullElse(items, List.of())));
+        new Sum(
+            repaired,
+            Items.sum(repaired.items),
+            total,
+            new Rounding(currency, requireNonNullElse(items, List.of())));
     sum.check(fields);
     return new Receipt(
             repaired.items,

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the parts of a receipt with its total. Without items, the subtotal is what remains. */
-record Sum(Receipt parts, long total, Rounding rounding) {
+record Sum(Receipt parts, BigInteger itemsAmount, long total, Rounding rounding) {
 
   /** As reported, or else the reading that comes closer to the total. */
   boolean taxIncluded() {
@@ -72,7 +72,7 @@ record Sum(Receipt parts, long total, Rounding rounding) {
             + (taxIncluded ? 0 : orZero(parts.taxAmount()))
             - orZero(parts.discountAmount())
             + adjustments().sum();
-    return Items.sum(parts.items()).add(BigInteger.valueOf(charges));
+    return itemsAmount.add(BigInteger.valueOf(charges));
   }
 
   /** An order that a gift card pays has the total 0, and still has tax. */
@@ -101,7 +101,7 @@ record Sum(Receipt parts, long total, Rounding rounding) {
     return "is %s, but items %s + shippingAmount %s%s - discountAmount %s%s = %s%s"
         .formatted(
             total,
-            Items.sum(parts.items()),
+            itemsAmount,
             orZero(parts.shippingAmount()),
             included ? "" : " + taxAmount " + tax,
             orZero(parts.discountAmount()),
