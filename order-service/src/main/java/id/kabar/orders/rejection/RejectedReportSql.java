@@ -35,7 +35,7 @@ final class RejectedReportSql {
    * A report that was rejected without a valid reference is resolved by any reference. One that
    * named another customer is not resolved by a repeated report, which may be the other store's.
    */
-  static final String RESOLVE =
+  private static final String RESOLVE =
       """
       delete from rejected_report
       where kind = :kind
@@ -45,10 +45,12 @@ final class RejectedReportSql {
           + """
       )
         and (reference is null or reference = cast(:reference as text))
-        and coalesce(order_number, order_id::text) = coalesce(
-      """
-          + NUMBER
-          + ", cast(:order as text))";
+        and coalesce(order_number, order_id::text) =
+      """;
+
+  // Two statements: with a null parameter, PostgreSQL would plan a shared one for every report.
+  static final String RESOLVE_BY_NUMBER = RESOLVE + "cast(:number as text)";
+  static final String RESOLVE_BY_ID = RESOLVE + "coalesce(" + NUMBER + ", cast(:order as text))";
 
   /**
    * An email is identified by KIND/KEY, whatever its order. A conflict is not resolved by a repeat

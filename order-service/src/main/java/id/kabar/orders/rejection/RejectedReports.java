@@ -74,7 +74,11 @@ public class RejectedReports {
    * @param rowKey null for a request
    */
   public void resolve(Report accepted, boolean created, @Nullable String rowKey) {
-    String sql = accepted.isEmail() ? RejectedReportSql.RESOLVE_EMAIL : RejectedReportSql.RESOLVE;
+    String ofOrder =
+        accepted.orderId() == null
+            ? RejectedReportSql.RESOLVE_BY_NUMBER
+            : RejectedReportSql.RESOLVE_BY_ID;
+    String sql = accepted.isEmail() ? RejectedReportSql.RESOLVE_EMAIL : ofOrder;
     // One round trip, because every accepted row runs both statements.
     statement(rowKey == null ? sql : RejectedReportSql.RELEASE_ROW + ";" + sql, accepted)
         .param("created", created)
