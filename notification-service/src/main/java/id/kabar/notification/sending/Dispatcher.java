@@ -30,6 +30,7 @@ class Dispatcher {
   private final AtomicInteger held = new AtomicInteger();
 
   private final Semaphore wakeUps = new Semaphore(0);
+  private final WritePace pace = new WritePace(System::nanoTime);
 
   Dispatcher(
       EmailSender sender, ProviderCalls calls, Routes routes, ResultWriter writer, Lanes lanes) {
@@ -102,18 +103,29 @@ class Dispatcher {
     }
   }
 
-  /** Writes the results that have accumulated. */
+  /** Writes the results that have accumulated, if they are due. */
   void writeResults() {
-    writer.flush(this::release);
+    if (writer.pending() > 0 && untilResultsAreDue().isZero()) {
+      pace.onWrite();
+      writer.flush(this::release);
+    }
+  }
+
+  /** A result holds its claim, so results wait only while they take little of the capacity. */
+  private Duration untilResultsAreDue() {
+    return isRunning() && writer.pending() < routes.primary().claimLimit() / 4
+        ? pace.untilNextWrite()
+        : Duration.ZERO;
   }
 
   void wakeUp() {
     wakeUps.release();
   }
 
-  /** Waits until an email finishes or arrives. */
+  /** Waits until an email finishes or arrives, or results are due. */
   void awaitWork(Duration timeout) throws InterruptedException {
-    if (writer.pending() == 0 && wakeUps.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+    Duration wait = writer.pending() == 0 ? timeout : untilResultsAreDue();
+    if (wakeUps.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS)) {
       wakeUps.drainPermits();
     }
   }

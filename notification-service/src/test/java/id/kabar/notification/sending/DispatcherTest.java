@@ -1,0 +1,54 @@
+package id.kabar.notification.sending;
+
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.sending.state.Routes;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DispatcherTest {
+
+  private final ProviderCalls calls = mock();
+  private final Routes routes = mock(Routes.class, RETURNS_DEEP_STUBS);
+  private final ResultWriter writer = mock();
+  private final Dispatcher dispatcher = new Dispatcher(null, calls, routes, writer, null);
+
+  @ParameterizedTest
+  @CsvSource({"false, 1, 128", "true, 32, 128", "true, 1, 2", "true, 1, 0"})
+  void resultsNeverDelayAStopOrABacklog(boolean running, int results, int claimLimit) {
+    given(running, results, claimLimit);
+
+    for (int turn = 0; turn < 100; turn++) {
+      dispatcher.writeResults();
+    }
+
+    verify(writer, times(100)).flush(any());
+  }
+
+  @Test
+  @Timeout(60)
+  void waitingResultsAreWrittenWithoutAWakeUp() throws InterruptedException {
+    given(true, 1, 128);
+
+    for (int turn = 0; turn < 25; turn++) {
+      dispatcher.awaitWork(Duration.ofHours(1));
+      dispatcher.writeResults();
+    }
+
+    verify(writer, times(25)).flush(any());
+  }
+
+  private void given(boolean running, int results, int claimLimit) {
+    when(calls.isEnabled()).thenReturn(running);
+    when(writer.pending()).thenReturn(results);
+    when(routes.primary().claimLimit()).thenReturn(claimLimit);
+  }
+}
