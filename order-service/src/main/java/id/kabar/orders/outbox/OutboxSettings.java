@@ -26,9 +26,9 @@ record OutboxSettings(
    * Wake-up notifications for the relays. Without them, the next poll finds the events.
    *
    * @param enabled Whether to notify the relays after a commit.
-   * @param maxInterval Maximum time between notifications under load; it is multiplied by the share
-   *     of database connections that are busy. Longer intervals make larger batches; 0s gives no
-   *     wait. A lone payment never waits.
+   * @param maxInterval Maximum time between notifications under load; the wait grows from zero to
+   *     this value as the share of busy database connections grows from 20% to 70%. Longer
+   *     intervals make larger batches; 0s gives no wait. A lone payment never waits.
    * @param backoff Initial delay before reconnecting; doubles after each failure.
    * @param maxBackoff Maximum delay before reconnecting.
    */

@@ -5,14 +5,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * Kabar's batching rule: notifications are at least the maximum interval apart, multiplied by the
- * share of database connections that are busy on average. A lone commit is notified at once, and
- * batches grow with the load. No later stage waits for a batch; each takes what has accumulated.
+ * Kabar's batching rule: batches save CPU time and cost latency, so notifications wait only when
+ * the database connections are becoming scarce. No later stage delays an email for a batch; each
+ * takes what has accumulated.
  */
 final class WakeUpTiming {
 
   /** The average spans about this many commits, so that a short burst delays nothing. */
   private static final int AVERAGED_COMMITS = 64;
+
+  // Between these shares of busy connections, the interval grows from zero to its maximum.
+  private static final double LIGHT_USAGE = 0.2;
+  private static final double HEAVY_USAGE = 0.7;
 
   private final Duration maxInterval;
   private final DoubleSupplier poolUsage;
@@ -53,7 +57,8 @@ final class WakeUpTiming {
 
   /** The minimum time between notifications at the current load. */
   synchronized Duration interval() {
-    return Duration.ofNanos((long) (maxInterval.toNanos() * averageUsage));
+    double load = (averageUsage - LIGHT_USAGE) / (HEAVY_USAGE - LIGHT_USAGE);
+    return Duration.ofNanos((long) (maxInterval.toNanos() * Math.clamp(load, 0, 1)));
   }
 
   private long nanosLeft() {

@@ -32,9 +32,11 @@ class WakeUpTimingTest {
           """
           commits, pool usage, interval in ms
           1000,    0,          0
-          1,       0.9,        3
-          1000,    0.1,        20
-          1000,    0.9,        180
+          10,      0.9,        0
+          1000,    0.2,        0
+          1000,    0.3,        40
+          1000,    0.7,        200
+          1000,    0.9,        200
           """)
   void intervalGrowsWithTheAverageUsageOfThePool(int commits, double usage, long millis) {
     timing = new WakeUpTiming(Duration.ofMillis(200), () -> poolUsage);
@@ -45,13 +47,13 @@ class WakeUpTimingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, true", "0.1, false"})
-  void waitsOnlyIfOtherTransactionsAreRunning(double usage, boolean dueAtOnce)
+  @CsvSource({"0, true", "0.1, true", "0.3, false"})
+  void waitsOnlyIfManyConnectionsAreBusy(double usage, boolean dueAtOnce)
       throws InterruptedException {
     commit(1, 0);
     timing.awaitDue();
 
-    commit(1, usage);
+    commit(1_000, usage);
 
     assertThat(nextNotification().isDone()).isEqualTo(dueAtOnce);
   }
