@@ -26,6 +26,7 @@ import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
+import id.kabar.support.logging.StackTraces;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
@@ -263,7 +264,7 @@ class EmailSender {
     log.error(
         "Unexpected error while sending event {}",
         email.eventId(),
-        email.envelope().isSecret() ? SecretFailures.withoutMessage(e) : e);
+        email.envelope().isSecret() ? StackTraces.withoutMessage(e) : e);
     String detail =
         "Internal error ("
             + e.getClass().getSimpleName()

@@ -37,10 +37,4 @@ final class SecretFailures {
                     ? "***"
                     : word.group());
   }
-
-  static Throwable withoutMessage(Throwable failure) {
-    var copy = new Throwable(failure.getClass().getName());
-    copy.setStackTrace(failure.getStackTrace());
-    return copy;
-  }
 }

@@ -1,0 +1,5 @@
+/** Keeps customers' data out of the logs. */
+@NullMarked
+package id.kabar.support.logging;
+
+import org.jspecify.annotations.NullMarked;
