@@ -5,19 +5,20 @@ import id.kabar.orders.shopoutbox.ShopOutbox.Backlog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Publishes samples of the backlog, so that a scrape never waits for the shop's database. */
+/** Samples the backlog when it is scraped. If that is slow, the scrape gets the last sample. */
 @Component
 class ShopOutboxMetrics {
 
+  private static final Duration MAX_AGE = Duration.ofSeconds(10);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
   private final ShopOutbox outbox;
-  private final Semaphore sampling = new Semaphore(1);
+  private @Nullable Thread sampling;
+  private long nextSample = System.nanoTime();
 
   /** Null until the first sample, and while the table cannot be read. */
   private volatile @Nullable Backlog latest;
@@ -29,7 +30,7 @@ class ShopOutboxMetrics {
     Gauge.builder("orders.shop.outbox.late", () -> measure(it -> it.late() ? 1 : 0))
         .description("1 while a row of the shop's outbox has waited too long")
         .register(meters);
-    Gauge.builder("orders.shop.outbox.unreadable", () -> latest == null ? 1 : 0)
+    Gauge.builder("orders.shop.outbox.unreadable", () -> current() == null ? 1 : 0)
         .description("1 while the shop's outbox cannot be read")
         .register(meters);
   }
@@ -50,21 +51,26 @@ class ShopOutboxMetrics {
         .register(meters);
   }
 
-  /** At a fixed rate, because tasks with a fixed delay share one thread, which this could block. */
-  @Scheduled(fixedRate = 10, timeUnit = TimeUnit.SECONDS)
-  void sample() {
-    if (sampling.tryAcquire()) {
+  private synchronized @Nullable Backlog current() {
+    if (System.nanoTime() - nextSample >= 0 && (sampling == null || !sampling.isAlive())) {
+      nextSample = System.nanoTime() + MAX_AGE.toNanos();
+      sampling = Thread.startVirtualThread(this::sample);
       try {
-        Backlog backlog = outbox.backlog();
-        latest = backlog.problem() == null ? backlog : null;
-      } finally {
-        sampling.release();
+        var _ = sampling.join(MAX_WAIT);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
     }
+    return latest;
+  }
+
+  void sample() {
+    Backlog backlog = outbox.backlog();
+    latest = backlog.problem() == null ? backlog : null;
   }
 
   private double measure(ToDoubleFunction<Backlog> value) {
-    Backlog backlog = latest;
+    Backlog backlog = current();
     return backlog == null ? Double.NaN : value.applyAsDouble(backlog);
   }
 
