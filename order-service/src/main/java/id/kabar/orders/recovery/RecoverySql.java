@@ -49,9 +49,14 @@ final class RecoverySql {
   static final String ORIGIN =
       "select key, value from event_origin, json_each_text(headers) where event_id = ?";
 
-  /** By then the ledger has expired too, so reconciliation no longer recovers the event. */
+  /** Reconciliation can rebuild any event in the feed, and without its origin may send it twice. */
   static final String PRUNE_ORIGINS =
-      "delete from event_origin where stored_at < now() - interval '45 days'";
+      """
+      delete from event_origin
+      where stored_at < now() - interval '45 days'
+        and not exists (select from event_feed where id = event_id)
+        and not exists (select from event_feed_intake where id = event_id)
+      """;
 
   static final String UNCHECKED =
       """

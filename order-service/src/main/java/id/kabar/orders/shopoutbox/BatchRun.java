@@ -4,6 +4,7 @@ import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;
+import id.kabar.support.logging.StackTraces;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.transaction.TransactionException;
 
 /** Applies a batch: its orders concurrently, and the rows of each order one after the other. */
@@ -141,9 +141,7 @@ final class BatchRun {
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
       if (Fault.of(failure).kind() == Fault.Kind.LOCKED) {
-        postponeUnlessLost(
-            row, "The order is locked in Kabar's database. Kabar retries automatically.");
-        return Result.FAULTY;
+        return postponeForLock(row);
       }
       return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
     }
@@ -190,37 +188,36 @@ final class BatchRun {
         : causes.stream().noneMatch(Fault::isCausedByData);
   }
 
-  private Result postponeForOutage(Row row, Throwable failure) {
-    outage = Fault.of(failure).detail();
-    clock.fellBehind();
-    postponeUnlessLost(row, "Kabar's database is unavailable. Kabar retries automatically.");
+  /** The repeats of a lost row wait behind it only if they share an order with it. */
+  private Result postponeForLock(Row row) {
+    if (row.orderNumber() != null || !row.holdsBackNewRows()) {
+      mark(
+          clock.postpone(
+              row, "The order is locked in Kabar's database. Kabar retries automatically."));
+    }
     return Result.FAULTY;
   }
 
-  /** A lost row stays ahead of the rows that may repeat it. */
-  private void postponeUnlessLost(Row row, String reason) {
-    if (row.dueAt() != LostRows.FIRST) {
-      mark(clock.postpone(row, reason));
+  private Result postponeForOutage(Row row, Throwable failure) {
+    outage = Fault.of(failure).detail();
+    clock.fellBehind();
+    if (!row.holdsBackNewRows()) {
+      mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
     }
+    return Result.FAULTY;
   }
 
   private Result retryOrFail(Row row, Throwable failure) {
     boolean expired = clock.isExpired(row);
     if (expired || row.postponedAt() == 0) {
       log.error(
-          "Row {} of the shop's outbox failed unexpectedly", row.id(), withoutMessage(failure));
+          "Row {} of the shop's outbox failed unexpectedly",
+          row.id(),
+          StackTraces.withoutMessage(failure));
     }
     String error = "Kabar failed unexpectedly on this row. See order-service's log for the cause.";
     mark(expired ? Mark.failed(row, error) : clock.postpone(row, error));
     return expired ? Result.FINISHED : Result.FAULTY;
-  }
-
-  /** A message may quote the payload. */
-  private static Throwable withoutMessage(Throwable failure) {
-    Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-    Throwable copy = new Throwable(cause.getClass().getName());
-    copy.setStackTrace(cause.getStackTrace());
-    return copy;
   }
 
   private void mark(Mark mark) {

@@ -20,7 +20,7 @@ final class Claim {
   static final int BATCH_SIZE = 200;
 
   /**
-   * Locked rows of one order, by id.
+   * Locked rows of one order, by id. Lost rows come first, because the others may repeat them.
    *
    * @param complete false if the order has later rows that this transaction does not hold
    */
@@ -41,10 +41,11 @@ final class Claim {
    */
   record Batch(List<Sequence> sequences, boolean backlog) {
 
-    List<Row> untaken() {
+    List<Long> untaken() {
       return sequences.stream()
           .flatMap(it -> it.rows().stream())
           .filter(row -> row.taken() == null)
+          .map(Row::id)
           .toList();
     }
 
@@ -103,12 +104,10 @@ final class Claim {
     lock(ids);
     List<Row> candidates = new ArrayList<>(rows.read(ids));
     List<Long> postponed =
-        postponedRowsOf(candidates).stream()
-            .filter(id -> id < firstUnread && !ids.contains(id))
-            .toList();
+        postponedRowsOf(candidates, firstUnread).stream().filter(id -> !ids.contains(id)).toList();
     lock(postponed);
     candidates.addAll(rows.readPostponed(postponed));
-    candidates.sort(Comparator.comparingLong(Row::id));
+    candidates.sort(Comparator.comparing(Row::isLost).reversed().thenComparingLong(Row::id));
 
     List<Sequence> sequences = new ArrayList<>();
     candidates.stream()
@@ -134,7 +133,7 @@ final class Claim {
   }
 
   /** A collation may match more rows than asked for. They form sequences of their own. */
-  private List<Long> postponedRowsOf(List<Row> candidates) {
+  private List<Long> postponedRowsOf(List<Row> candidates, long firstUnread) {
     List<String> orderNumbers =
         candidates.stream()
             .filter(this::isAvailable)
@@ -144,6 +143,9 @@ final class Claim {
             .toList();
     return orderNumbers.isEmpty()
         ? List.of()
-        : ShopConnection.ids(shop.sql(ShopOutboxSql.POSTPONED).param("orderNumbers", orderNumbers));
+        : ShopConnection.ids(
+            shop.sql(ShopOutboxSql.POSTPONED)
+                .param("orderNumbers", orderNumbers)
+                .param("firstUnread", firstUnread));
   }
 }

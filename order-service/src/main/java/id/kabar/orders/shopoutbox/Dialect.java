@@ -91,6 +91,13 @@ enum Dialect {
     return this == POSTGRESQL ? List.of(begin) : List.of(begin.split(";"));
   }
 
+  /**
+   * A whole transaction for autocommit mode. MySQL's session keeps the settings of the last one.
+   */
+  String asTransaction(String query) {
+    return expand(this == POSTGRESQL ? String.join(";", "begin", begin, query, "commit") : query);
+  }
+
   /** Expands the macros of {@link ShopOutboxSql}. */
   String expand(String statement) {
     return statement

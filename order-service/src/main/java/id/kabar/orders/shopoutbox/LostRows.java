@@ -46,6 +46,8 @@ final class LostRows {
   private final long retention;
   private String comparedServer = "";
   private boolean recovering;
+  private long comparedAt;
+  private boolean appliedSinceComparison;
 
   LostRows(RecoveryState state, Reports reports, Duration retention) {
     this.state = state;
@@ -120,13 +122,7 @@ final class LostRows {
 
   /** The time up to which rows are due. New rows wait, because they may repeat a lost one. */
   long dueUntil(ShopConnection shop, long now, Set<Long> skipped) {
-    recovering =
-        recovering
-            && !skipped.containsAll(
-                ShopConnection.ids(
-                    shop.sql(ShopOutboxSql.DUE)
-                        .param("now", FIRST)
-                        .param("limit", skipped.size() + 1)));
+    recovering = recovering && !skipped.containsAll(shop.dueIds(FIRST, skipped.size() + 1));
     return recovering ? FIRST : now;
   }
 
@@ -135,18 +131,28 @@ final class LostRows {
     List<String> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
     if (!keys.isEmpty()) {
       requireSameServer(() -> state.recordApplied(comparedServer, keys, now));
+      appliedSinceComparison = true;
     }
   }
 
   /** Precedes the pruning: throws unless Kabar's database still has every done row. */
   void confirm(ShopConnection shop) {
     long now = shop.inTransaction(time -> time);
-    recordComparison(comparedServer, now, false);
+    // An idle reader writes rarely, but a record that is older than the retention counts as a gap.
+    if (appliedSinceComparison
+        || Math.abs(now - comparedAt) >= retention / 100
+        || !inKabar(state::isCompared)) {
+      recordComparison(comparedServer, now, false);
+    } else {
+      requireSameServer(() -> state.server().id().equals(comparedServer));
+    }
     runInKabar(() -> state.prune(now - retention - DAY));
   }
 
   private void recordComparison(String server, long now, boolean olderVersion) {
     requireSameServer(() -> state.recordComparison(server, now, olderVersion));
+    comparedAt = now;
+    appliedSinceComparison = false;
   }
 
   private static void requireSameServer(Supplier<Boolean> statement) {

@@ -61,6 +61,15 @@ record Row(
     return orderNumber == null ? id : orderNumber;
   }
 
+  boolean isLost() {
+    return taken != null && taken.lost();
+  }
+
+  /** A lost row does so until it is postponed, because any new row may repeat it. */
+  boolean holdsBackNewRows() {
+    return dueAt == LostRows.FIRST;
+  }
+
   /** Whether other rows may be waiting for this one. */
   boolean isOrderOrPayment() {
     return hasType("order") || hasType("payment");

@@ -1,8 +1,10 @@
 package id.kabar.orders.shopoutbox;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ final class ShopConnection implements AutoCloseable {
   private static final Duration MAX_REUSE = Duration.ofMinutes(1);
 
   private final Dialect dialect;
+  private final String dueCheck;
   private final Connection connection;
   private final SingleConnectionDataSource source;
   private final NamedParameterJdbcTemplate jdbc;
@@ -36,6 +39,7 @@ final class ShopConnection implements AutoCloseable {
 
   ShopConnection(ShopOutboxSettings settings) {
     dialect = Dialect.of(settings.url());
+    dueCheck = dialect.asTransaction(ShopOutboxSql.IS_ANY_DUE);
     connection = HandshakeLimit.of(settings.url()).connect(settings);
     source = new SingleConnectionDataSource(connection, true);
     jdbc = new NamedParameterJdbcTemplate(source);
@@ -58,6 +62,26 @@ final class ShopConnection implements AutoCloseable {
       }
       throw failure;
     }
+  }
+
+  /** Needs one round trip, after a first transaction. After a failure, close the connection. */
+  boolean hasDueRow() {
+    return unchecked(
+        () -> {
+          connection.setAutoCommit(true);
+          try (Statement statement = connection.createStatement()) {
+            boolean atQuery = statement.execute(dueCheck);
+            while (!atQuery) {
+              atQuery = statement.getMoreResults();
+            }
+            ResultSet first = statement.getResultSet();
+            return first.next() && first.getBoolean(1);
+          }
+        });
+  }
+
+  List<Long> dueIds(long until, int limit) {
+    return ids(sql(ShopOutboxSql.DUE).param("now", until).param("limit", limit));
   }
 
   /** No caller may take hidden rows for an empty table. */

@@ -32,6 +32,7 @@ class ShopOutboxReader implements SmartLifecycle {
 
   private static final Duration IDLE_POLL = Duration.ofMillis(200);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration FULL_POLL = Duration.ofSeconds(10);
   private static final Duration HOUSEKEEPING = Duration.ofMinutes(1);
   private static final Duration SHUTDOWN = Duration.ofSeconds(8);
 
@@ -54,6 +55,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final Set<Long> unmarkable = new HashSet<>();
 
   private long nextHousekeeping = System.nanoTime();
+  private long nextFullPoll = System.nanoTime();
   private boolean kabarUnavailable;
   private volatile CountDownLatch stopped = new CountDownLatch(0);
   private volatile @Nullable Thread thread;
@@ -85,13 +87,14 @@ class ShopOutboxReader implements SmartLifecycle {
         shop.inTransaction(_ -> shop.sql(ShopOutboxSql.PROBE).update());
         erasures.retry(shop); // before an erased person's waiting rows are applied
         while (isRunning()) {
-          Duration pause = idle.lengthen(poll(shop));
+          Duration pause = idle.lengthen(pollUnlessIdle(shop));
           reading.end();
           pause(keepHouse(shop) ? Duration.ZERO : pause);
         }
       } catch (RuntimeException | Error failure) {
         reading.record(Fault.of(failure));
         clock.fellBehind();
+        nextFullPoll = System.nanoTime();
         storeNotedReport();
         pause(AFTER_FAILURE);
       }
@@ -105,6 +108,17 @@ class ShopOutboxReader implements SmartLifecycle {
     } catch (DataAccessException failure) {
       logOutage(Optional.of(Fault.of(failure).detail()));
     }
+  }
+
+  /** Only a full poll notices a failover of Kabar's database, or rows that a policy hides. */
+  Duration pollUnlessIdle(ShopConnection shop) {
+    if (System.nanoTime() - nextFullPoll < 0 && !shop.hasDueRow()) {
+      storeNotedReport();
+      return IDLE_POLL;
+    }
+    Duration pause = poll(shop);
+    nextFullPoll = System.nanoTime() + (pause.equals(IDLE_POLL) ? FULL_POLL.toNanos() : 0);
+    return pause;
   }
 
   /** Returns how long to pause before the next poll. */
@@ -123,25 +137,29 @@ class ShopOutboxReader implements SmartLifecycle {
   private Duration poll(ShopConnection shop, WaitingRows rows) {
     try {
       boolean hasAllReports = lost.reopen(shop);
-      return shop.inTransaction(
-              now -> {
-                Claim.Batch batch = claim(shop, rows, now);
-                if (batch.untaken().isEmpty()) {
-                  return Optional.of(apply(batch, shop, rows, hasAllReports));
-                }
-                unmarkable.addAll(rows.take(batch.untaken(), new Taken(recovery.now(), false)));
-                return Optional.<Duration>empty();
-              })
-          // Committing the marks has released the locks.
-          .orElseGet(
-              () ->
-                  shop.inTransaction(
-                      now -> apply(claim(shop, rows, now), shop, rows, hasAllReports)));
+      return shop.inTransaction(now -> takeDue(shop, rows, now))
+          ? shop.inTransaction(now -> apply(claim(shop, rows, now), shop, rows, hasAllReports))
+          : IDLE_POLL;
     } catch (LostRows.KabarUnavailable failure) {
       logOutage(Optional.ofNullable(failure.getMessage()));
       clock.fellBehind();
       return AFTER_FAILURE;
     }
+  }
+
+  /** Marks the head of the table as taken, and returns whether any row is due. */
+  private boolean takeDue(ShopConnection shop, WaitingRows rows, long now) {
+    List<Long> due = shop.dueIds(lost.dueUntil(shop, now, unmarkable), Claim.BATCH_SIZE);
+    if (due.isEmpty()) {
+      clock.polled(now);
+      return false;
+    }
+    take(rows, due.stream().filter(id -> !unmarkable.contains(id)).toList());
+    return true;
+  }
+
+  private void take(WaitingRows rows, List<Long> ids) {
+    unmarkable.addAll(rows.take(ids, new Taken(recovery.now(), false)));
   }
 
   private Claim.Batch claim(ShopConnection shop, WaitingRows rows, long now) {
@@ -151,6 +169,7 @@ class ShopOutboxReader implements SmartLifecycle {
     if (batch.backlog() || dueUntil < now) {
       clock.fellBehind();
     }
+    take(rows, batch.untaken()); // for the next batch: they are newer, or lie behind locked rows
     return batch;
   }
 
@@ -196,6 +215,7 @@ class ShopOutboxReader implements SmartLifecycle {
       }
     } catch (LostRows.KabarUnavailable failure) {
       logOutage(Optional.ofNullable(failure.getMessage()));
+      nextFullPoll = System.nanoTime();
       return false;
     } catch (DataAccessException failure) {
       Fault fault = Fault.of(failure);

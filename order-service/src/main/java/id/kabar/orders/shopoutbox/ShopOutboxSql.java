@@ -36,11 +36,16 @@ final class ShopOutboxSql {
       limit :limit
       """;
 
+  /** The clock is not in the condition, where it would make this read all postponed rows. */
+  static final String IS_ANY_DUE =
+      "select due_ms <= EPOCH_MS[NOW] from kabar_outbox where status = 'waiting' order by due_ms, id limit 1";
+
   static final String POSTPONED =
       """
       select id
       from kabar_outbox
       where status = 'waiting' and order_number in (:orderNumbers) and due_ms > 0
+        and (id < :firstUnread or warnings like 'lost:%')
       """;
 
   /**
@@ -58,6 +63,9 @@ final class ShopOutboxSql {
 
   static final String LOCK =
       "select id from kabar_outbox where id in (:ids) for update skip locked";
+
+  static final String LOCK_FOR_TAKING =
+      "select id, status, warnings from kabar_outbox where id in (:ids) for update skip locked";
 
   private static final String READ_WITHOUT_PAYLOAD =
       """

@@ -113,8 +113,8 @@ final class WaitingRows {
         });
   }
 
-  private static List<Row> waiting(JdbcClient.StatementSpec query, RowMapper<Row> mapper) {
-    List<Row> rows = new ArrayList<>();
+  private static <T> List<T> waiting(JdbcClient.StatementSpec query, RowMapper<T> mapper) {
+    List<T> rows = new ArrayList<>();
     query.query(
         result -> {
           if ("waiting".equalsIgnoreCase(result.getString("status"))) {
@@ -212,14 +212,23 @@ final class WaitingRows {
   }
 
   /** The same for the mark that precedes a row's first attempt. */
-  List<Long> take(List<Row> rows, Taken mark) {
+  List<Long> take(List<Long> ids, Taken mark) {
     return write(
         ShopOutboxSql.TAKE,
-        rows.stream()
-            .map(
-                row ->
-                    new MapSqlParameterSource("id", row.id()).addValue("warnings", mark.stored()))
+        ShopConnection.inSlices(ids, this::lockUntaken).stream()
+            .map(id -> new MapSqlParameterSource("id", id).addValue("warnings", mark.stored()))
             .toList());
+  }
+
+  private List<Long> lockUntaken(List<Long> ids) {
+    record Locked(long id, @Nullable Taken taken) {}
+    return waiting(
+            shop.sql(ShopOutboxSql.LOCK_FOR_TAKING).param("ids", ids),
+            (row, _) -> new Locked(row.getLong("id"), Taken.parse(row.getString("warnings"))))
+        .stream()
+        .filter(row -> row.taken() == null)
+        .map(Locked::id)
+        .toList();
   }
 
   private List<Long> write(String statement, List<? extends SqlParameterSource> marks) {

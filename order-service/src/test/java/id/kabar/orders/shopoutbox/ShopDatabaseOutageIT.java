@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -39,6 +40,11 @@ class ShopDatabaseOutageIT {
     settings.add("orders.shop-outbox.password", SHOP::password);
   }
 
+  @AfterEach
+  void deleteTheRestore() {
+    api.sql().execute("delete from outbox_audit where action like '%restore'");
+  }
+
   @Test
   void serviceStaysHealthyNamesTheCauseAndCatchesUp() throws IOException {
     awaitComponent("UNAVAILABLE");
@@ -47,6 +53,12 @@ class ShopDatabaseOutageIT {
     assertThat(api.pay(api.placeOrder()).status()).isEqualTo(200);
     assertThat(api.get("/diagnostics", Shop.operator()).body())
         .contains("The shop's database is unavailable", "too many connections");
+    api.sql()
+        .update(
+            "insert into outbox_audit (operator, action, selected, count) values ('test', 'restore', '2026-01-01T00:00Z', 0)");
+    var tooEarly = api.post("/shop-outbox/accept-restore", "", Shop.operator());
+    assertThat(tooEarly.status()).isEqualTo(503);
+    assertThat(tooEarly.text("detail")).contains("has not compared", "kabar doctor");
 
     limitConnections(-1);
     awaitComponent("TABLE_MISSING");
@@ -57,6 +69,8 @@ class ShopDatabaseOutageIT {
 
     await().until(() -> SHOP.texts("select status from kabar_outbox").equals(List.of("done")));
     awaitComponent("UP");
+    assertThat(api.post("/shop-outbox/accept-restore", "", Shop.operator()).status())
+        .isEqualTo(200);
     assertThat(SHOP.texts("select tablename from pg_tables where schemaname = 'public'"))
         .containsExactly("kabar_outbox");
   }

@@ -46,12 +46,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
 import org.mockito.Mockito;
 import org.mockito.stubbing.Answer;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -761,9 +763,13 @@ abstract class ShopOutboxContract {
     assertThat(rebuiltEvent("lost")).contains("kabar-recovered-from");
     assertThat(rebuiltEvent("new")).contains("kabar-taken-at", "kabar-ignore-reported-time");
 
+    UUID notInFeed = UUID.randomUUID();
+    api.sql().update("insert into event_origin (event_id, headers) values (?, '{}')", notInFeed);
     api.sql().update("update event_origin set stored_at = now() - interval '46 days'");
     recovery.prune(0);
-    assertThat(rebuiltEvent("new")).doesNotContain("kabar-taken-at");
+    assertThat(rebuiltEvent("lost")).contains("kabar-recovered-from");
+    assertThat(api.sql().queryForList("select event_id from event_origin", UUID.class))
+        .doesNotContain(notInFeed);
   }
 
   private String rebuiltEvent(String order) {
@@ -799,6 +805,84 @@ abstract class ShopOutboxContract {
     drain();
 
     assertThat(accepted).containsExactly(1L, 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, Claim.BATCH_SIZE + 1})
+  void lostRowOfALockedOrderHoldsBackOnlyThatOrder(int others) throws SQLException {
+    Connection late = transaction();
+    insert(late, "payment", "A", PAID);
+    for (int i = 0; i < others; i++) {
+      insert(late, "payment", "B", PAID);
+    }
+    long lost = others + 2L;
+    insert("payment", "A", PAID);
+    insert("refund", "A", REFUND);
+    drainOnAServerThatIsLost();
+    late.commit();
+    interceptor =
+        id -> {
+          if (id == lost) {
+            throw new CannotAcquireLockException("locked", new SQLException("locked", "55P03"));
+          }
+          return new Outcome.Accepted(List.of());
+        };
+
+    drain();
+    assertThat(accepted).hasSize(others).doesNotContain(1L, lost + 1);
+
+    acceptWithoutApplying();
+    shop.execute("update kabar_outbox set due_ms = 1 where status = 'waiting'");
+    drain();
+    assertThat(accepted).endsWith(lost, lost + 1, 1L);
+  }
+
+  @Test
+  void batchIsReadOnce() {
+    insert("payment", "A", PAID);
+    ShopConnection counted = Mockito.spy(connection);
+
+    reader.poll(counted);
+
+    assertThat(column("status")).containsExactly("done");
+    Mockito.verify(counted).sql(ShopOutboxSql.READ);
+  }
+
+  @Test
+  void idleHousekeepingWritesNothingButNoticesALostServer() {
+    var lost = new LostRows(recovery, reports, Duration.ofDays(7));
+    String version = "select xmin::text from row_comparison";
+    lost.reopen(connection);
+    String before = api.sql().queryForObject(version, String.class);
+
+    lost.confirm(connection);
+
+    assertThat(api.sql().queryForObject(version, String.class)).isEqualTo(before);
+    drainOnAServerThatIsLost();
+    drain();
+    assertThatThrownBy(() -> lost.confirm(connection))
+        .isInstanceOf(LostRows.KabarUnavailable.class);
+  }
+
+  @Test
+  void idlePollIsOneQueryThatFindsNewAndDueRows() {
+    ShopConnection counted = Mockito.spy(connection);
+    insertDone("refund", "A", REFUND);
+    shop.execute("update kabar_outbox set due_ms = due_ms + 3600000");
+
+    await() // a full poll follows every ten seconds
+        .untilAsserted(
+            () -> {
+              Mockito.clearInvocations(counted);
+              reader.pollUnlessIdle(counted);
+              Mockito.verify(counted, Mockito.never()).inTransaction(Mockito.any());
+            });
+
+    insert("payment", "B", PAID);
+    assertThat(reader.pollUnlessIdle(counted)).isZero();
+    assertThat(reader.pollUnlessIdle(counted)).isPositive();
+    shop.execute("update kabar_outbox set due_ms = due_ms - 7200000 where id = 1");
+    assertThat(reader.pollUnlessIdle(counted)).isZero();
   }
 
   @Test
