@@ -107,7 +107,7 @@ class EmailRequest implements Persistable<UUID> {
             ? null
             : requireNonNullElse(data, JsonNodeFactory.instance.objectNode());
     data = null;
-    dataExpired = true;
+    dataExpired = true; // so that version 0.3.0 does not send the email without its data
   }
 
   boolean isExpired(Instant now) {

@@ -24,14 +24,15 @@ record EmailView(
     @Nullable JsonNode data,
     @Schema(
             description =
-                "Whether the data was removed after orders.emails.retention, or is secret")
+                "Whether the data was removed after orders.emails.retention, or a secret has expired")
         boolean dataExpired,
     List<AttachmentView> attachments,
     Instant createdAt,
     @Nullable Instant expiresAt,
     @Schema(description = "If true, data and attachments are not shown") boolean secret) {
 
-  static EmailView of(EmailRequest email, @Nullable Order order, List<AttachmentView> files) {
+  static EmailView of(
+      EmailRequest email, @Nullable Order order, List<AttachmentView> files, Instant now) {
     return new EmailView(
         email.id,
         email.eventId,
@@ -43,7 +44,7 @@ record EmailView(
         email.brand(order),
         email.locale,
         email.data,
-        email.dataExpired,
+        email.secret ? email.isExpired(now) : email.dataExpired,
         email.secret ? List.of() : files,
         email.createdAt,
         email.expiresAt,

@@ -74,7 +74,7 @@ public class RecordedEmails {
   }
 
   private EmailView view(EmailRequest email) {
-    return EmailView.of(email, orderOf(email), attachments.of(email.eventId));
+    return EmailView.of(email, orderOf(email), attachments.of(email.eventId), clock.instant());
   }
 
   private @Nullable Order orderOf(EmailRequest email) {

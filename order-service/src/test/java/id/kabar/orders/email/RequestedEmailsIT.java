@@ -76,9 +76,11 @@ class RequestedEmailsIT {
         .isEqualTo(400);
     expiry.pruneSecrets();
     assertThat(shop.get(path + "/secret").text("details/data/code")).isEqualTo("z0ne-1");
+    assertThat(shop.get(path).text("dataExpired")).isEqualTo("false");
 
     shop.sql().update("update email_request set expires_at = created_at where key = ?", key);
     assertThat(shop.get(path + "/secret").body()).doesNotContain("z0ne");
+    assertThat(shop.get(path).text("dataExpired")).isEqualTo("true");
     expiry.pruneSecrets();
     await().untilAsserted(() -> assertThat(stored()).doesNotContain("z0ne", "text/plain"));
   }
