@@ -1,7 +1,6 @@
 package id.kabar.orders.api;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -33,27 +32,27 @@ public final class SecretBodies {
   /** Empty unless the body was meant as a secret email. An invalid time counts as absent. */
   public static Optional<Instant> expiryOf(byte[] body, Instant createdAt) {
     JsonNode json = parse(body);
-    boolean secret =
-        json.isObject()
-            ? (isSecret(json) && (json.has("kind") || json.has("to")))
-            : looksSecret(new String(body, ISO_8859_1));
+    boolean secret = json.isObject() ? isSecret(json) : looksSecret(new String(body, ISO_8859_1));
     Instant requested = new Fields().read("expiresAt", json.get("expiresAt"), ScalarFields::time);
     return secret ? Optional.of(expiry(requested, createdAt)) : Optional.empty();
   }
 
-  /** A short code could be guessed from a digest of the whole body. Others stay as they are. */
-  public static byte[] withoutSecret(byte[] body) {
-    JsonNode json = parse(body);
-    return isSecret(json)
-        ? json.asObject().remove(List.of("data", BoundedBody.FIELD)).toString().getBytes(UTF_8)
-        : body;
+  /** Returns whether there was one. A short code could be guessed from a digest of the body. */
+  public static boolean removeSecret(JsonNode body) {
+    boolean secret = isSecret(body);
+    if (secret) {
+      body.asObject().remove(List.of("data", BoundedBody.FIELD));
+    }
+    return secret;
   }
 
   private static boolean isSecret(JsonNode json) {
-    return json.propertyStream()
-        .filter(field -> field.getValue().isValueNode())
-        .anyMatch(
-            field -> FLAG.matcher(field.getKey() + ":" + field.getValue().asString()).matches());
+    return (json.has("kind") || json.has("to"))
+        && json.propertyStream()
+            .filter(field -> field.getValue().isValueNode())
+            .anyMatch(
+                field ->
+                    FLAG.matcher(field.getKey() + ":" + field.getValue().asString()).matches());
   }
 
   /** Without a kind, it is another report, whose data may have a field of that name. */

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthentication;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -54,11 +55,12 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
                   HEADER, "must be given once, with 1 to 255 visible ASCII characters")));
     }
     byte[] body = BodyLimit.bodyOf(request);
-    if (request.getRequestURI().startsWith("/emails")) {
-      body = SecretBodies.withoutSecret(body);
+    JsonNode json = parse(body);
+    if (json != null && SecretBodies.removeSecret(json)) {
+      body = json.toString().getBytes(UTF_8);
     }
     return new KeyedRequest(
-        keys.getFirst(), fingerprint(request, body), fingerprint(request, meaning(body)));
+        keys.getFirst(), fingerprint(request, body), fingerprint(request, meaning(json, body)));
   }
 
   boolean matches(StoredResponses.Response response) {
@@ -86,11 +88,19 @@ record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
    * numbers make no difference. The bytes themselves if they are no JSON, or hold a number whose
    * exponent has no room for its zeros.
    */
-  private static byte[] meaning(byte[] document) {
+  private static byte[] meaning(@Nullable JsonNode json, byte[] document) {
     try {
-      return canonical(JSON.readTree(document)).toString().getBytes(UTF_8);
+      return json == null ? document : canonical(json).toString().getBytes(UTF_8);
     } catch (JacksonException | ArithmeticException | NumberFormatException unreadable) {
       return document;
+    }
+  }
+
+  private static @Nullable JsonNode parse(byte[] document) {
+    try {
+      return JSON.readTree(document);
+    } catch (JacksonException | ArithmeticException | NumberFormatException unreadable) {
+      return null;
     }
   }
 
