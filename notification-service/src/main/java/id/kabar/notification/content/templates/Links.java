@@ -85,30 +85,47 @@ public final class Links {
       return encode(value).replace("%40", "@");
     }
     if (endsInHost(link)) {
-      boolean port = link.endsWith(":") && value.matches("\\d+");
-      return (port || "/?#".indexOf(value.charAt(0)) >= 0 ? "" : "/") + encode(NOT_IN_PATH, value);
+      return afterHost(link, value);
     }
     if (ID_NAME.matcher(field).matches()
         || !ORIGIN.matcher(link).lookingAt()
         || !httpUrl(value).isEmpty()) {
       return component(value);
     }
-    if (link.contains("?") || link.contains("=")) {
-      boolean named = QUERY_NAME.matcher(field).matches();
-      boolean query =
-          ((named || value.matches("\\w+=[^=].*")) && link.matches(".*([?&]|&amp;)"))
-              || ((named || afterBase)
-                  && !link.endsWith("=")
-                  && LIKE_QUERY.matcher(value).matches());
-      return query ? encode(NOT_IN_PATH, value.replaceFirst("^\\?", "&")) : component(value);
-    }
+    return link.contains("?") || link.contains("=")
+        ? inQuery(link, field, value, afterBase)
+        : inPath(link, field, value, afterBase);
+  }
+
+  static boolean isPort(String link, String value) {
+    return link.endsWith(":") && value.matches("\\d+");
+  }
+
+  /** A slash keeps a value such as {@code .other.example} out of the host. */
+  private static String afterHost(String link, String value) {
+    boolean endsHost = isPort(link, value) || "/?#".indexOf(value.charAt(0)) >= 0;
+    return (endsHost ? "" : "/") + encode(NOT_IN_PATH, value);
+  }
+
+  /** Whole parameters, such as {@code a=1&b=2}, keep their separators. */
+  private static String inQuery(String link, String field, String value, boolean afterBase) {
+    boolean named = QUERY_NAME.matcher(field).matches();
+    boolean followsSeparator = link.matches(".*([?&]|&amp;)");
+    boolean bringsSeparator = !link.endsWith("=") && LIKE_QUERY.matcher(value).matches();
+    boolean parameters =
+        (followsSeparator && (named || value.matches("\\w+=[^=].*")))
+            || (bringsSeparator && (named || afterBase));
+    return parameters ? encode(NOT_IN_PATH, value.replaceFirst("^\\?", "&")) : component(value);
+  }
+
+  /** A path, such as {@code /orders/7}, keeps its slashes. */
+  private static String inPath(String link, String field, String value, boolean afterBase) {
     boolean afterSlash = link.endsWith("/");
-    if (PATH_NAME.matcher(field).matches()
-        || (afterBase && LIKE_RELATIVE_PATH.matcher(value).matches())
-        || ((afterBase || !afterSlash) && LIKE_PATH.matcher(value).matches())) {
-      return encode(NOT_IN_PATH, afterSlash && value.startsWith("/") ? value.substring(1) : value);
-    }
-    return component(value);
+    boolean relativePath = afterBase && LIKE_RELATIVE_PATH.matcher(value).matches();
+    boolean absolutePath = (afterBase || !afterSlash) && LIKE_PATH.matcher(value).matches();
+    return PATH_NAME.matcher(field).matches() || relativePath || absolutePath
+        ? encode(NOT_IN_PATH, afterSlash && value.startsWith("/") ? value.substring(1) : value)
+        : component(value);
   }
 
   private static String component(String value) {

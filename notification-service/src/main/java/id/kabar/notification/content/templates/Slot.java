@@ -109,7 +109,7 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
             ? after(attribute.substring(0, 1), before).strip()
             : lastWord(before).replaceFirst("^\\w*=", "");
     if (!link.isEmpty() || attribute.contains(VALUE)) {
-      return escapedLink(joined(link, continuation(link, value)));
+      return linkInHtml(withJoint(link, continuation(link, value)));
     }
     String url = Links.httpUrl(value);
     if (url.isEmpty()) {
@@ -117,7 +117,7 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
           field.name()
               + (value.isBlank() ? " is missing or empty" : " is not an HTTP or HTTPS URL"));
     }
-    return escapedLink(joined("", url));
+    return linkInHtml(withJoint("", url));
   }
 
   private String inText(CharSequence before, String value) {
@@ -127,19 +127,28 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
       return outsideLink(value);
     }
     if (raw) {
-      return escaped(value) + place.joint() + end();
+      return escaped(value) + place.joint() + separatorAfterLink();
     }
-    boolean adjoining = ADJOINING.matcher(value).lookingAt();
-    if (UNFINISHED.matcher(link).matches()
-        || (place.isInHost() && !adjoining)
-        || (link.endsWith(":") && value.matches("\\d+"))
-        || ((place.word().endsWith(VALUE) || link.matches(".*[\\w\\p{L}]"))
-            && !adjoining
-            && !value.matches("(?s)\\s.*"))) {
-      return linked(joined(link, continuation(link, value))) + end();
+    if (continues(link, value)) {
+      return escapedAsLink(withJoint(link, continuation(link, value))) + separatorAfterLink();
     }
-    boolean apart = adjoining || (Links.endsInHost(link) && value.matches("(?s)\\S.*"));
+    boolean apart =
+        ADJOINING.matcher(value).lookingAt()
+            || (Links.endsInHost(link) && value.matches("(?s)\\S.*"));
     return (apart ? separator() : "") + outsideLink(value);
+  }
+
+  /** Whether a value in running text belongs to the link before it, or else to the sentence. */
+  private boolean continues(String link, String value) {
+    if (UNFINISHED.matcher(link).matches() || Links.isPort(link, value)) {
+      return true;
+    }
+    if (ADJOINING.matcher(value).lookingAt()) {
+      return false;
+    }
+    boolean afterValueOrWord = place.word().endsWith(VALUE) || link.matches(".*[\\w\\p{L}]");
+    boolean startsWithSpace = value.matches("(?s)\\s.*");
+    return place.isInHost() || (afterValueOrWord && !startsWithSpace);
   }
 
   private String outsideLink(String value) {
@@ -151,8 +160,9 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
       }
       return escaped(value) + place.joint();
     }
-    String joined = joined("", url);
-    return (named && output == Output.TEXT_IN_LAYOUT ? linked(joined) : escaped(joined)) + end();
+    String joined = withJoint("", url);
+    return (named && output == Output.TEXT_IN_LAYOUT ? escapedAsLink(joined) : escaped(joined))
+        + separatorAfterLink();
   }
 
   private String continuation(String link, String value) {
@@ -168,17 +178,17 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   }
 
   /** Adds the joint, without a second slash or question mark. */
-  private String joined(String link, String part) {
+  private String withJoint(String link, String part) {
     if (place.joint().equals("?") && (link + part).matches("[^#]*\\?[^#]*")) {
       return part + "&";
     }
     return place.joint().equals("/") && part.endsWith("/") ? part : part + place.joint();
   }
 
-  private String linked(String part) {
+  private String escapedAsLink(String part) {
     return switch (output) {
       case TEXT -> part;
-      case HTML -> escapedLink(part);
+      case HTML -> linkInHtml(part);
       case TEXT_IN_LAYOUT -> TextInLayout.asLink(part);
     };
   }
@@ -192,11 +202,11 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   }
 
   /** A link keeps its equals signs, for programs that extract it without decoding the entity. */
-  private static String escapedLink(String part) {
+  private static String linkInHtml(String part) {
     return Escapers.HTML.escape(part).replace("&#x3D;", "=");
   }
 
-  private String end() {
+  private String separatorAfterLink() {
     return REST_OF_SENTENCE.matcher(place.next()).lookingAt() ? separator() : "";
   }
 
