@@ -9,12 +9,18 @@ import org.springframework.web.util.HtmlUtils;
 /** Marks a rendered email as the shop's copy, and names its customer, whatever the template. */
 final class ShopCopy {
 
+  private static final Pattern ADDRESS = Pattern.compile("\\{\\{ *customerEmail *}}");
   private static final Pattern BODY = Pattern.compile("(?i)<body\\b[^>]*>");
 
   private ShopCopy() {}
 
   static Email of(Email original, String recipient, Map<String, String> labels) {
-    String note = labels.get("copyOf") + " " + original.to();
+    String label = labels.getOrDefault("copyOf", "");
+    Matcher address = ADDRESS.matcher(label); // the labels of version 0.3.0 lack it
+    String note =
+        address.find()
+            ? address.replaceAll(Matcher.quoteReplacement(original.to()))
+            : label + " " + original.to();
     String paragraph =
         "<p dir=\"auto\" style=\"margin:0;padding:8px 16px;font-family:sans-serif;font-size:13px\">"
             + HtmlUtils.htmlEscape(note, "UTF-8")

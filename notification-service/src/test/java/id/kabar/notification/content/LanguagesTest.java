@@ -65,6 +65,30 @@ class LanguagesTest {
   }
 
   @Test
+  void frenchHasASpaceBeforeEachColon() {
+    GivenContent content = load("languages", "fr");
+
+    for (String kind : content.kinds.names()) {
+      assertThat(content.email(kind, in("fr")).text())
+          .contains("Commande\u00a0: ")
+          .doesNotContainPattern("[^\u00a0]:\\s");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "{{customerEmail}} got this, customer@example.com got this",
+    "Sent to, Sent to customer@example.com"
+  })
+  void noteOfTheShopsCopyPlacesTheAddressOrEndsWithIt(String label, String note)
+      throws IOException {
+    write("en/labels.properties", "copyOf=" + label);
+
+    assertThat(load().email("receipt", "{'copyOf': 'id', 'copyTo': 'shop@example.com'}").text())
+        .startsWith(note + "\n");
+  }
+
+  @Test
   void arabicReceiptHasOneKindOfDigits() {
     assertThat(load("languages", "ar").email("receipt", in("ar-SA")).text())
         .contains("150,000")
