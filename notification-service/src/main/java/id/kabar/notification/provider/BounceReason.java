@@ -49,11 +49,7 @@ public enum BounceReason {
   /** Servers use the same codes and words for the sender's own mailbox. */
   private static final Pattern ABOUT_SENDER =
       Pattern.compile(
-          "sender (address|verif)|\\bfrom[`']? address|submission|\\(stage: (connect|tls|login|sender)\\)",
-          Pattern.CASE_INSENSITIVE);
-
-  /** After the data, a full mailbox may be the one that keeps the sender's sent emails. */
-  private static final Pattern AFTER_RECIPIENT = Pattern.compile("\\(stage: (end of )?data\\)");
+          "sender (address|verif)|\\bfrom[`']? address|submission", Pattern.CASE_INSENSITIVE);
 
   /** An address can fail verification temporarily, as during a DNS outage. */
   private static final Pattern TEMPORARY = Pattern.compile("^(?i:smtp;? ?)?4\\d\\d\\b");
@@ -77,7 +73,8 @@ public enum BounceReason {
    */
   public static Optional<BounceReason> of(String failure) {
     String text = ADDRESS.matcher(failure).replaceAll("").strip();
-    if (ABOUT_SENDER.matcher(text).find()) {
+    if (ABOUT_SENDER.matcher(text).find()
+        || failedAt(text, Stage.CONNECT, Stage.TLS, Stage.LOGIN, Stage.SENDER)) {
       return Optional.empty();
     }
     if (SUPPRESSED.isStatedBy(text)) {
@@ -100,11 +97,16 @@ public enum BounceReason {
         .orElse(category);
   }
 
+  private static boolean failedAt(String text, Stage... stages) {
+    return Stream.of(stages).map(Stage::tag).anyMatch(text::contains);
+  }
+
   private boolean isStatedBy(String text) {
     return evidence.matcher(text).find()
         && switch (this) {
           case ADDRESS_UNKNOWN -> !TEMPORARY.matcher(text).find();
-          case MAILBOX_FULL -> !AFTER_RECIPIENT.matcher(text).find();
+          // After the data, a full mailbox may be the one that keeps the sender's sent emails.
+          case MAILBOX_FULL -> !failedAt(text, Stage.DATA, Stage.END_OF_DATA);
           case SUPPRESSED, BLOCKED -> true;
         };
   }

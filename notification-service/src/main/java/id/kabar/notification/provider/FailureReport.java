@@ -2,7 +2,6 @@ package id.kabar.notification.provider;
 
 import id.kabar.operators.Reasons;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -85,8 +84,7 @@ public record FailureReport(
     if (stage == Stage.HTTP_REQUEST) {
       return status == null ? text : "HTTP " + codes + (text.isEmpty() ? "" : ": " + text);
     }
-    String where = " (stage: " + stage.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
-    return (status == null ? text : "SMTP " + codes + " " + text).strip() + where;
+    return (status == null ? text : "SMTP " + codes + " " + text).strip() + " " + stage.tag();
   }
 
   /** As {@link #describe()} with addresses masked: for logs, history and status. */

@@ -1,5 +1,7 @@
 package id.kabar.notification.provider;
 
+import java.util.Locale;
+
 /** How far a call had progressed when it failed. */
 public enum Stage {
   /** Building the message; nothing was transmitted. */
@@ -22,5 +24,10 @@ public enum Stage {
    * An HTTP request was written. Without a response, the outcome is unknown. This is the only stage
    * whose status is an HTTP status; at all others it is an SMTP reply code.
    */
-  HTTP_REQUEST
+  HTTP_REQUEST;
+
+  /** Part of stored failures, from which {@link BounceReason} reads it, so it must not change. */
+  String tag() {
+    return "(stage: " + name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
+  }
 }
