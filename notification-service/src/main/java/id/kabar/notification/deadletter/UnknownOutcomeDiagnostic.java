@@ -4,7 +4,6 @@ import id.kabar.notification.store.Cause;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.util.List;
-import java.util.Map;
 import org.springframework.stereotype.Component;
 
 /** Keeps {@code kabar doctor --strict} from vouching for emails that may not have been sent. */
@@ -19,10 +18,9 @@ record UnknownOutcomeDiagnostic(DeadLetterQueries queries) implements Diagnostic
   @Override
   public List<Finding> run() {
     long open =
-        queries
-            .causes()
-            .getOrDefault(Cause.OUTCOME_UNKNOWN, Map.of())
-            .getOrDefault(DeadLetter.State.OPEN, 0L);
+        queries.countUnresolved(
+            new DeadLetterFilter(
+                Cause.OUTCOME_UNKNOWN, DeadLetter.State.OPEN, null, null, null, null, null));
     return open == 0
         ? List.of()
         : List.of(

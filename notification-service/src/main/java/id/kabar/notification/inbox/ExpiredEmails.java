@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Finishes the unsent emails whose {@code expiresAt} has passed. No claim returns them. */
 @Component
-public class ExpiredEmails {
+class ExpiredEmails {
 
   private static final Logger log = LoggerFactory.getLogger(ExpiredEmails.class);
 

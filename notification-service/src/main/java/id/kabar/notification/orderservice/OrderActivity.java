@@ -20,11 +20,6 @@ public record OrderActivity(
   public static final OrderActivity NONE =
       new OrderActivity(List.of(), List.of(), List.of(), List.of());
 
-  /** {@link Instant#MIN} if the address was never corrected. */
-  public Instant lastCorrectedAt() {
-    return corrections.isEmpty() ? Instant.MIN : corrections.getLast().correctedAt();
-  }
-
   /**
    * A correction of the order's address.
    *

@@ -53,10 +53,10 @@ class ExpiredEmailsIT {
   void deadLetterIsClosedAtItsExpiryAndKeepsItsCause() {
     store.enqueue(email);
     store.deadLetter(store.claimOnly(email), Cause.REJECTED);
-    assertThat(store.expired.closeBatch()).isZero();
+    assertThat(store.component(ExpiredEmails.class).closeBatch()).isZero();
     expire();
 
-    assertThat(store.expired.closeBatch()).isOne();
+    assertThat(store.component(ExpiredEmails.class).closeBatch()).isOne();
     assertThat(closed()).containsExactly("REJECTED unsent");
   }
 
@@ -65,10 +65,10 @@ class ExpiredEmailsIT {
     store.enqueue(email);
     store.markMayBeSent(store.claimOnly(email), "smtp");
     expire();
-    assertThat(store.expired.closeBatch()).isZero();
+    assertThat(store.component(ExpiredEmails.class).closeBatch()).isZero();
 
     store.expireClaims();
-    store.expired.closeAll();
+    store.component(ExpiredEmails.class).closeAll();
 
     assertThat(closed()).containsExactly("WITHDRAWN in doubt");
   }
@@ -79,7 +79,7 @@ class ExpiredEmailsIT {
     expire();
     store.run("update ledger_checkpoint set server = 'restored'");
 
-    assertThat(store.expired.closeBatch()).isZero();
+    assertThat(store.component(ExpiredEmails.class).closeBatch()).isZero();
   }
 
   @ParameterizedTest

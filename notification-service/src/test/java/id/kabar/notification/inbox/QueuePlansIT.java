@@ -131,10 +131,10 @@ class QueuePlansIT {
 
   @Test
   void searchForExpiredEmailsReadsNoOthers() {
-    planOnEmptyTables(store.expired::closeBatch);
+    planOnEmptyTables(store.component(ExpiredEmails.class)::closeBatch);
     fill(20_000);
 
-    assertReadsAtMost(20, store.expired::closeBatch);
+    assertReadsAtMost(20, store.component(ExpiredEmails.class)::closeBatch);
   }
 
   @Test

@@ -13,7 +13,6 @@ import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
-import id.kabar.notification.inbox.ExpiredEmails;
 import id.kabar.notification.inbox.Expiry;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
@@ -47,6 +46,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 /** The store on one connection, like one instance without its send loop. */
 public final class GivenStore implements AutoCloseable {
@@ -61,7 +61,6 @@ public final class GivenStore implements AutoCloseable {
   public final Claims claims;
   public final Results results;
   public final Expiry expiry;
-  public final ExpiredEmails expired;
   public final WaitingEmails waiting;
   public final Pruning pruning;
   public final PossiblySentEmails possiblySent;
@@ -95,7 +94,7 @@ public final class GivenStore implements AutoCloseable {
     checkpoints = create(LedgerCheckpoints.class);
     inbox = create(Inbox.class);
     results = create(Results.class);
-    expired = create(ExpiredEmails.class);
+    create(ClassUtils.resolveClassName(Claims.class.getPackageName() + ".ExpiredEmails", null));
     claims = create(Claims.class);
     expiry = create(Expiry.class);
     waiting = create(WaitingEmails.class);
@@ -107,6 +106,10 @@ public final class GivenStore implements AutoCloseable {
     T bean = beans.createBean(type);
     beans.registerSingleton(type.getName(), bean);
     return bean;
+  }
+
+  public <T> T component(Class<T> type) {
+    return beans.getBean(type);
   }
 
   public static Database migratedDatabase() {
