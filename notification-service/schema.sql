@@ -352,6 +352,15 @@ CREATE FUNCTION public.idempotency_key_is_valid(unknown_since timestamp with tim
     LANGUAGE sql STABLE
     RETURN COALESCE((unknown_since > (now() - ((key_windows ->> COALESCE(unknown_provider, ''::text)))::interval)), false);
 
+CREATE FUNCTION public.is_branded_email(type text, payload bytea) RETURNS boolean
+    LANGUAGE plpgsql IMMUTABLE STRICT
+    AS $$
+begin
+	return type like 'id.kabar.%' and convert_from(payload, 'UTF8')::json ->> 'brand' is not null;
+exception when data_exception or statement_too_complex then
+	return false;
+end $$;
+
 CREATE FUNCTION public.is_reported_failure(cause text) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN (cause = ANY (ARRAY['BOUNCED'::text, 'NOT_SENT_BY_PROVIDER'::text]));
@@ -726,6 +735,7 @@ CREATE TABLE public.attempt (
     provider_status integer,
     outcome_unknown boolean NOT NULL,
     provider text,
+    reason text,
     CONSTRAINT attempt_of_one CHECK ((num_nonnulls(event_id, letter_id) = 1))
 );
 

@@ -67,7 +67,7 @@ public class Claims {
     }
   }
 
-  private record Fallback(String provider, boolean withAttachments) {}
+  private record Fallback(String provider, boolean withAttachments, boolean withBrands) {}
 
   /**
    * A row of the claim statement.
@@ -149,10 +149,12 @@ public class Claims {
    * Claims emails that no other provider may have accepted, unless an operator paused sending.
    *
    * @param withAttachments false leaves the emails with attachments to the primary provider
+   * @param withBrands the same for the emails of a brand
    */
   public List<ClaimedEmail> claimForFallback(
-      ClaimRequest request, String provider, boolean withAttachments) {
-    return claimDue(request, Mode.FALLBACK, new Fallback(provider, withAttachments), ANY_TIME);
+      ClaimRequest request, String provider, boolean withAttachments, boolean withBrands) {
+    return claimDue(
+        request, Mode.FALLBACK, new Fallback(provider, withAttachments, withBrands), ANY_TIME);
   }
 
   /**
@@ -194,6 +196,7 @@ public class Claims {
     parameters.put("mode", mode.name());
     parameters.put("fallback", fallback == null ? "" : fallback.provider());
     parameters.put("withoutAttachments", fallback != null && !fallback.withAttachments());
+    parameters.put("withoutBrands", fallback != null && !fallback.withBrands());
     parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
     parameters.put("dueFrom", dueFrom);
     parameters.put("seen", checkpoints.requiredPosition());

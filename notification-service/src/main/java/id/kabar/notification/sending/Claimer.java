@@ -126,7 +126,8 @@ class Claimer {
                     claims.claimForFallback(
                         request(lane, limit),
                         fallback.provider().identity(),
-                        routes.fallbackTakesAttachments()),
+                        fallback.provider().supportsAttachments(),
+                        fallback.provider().supportsBrands()),
                     limit));
   }
 

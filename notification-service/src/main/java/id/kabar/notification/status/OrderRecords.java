@@ -5,6 +5,7 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import id.kabar.operators.Reasons;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public record OrderRecords(
       int number,
       Instant at,
       Cause cause,
+      @Nullable FailureReason reason,
       String detail,
       @Nullable String provider,
       boolean outcomeUnknown) {

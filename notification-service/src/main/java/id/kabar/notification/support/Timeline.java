@@ -49,7 +49,7 @@ final class Timeline {
     activity.rejectedReports().forEach(timeline::rejection);
     records.losses().forEach(timeline::loss);
     records.emails().forEach(timeline::email);
-    records.attempts().forEach(attempt -> timeline.attempt(attempt, records));
+    records.attempts().forEach(timeline::attempt);
     records.reports().forEach(report -> timeline.report(report, records));
     records.deadLetters().forEach(deadLetter -> timeline.deadLetter(deadLetter, records));
     records.actions().forEach(action -> timeline.action(action, records));
@@ -192,13 +192,7 @@ final class Timeline {
         "Not sent: the customer's data was erased");
   }
 
-  private void attempt(OrderRecords.Attempt attempt, OrderRecords records) {
-    boolean withheld =
-        records
-            .deadLetterOf(attempt.eventId())
-            .filter(
-                it -> it.reason() == FailureReason.RECORD_LOST && it.attempts() == attempt.number())
-            .isPresent();
+  private void attempt(OrderRecords.Attempt attempt) {
     String text =
         "attempt "
             + attempt.number()
@@ -212,7 +206,7 @@ final class Timeline {
         text,
         attempt.eventId(),
         attempt.provider() == null ? null : "provider " + attempt.provider(),
-        withheld
+        attempt.reason() == FailureReason.RECORD_LOST
             ? "Withheld, because a restore or restart may have lost the record of sending it"
             : plain(attempt.situation()));
   }

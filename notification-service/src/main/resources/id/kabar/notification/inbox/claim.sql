@@ -38,6 +38,7 @@ with due as materialized (
                 when email_expiry(i.payload) <= now() then 'EXPIRED'
                 when not i.large and i.attachment_bytes > :maxSmallBytes then 'LARGE'
                 when :withoutAttachments and i.attachment_bytes is not null then 'BLOCKED'
+                when :withoutBrands and p.unknown_since is null and is_branded_email(i.type, i.payload) then 'BLOCKED'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
                      and p.unknown_provider is distinct from :fallback then 'BLOCKED'
                 when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,

@@ -20,8 +20,8 @@ with result as materialized (
       and e.owner = r.claim
     returning r.*, e.attempts, e as entry
 ), recorded as (
-    insert into attempt (event_id, number, at, cause, detail, provider, provider_status, outcome_unknown)
-    select event_id, attempts, now(), cause, detail, provider, provider_status, outcome_unknown
+    insert into attempt (event_id, number, at, cause, reason, detail, provider, provider_status, outcome_unknown)
+    select event_id, attempts, now(), cause, reason, detail, provider, provider_status, outcome_unknown
     from released
     where cause is not null
     on conflict do nothing

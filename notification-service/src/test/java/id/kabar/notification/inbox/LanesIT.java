@@ -12,6 +12,7 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.GivenStore;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,15 +91,34 @@ class LanesIT {
     enqueue("{\"attachmentBytes\":1}", withFile);
     store.enqueue(without);
 
-    assertThat(store.claims.claimForFallback(upTo(10), "custom", false))
+    assertThat(store.claims.claimForFallback(upTo(10), "custom", false, true))
         .extracting(ClaimedEmail::eventId)
         .containsExactly(id(without));
     store.claimOnly(withFile);
   }
 
+  @Test
+  void fallbackWithoutBrandsLeavesTheirEmailsToThePrimary() {
+    NewEmail branded = receipt();
+    NewEmail paidByCard = receipt();
+    NewEmail malformed = receipt();
+    NewEmail ofPlugin = GivenStore.email(UUID.randomUUID(), "shop.CardExpired", branded.position());
+    enqueue("{\"brand\":\"tea\"}", branded, ofPlugin);
+    enqueue("{\"brand\":null,\"data\":{\"brand\":\"visa\"}}", paidByCard);
+    enqueue("{\"brand\":", malformed);
+
+    assertThat(store.claims.claimForFallback(upTo(10), "custom", true, false))
+        .extracting(ClaimedEmail::eventId)
+        .containsExactlyInAnyOrder(id(paidByCard), id(malformed), id(ofPlugin));
+    store.claimOnly(branded);
+  }
+
   private static void enqueue(String payload, NewEmail... emails) {
     store.enqueue(emails);
-    store.run("update inbox set payload = convert_to(?, 'UTF8')", payload);
+    store.run(
+        "update inbox set payload = convert_to(?, 'UTF8') where event_id = any(?)",
+        payload,
+        Stream.of(emails).map(GivenStore::id).toArray(UUID[]::new));
   }
 
   private static List<ClaimedEmail> claim(Lane lane, Map<String, Long> fixedBytes) {

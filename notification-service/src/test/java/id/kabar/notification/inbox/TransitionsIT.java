@@ -163,7 +163,7 @@ class TransitionsIT {
     NewEmail unsent = receipt();
     store.enqueue(unsent);
 
-    assertThat(store.claims.claimForFallback(upTo(1), "ses", true))
+    assertThat(store.claims.claimForFallback(upTo(1), "ses", true, true))
         .extracting(ClaimedEmail::eventId)
         .containsExactly(id(unsent));
   }

@@ -206,6 +206,12 @@ class LostOrderIT extends RunningService {
     assertThat(get("/orders/" + reportedAgain).toString())
         .contains("in a restore", "[\"SEND_AGAIN\",\"CONFIRM_ARRIVED\"]")
         .doesNotContain("did not confirm");
+
+    // As after a replay that failed for another reason.
+    jdbc.sql("update dead_letter set reason = null, attempts = attempts + 1 where event_id = ?")
+        .param(event)
+        .update();
+    assertThat(get("/orders/" + reportedAgain).toString()).contains("Withheld, because a restore");
   }
 
   private void listAddress(String address, Instant confirmedAt) {

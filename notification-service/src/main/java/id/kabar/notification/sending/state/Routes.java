@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.state;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.EmailProviders;
@@ -21,11 +22,13 @@ public class Routes {
   private static final int DEFAULT_IN_FLIGHT_WITHOUT_KEYS = 10;
 
   private final SendingState sending;
+  private final EmailKinds kinds;
   private final Route primary;
   private final @Nullable Route fallback;
 
   Routes(
       EmailProviders providers,
+      EmailKinds kinds,
       SendingState sending,
       CircuitBreakerRegistry breakers,
       NotificationSettings settings,
@@ -33,6 +36,7 @@ public class Routes {
       Clock clock) {
     boolean explicit = !environment.getProperty("notification.in-flight", "").isBlank();
     this.sending = sending;
+    this.kinds = kinds;
     this.primary = route(providers.primary(), sending, settings, explicit);
     this.fallback =
         providers
@@ -103,11 +107,6 @@ public class Routes {
         : null;
   }
 
-  /** Whether the fallback takes emails with attachments; if not, they wait for the primary. */
-  public boolean fallbackTakesAttachments() {
-    return fallback != null && fallback.provider().supportsAttachments();
-  }
-
   /** An email that a provider may have accepted stays with that provider. */
   public Route choose(ClaimedEmail email) {
     if (fallback == null) {
@@ -116,12 +115,12 @@ public class Routes {
     if (email.unknown() != null) {
       return fallback.provider().identity().equals(email.unknown().provider()) ? fallback : primary;
     }
-    if (email.attachmentBytes() != null && !fallbackTakesAttachments()) {
+    if (email.attachmentBytes() != null && !fallback.provider().supportsAttachments()) {
       return primary;
     }
     if (!fallback.provider().supportsBrands()
-        && email.envelope().type().startsWith("id.kabar.")
-        && StoredEvent.of(email.envelope().data()).text("brand") != null) {
+        && kinds.brandOf(email.envelope().type(), StoredEvent.of(email.envelope().data()))
+            != null) {
       return primary;
     }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.

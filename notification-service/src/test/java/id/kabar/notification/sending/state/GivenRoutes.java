@@ -3,6 +3,8 @@ package id.kabar.notification.sending.state;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.GivenContent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.GivenSettings;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
@@ -11,6 +13,8 @@ import org.springframework.mock.env.MockEnvironment;
 
 /** Routes for unit tests, with a sending state that starts active and is stored nowhere. */
 public final class GivenRoutes {
+
+  private static final EmailKinds KINDS = new GivenContent().kinds;
 
   private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
   private final SendingState sending =
@@ -33,6 +37,7 @@ public final class GivenRoutes {
   private Routes to(EmailProviders providers, SendingState state) {
     return new Routes(
         providers,
+        KINDS,
         state,
         breakers,
         GivenSettings.notification(),
