@@ -67,7 +67,7 @@
 		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
 		<project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
-		<!-- Boot's own 4.2.2 lacks artifacts we need; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
+		<!-- One version for the clients and the embedded broker; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
 		<kafka.version>4.2.1</kafka.version>
 		<!-- Kafka's own versions of these two have published vulnerabilities -->
 		<lz4-java.version>1.14.1</lz4-java.version>
