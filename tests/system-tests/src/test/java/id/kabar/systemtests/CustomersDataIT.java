@@ -26,7 +26,7 @@ class CustomersDataIT {
     Run forget = Script.run(kabar, "./kabar", "forget", "--address", purchase.email());
 
     assertThat(forget.code()).as(forget.output()).isZero();
-    assertThat(forget.output()).contains("Erased from 1 orders, 1 events", "Kafka, order.paid: ");
+    assertThat(forget.output()).contains("Erased from 1 order, 1 event,", "Kafka, order.paid: ");
     assertThat(kabar.databases().columnsWith(name)).isEmpty();
     assertThat(new Logs(kabar.stack().home()).linesWith(name)).isEmpty();
   }

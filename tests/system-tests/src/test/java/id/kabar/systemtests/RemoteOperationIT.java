@@ -152,7 +152,7 @@ class RemoteOperationIT {
         .contains(StandaloneDeployment.USER);
     awaitOneEmail("ani@new.example");
 
-    assertThat(kabar("erase --address Ani@example.com")).contains("Erased from 1 orders");
+    assertThat(kabar("erase --address Ani@example.com")).contains("Erased from 1 order,");
     assertThat(kabar("erase --address Ani@example.com")).contains("Nothing matched");
   }
 

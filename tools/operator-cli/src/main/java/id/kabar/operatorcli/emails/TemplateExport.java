@@ -35,7 +35,8 @@ final class TemplateExport implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "FOLDER",
-      description = "Created if necessary. Default: the folder that the local stack watches.")
+      description =
+          "Created if necessary. Default: the server folder's templates, or else the folder that the local stack watches.")
   private @Nullable Path folder;
 
   @Option(names = "--kind", description = "Only this kind, such as receipt, or partials.")

@@ -2,7 +2,6 @@ package id.kabar.operatorcli.orders;
 
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
-import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
@@ -168,28 +167,7 @@ public final class Erase implements Callable<Integer> {
           address);
       return;
     }
-    Terminal.good(
-        Table.sentence(
-            result,
-            "Erased from {orderService/orders} orders, {orderService/events} events, {orderService/answers} stored responses, {notificationService/waiting} waiting emails and {notificationService/letters} dead letters."));
-    if (result.at("/orderService/emails").asLong(0)
-            + result.at("/orderService/attachments").asLong(0)
-        > 0) {
-      Terminal.good(
-          Table.sentence(
-              result,
-              "Also erased {orderService/emails} requested emails and {orderService/attachments} attachments."));
-    }
-    if (result.at("/orderService/kept").asLong(0) > 0) {
-      Terminal.good(
-          Table.sentence(
-              result,
-              "Kept {orderService/kept} orders and emails, which lost only this former address."));
-    }
-    if (result.at("/orderService/rows").asLong(0) > 0) {
-      Terminal.good(
-          Table.sentence(result, "Erased from {orderService/rows} rows of the shop's outbox."));
-    }
+    printCounts(result.path("orderService"), result.path("notificationService"));
     Terminal.info("Copies remain until they expire:");
     for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {
       Terminal.info("  Kafka, %s: %s", topic.getKey(), topic.getValue().asString());
@@ -197,5 +175,34 @@ public final class Erase implements Callable<Integer> {
     Terminal.info("  the email provider, backups and your own logs: according to their retention");
     Terminal.info(
         "If the customer has just paid, an email may be in flight: repeat this command in a minute.");
+  }
+
+  private static void printCounts(JsonNode orders, JsonNode notifications) {
+    Terminal.good(
+        "Erased from %s, %s, %s, %s and %s.",
+        count(orders.path("orders"), "order"),
+        count(orders.path("events"), "event"),
+        count(orders.path("answers"), "stored response"),
+        count(notifications.path("waiting"), "waiting email"),
+        count(notifications.path("letters"), "dead letter"));
+    if (orders.path("emails").asLong(0) + orders.path("attachments").asLong(0) > 0) {
+      Terminal.good(
+          "Also erased %s and %s.",
+          count(orders.path("emails"), "requested email"),
+          count(orders.path("attachments"), "attachment"));
+    }
+    long kept = orders.path("kept").asLong(0);
+    if (kept > 0) {
+      Terminal.good(
+          "Kept %s %s, which lost only this former address.",
+          kept, kept == 1 ? "order or email" : "orders and emails");
+    }
+    if (orders.path("rows").asLong(0) > 0) {
+      Terminal.good("Erased from %s of the shop's outbox.", count(orders.path("rows"), "row"));
+    }
+  }
+
+  private static String count(JsonNode number, String noun) {
+    return number.asLong(0) + " " + noun + (number.asLong(0) == 1 ? "" : "s");
   }
 }

@@ -67,6 +67,9 @@ public final class Reconcile implements Callable<Integer> {
       try (Deployment deployment = call.deployment()) {
         deployment.operator(OperatorApi.ORDER_SERVICE).post("/shop-outbox/accept-restore", null);
       }
+      if (!call.printsJson()) {
+        Terminal.good("Accepted the restore.");
+      }
     }
     call.execute("/reconciliation", this::fetch, this::print);
     return balanced && shopFaults.isEmpty() ? 0 : 1;

@@ -33,6 +33,23 @@ class EraseTest {
   }
 
   @Test
+  void countOfOneIsInTheSingular() throws IOException {
+    String erased =
+        """
+        {"orders": 1, "emails": 1, "attachments": 0, "events": 11, "answers": 1, "waiting": 0, "letters": 1,
+         "kept": 1, "rows": 1, "addresses": [], "orderIds": []}
+        """;
+    try (var deployment = new FakeDeployment(erased)) {
+      assertThat(deployment.kabar("erase", "--address", "a@example.com").output())
+          .contains(
+              "1 order, 11 events, 1 stored response, 0 waiting emails and 1 dead letter.",
+              "1 requested email and 0 attachments",
+              "Kept 1 order or email,",
+              "1 row of the shop's outbox");
+    }
+  }
+
+  @Test
   void formerOnlyPassesTheKeptIdsToNotificationService() throws IOException {
     String erased =
         """

@@ -64,6 +64,17 @@ class ReconcileTest {
   }
 
   @Test
+  void acknowledgesAnAcceptedRestoreExceptInJson() throws IOException {
+    try (var deployment = new FakeDeployment(REPORT.formatted("OK", Instant.EPOCH, true, 0))) {
+      assertThat(deployment.kabar("reconcile", "--accept-restore").output())
+          .contains("Accepted the restore");
+      assertThat(deployment.requests()).startsWith("POST /shop-outbox/accept-restore");
+      assertThat(deployment.kabar("reconcile", "--accept-restore", "--json").output())
+          .startsWith("{");
+    }
+  }
+
+  @Test
   void namesThePeriodThatWasNotReconciled() throws IOException {
     String gap = "{\"gap\":{\"from\":\"2026-12-03T00:00:00Z\",\"to\":\"2026-12-05T00:00:00Z\"},";
     try (var deployment =
