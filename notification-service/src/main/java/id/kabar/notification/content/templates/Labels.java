@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -35,6 +36,11 @@ final class Labels {
   private final Map<String, String> terms = new HashMap<>();
   private final Map<String, Sentence> sentences = new HashMap<>();
   private final Set<String> used = new HashSet<>();
+
+  // Every kind includes the same partials. Some are compiled only when an email is rendered.
+  private final Map<TemplateFile, TemplateFile> expanded = new ConcurrentHashMap<>();
+  private final Map<TemplateFile, TemplateFile> forValidation = new HashMap<>();
+  private final Map<String, TemplateFile> partials = new HashMap<>();
 
   private record Sentence(String key, String text, TemplateFile file) {
 
@@ -94,17 +100,20 @@ final class Labels {
   /** Returns the template with its sentences written out. */
   TemplateFile expand(TemplateFile template) {
     boolean html = StringUtils.endsWithIgnoreCase(template.location(), ".html");
-    return withSentences(template, html ? Sentence::asHtml : Sentence::text);
+    return expanded.computeIfAbsent(
+        template, file -> withSentences(file, html ? Sentence::asHtml : Sentence::text));
   }
 
   /** For validation: returns the template with each sentence as a {@link #partial}. */
   TemplateFile withPartials(TemplateFile template) {
-    return withSentences(template, sentence -> "{{>" + PREFIX + sentence.key() + "}}");
+    return forValidation.computeIfAbsent(
+        template, file -> withSentences(file, sentence -> "{{>" + PREFIX + sentence.key() + "}}"));
   }
 
   Optional<TemplateFile> partial(String name) {
     used.add(name);
-    return Optional.ofNullable(sentences.get(name)).map(Sentence::asPartial);
+    return Optional.ofNullable(sentences.get(name))
+        .map(sentence -> partials.computeIfAbsent(name, _ -> sentence.asPartial()));
   }
 
   private TemplateFile withSentences(TemplateFile template, Function<Sentence, String> source) {

@@ -47,7 +47,7 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
   }
 
   TemplateFile withText(String text) {
-    return new TemplateFile(location, language, UTF_8.encode(text), null);
+    return new TemplateFile(location, language, ByteBuffer.wrap(text.getBytes(UTF_8)), null);
   }
 
   ObjectNode json() {
@@ -101,6 +101,10 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
     if (bytes.limit() >= 2 && (bytes.getChar(0) == BYTE_ORDER_MARK || bytes.getChar(0) == 0xFFFE)) {
       return UTF_16.decode(bytes.duplicate()).toString();
     }
+    String lenient = new String(bytes.array(), bytes.arrayOffset(), bytes.limit(), UTF_8);
+    if (lenient.indexOf(0xFFFD) < 0) { // nothing is malformed; much cheaper than a decoder
+      return lenient;
+    }
     CharBuffer decoded = CharBuffer.allocate(bytes.limit());
     boolean malformed = UTF_8.newDecoder().decode(bytes.duplicate(), decoded, true).isError();
     String valid = decoded.flip().toString();
@@ -108,7 +112,7 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
       return valid;
     }
     // Valid multi-byte sequences beside invalid ones mean mixed encodings.
-    boolean mixed = UTF_8.decode(bytes.duplicate()).chars().anyMatch(c -> c > 0x7F && c != 0xFFFD);
+    boolean mixed = lenient.chars().anyMatch(c -> c > 0x7F && c != 0xFFFD);
     if (mixed || !WINDOWS_1252.contains(language)) {
       throw notUtf8(valid, valid.length());
     }
