@@ -34,10 +34,9 @@ record Startup(LocalStack stack, Consumer<ServerProcess> ready) {
       ShopDatabase.create(stack.postgres()); // while the JVMs start, so that it adds no time
       await(KAFKA);
       launch(NOTIFICATION_SERVICE);
-      // The outbox is a part of order-service's database, so its migration comes first.
-      await(ORDER_SERVICE);
+      stack.instances(ORDER_SERVICE).forEach(Startup::awaitMigration); // it creates the outbox
       launch(OUTBOX_RELAY);
-      await(NOTIFICATION_SERVICE, OUTBOX_RELAY);
+      await(ORDER_SERVICE, OUTBOX_RELAY, NOTIFICATION_SERVICE);
     } catch (RuntimeException e) {
       stack.stop();
       throw e;
@@ -60,6 +59,13 @@ record Startup(LocalStack stack, Consumer<ServerProcess> ready) {
         ready.accept(server);
       }
     }
+  }
+
+  /** Flyway finishes halfway through the start. If its log is switched off, waits for readiness. */
+  private static void awaitMigration(ServerProcess server) {
+    server.awaitReadyOr(
+        () ->
+            server.hasLogged("Successfully applied") || server.hasLogged("No migration necessary"));
   }
 
   private static void provision(PostgresServer postgres) {

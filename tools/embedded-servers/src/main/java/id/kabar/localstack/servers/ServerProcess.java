@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -131,12 +132,20 @@ public abstract class ServerProcess implements AutoCloseable {
 
   /** Returns when it serves; throws with the end of its log when it has died or takes too long. */
   public final void awaitReady() {
+    awaitReadyOr(() -> false);
+  }
+
+  /** Like {@link #awaitReady()}, but also returns once the start has reached an earlier stage. */
+  public final void awaitReadyOr(BooleanSupplier stage) {
     OsProcess started = process;
     if (started == null) {
       throw new ServerFailed(name + " was not started.");
     }
     boolean ready =
-        Polling.until(READY_TIMEOUT, READY_POLL, () -> !started.isAlive() || isReady(started));
+        Polling.until(
+            READY_TIMEOUT,
+            READY_POLL,
+            () -> !started.isAlive() || stage.getAsBoolean() || isReady(started));
     if (!started.isAlive()) {
       Process ours = child;
       String code = ours == null ? "" : " with exit code " + ours.onExit().join().exitValue();
