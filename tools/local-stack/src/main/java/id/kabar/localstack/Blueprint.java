@@ -45,6 +45,8 @@ final class Blueprint {
   /** May select a provider or a shop's database; null for a stack that always uses its own. */
   volatile @Nullable Map<String, String> userEnvironment;
 
+  volatile boolean recordsClasses;
+
   Blueprint(LocalStack stack) {
     this.stack = stack;
   }
@@ -65,7 +67,15 @@ final class Blueprint {
               ports.getFirst(),
               ports.getLast(),
               log,
-              listeners.toArray(KafkaServer.Listener[]::new));
+              listeners.toArray(KafkaServer.Listener[]::new)) {
+            @Override
+            protected List<String> command() {
+              List<String> command = new ArrayList<>(super.command());
+              int mainClass = command.size() - 2;
+              command.addAll(mainClass, checkout.startupCache(Service.KAFKA).optionsToUse());
+              return withRecording(name, checkout, command);
+            }
+          };
       case EMAIL_STUB -> service(name, ports, "/__admin/health");
       case ORDER_SERVICE, OUTBOX_RELAY, NOTIFICATION_SERVICE ->
           service(name, ports, "/actuator/health/readiness");
@@ -78,7 +88,8 @@ final class Blueprint {
 
       @Override
       protected List<String> command() {
-        return checkouts.getOrDefault(name.service(), checkout).command(name.service(), language);
+        Checkout source = checkouts.getOrDefault(name.service(), checkout);
+        return withRecording(name, source, source.command(name.service(), language));
       }
 
       @Override
@@ -88,11 +99,21 @@ final class Blueprint {
 
       @Override
       protected boolean isReady(OsProcess process) {
-        // In this order, because reading the kernel's socket tables at every poll is expensive.
-        return ServiceClient.of(stack.management(name.toString())).isHealthy(health)
+        // The cheapest check comes first, because polling competes with the start.
+        return Ports.acceptsConnections(ports().getLast())
+            && ServiceClient.of(stack.management(name.toString())).isHealthy(health)
             && Ports.isHeldBy(process, ports().getLast());
       }
     };
+  }
+
+  private List<String> withRecording(InstanceName name, Checkout source, List<String> java) {
+    List<String> command = new ArrayList<>(java);
+    if (name.number() == 1 && !source.isRelease()) {
+      var recording = new ClassRecording(stack.home(), name.service());
+      command.addAll(1, recording.begin(source.startupCache(name.service()), recordsClasses));
+    }
+    return command;
   }
 
   Map<String, String> environment(InstanceName name, List<Integer> ports) {

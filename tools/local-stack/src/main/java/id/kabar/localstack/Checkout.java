@@ -2,6 +2,7 @@ package id.kabar.localstack;
 
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.Java;
+import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.oneserver.Release;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
@@ -81,13 +82,29 @@ public final class Checkout {
                 ? Java.quickCommand("-Xmx128m")
                 : Java.quickCommand(language, "-Xmx256m"));
     command.add("-XX:+ExitOnOutOfMemoryError");
-    command.addAll(StartupCache.beside(jar).optionsToUse());
+    command.addAll(startupCache(service).optionsToUse());
     command.addAll(List.of("-jar", jar.toString()));
     return command;
   }
 
-  public StartupCache startupCache(Service service) {
-    return StartupCache.beside(executable(service));
+  boolean isRelease() {
+    return release;
+  }
+
+  public boolean hasStartupCache(Service service) {
+    return startupCache(service).exists();
+  }
+
+  StartupCache startupCache(Service service) {
+    if (service == Service.KAFKA) {
+      List<String> jars = KafkaServer.libraries();
+      int build = jars.stream().map(jar -> jar + new File(jar).lastModified()).toList().hashCode();
+      return new StartupCache(
+          root.resolve("target/kafka-" + Integer.toHexString(build)),
+          String.join(File.pathSeparator, jars));
+    }
+    Path jar = executable(service);
+    return new StartupCache(jar.resolveSibling(""), jar.toString());
   }
 
   private Path executable(Service service) {

@@ -103,6 +103,21 @@ public final class LocalStack implements AutoCloseable {
     return this;
   }
 
+  /** Records the classes of each service that has no startup cache, except in a release. */
+  public LocalStack recordingClasses() {
+    blueprint.recordsClasses = true;
+    return this;
+  }
+
+  /** The recordings of the running processes, which {@link #stop()} completes. */
+  public List<ClassRecording> recordings() {
+    return instances.descendingMap().entrySet().stream()
+        .filter(instance -> instance.getKey().number() == 1 && instance.getValue().isAlive())
+        .map(instance -> new ClassRecording(home(), instance.getKey().service()))
+        .filter(ClassRecording::exists)
+        .toList();
+  }
+
   /** Where the first instance of a service listens, or will. */
   public int port(Service service) {
     return instanceOrNew(service.number(1)).port();

@@ -1,36 +1,54 @@
 package id.kabar.localstack;
 
+import id.kabar.localstack.servers.Java;
+import id.kabar.serviceclient.Programs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * An AOT cache beside a service's jar. It shortens every start, but training costs several starts
- * after each build. So only the system tests create it.
+ * A CDS archive with the loaded and linked classes of one build of a program. It saves a third of
+ * the processor time of a start. The JVM ignores an archive that does not match its class path.
+ *
+ * @param classPath jars only; a process may append further entries
  */
-public record StartupCache(Path file) {
+record StartupCache(Path folder, String classPath) {
 
-  /**
-   * For training and use: Java 25 confuses two cached adapters and logs a warning at each start.
-   */
-  public static final List<String> OPTIONS =
-      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
-
-  static StartupCache beside(Path jar) {
-    return new StartupCache(jar.resolveSibling("startup-" + Runtime.version() + ".aot"));
+  private Path file() {
+    return folder.resolve("startup-" + Runtime.version() + ".jsa");
   }
 
-  public boolean exists() {
-    return Files.exists(file);
+  boolean exists() {
+    return Files.exists(file());
   }
 
   /** None if it does not exist. Without relocation, all instances share its memory. */
   List<String> optionsToUse() {
     return exists()
-        ? Stream.concat(
-                OPTIONS.stream(), Stream.of("-XX:ArchiveRelocationMode=0", "-XX:AOTCache=" + file))
-            .toList()
+        ? List.of("-XX:ArchiveRelocationMode=0", "-XX:SharedArchiveFile=" + file())
         : List.of();
+  }
+
+  /** Other stacks see the archive only when it is complete. */
+  void create(Path classList) throws IOException {
+    Path partial = Files.createTempFile(folder, "startup-", ".partial");
+    partial.toFile().deleteOnExit();
+    Programs.Result dump =
+        Programs.run(
+            Java.quickCommand(
+                "-Xmx256m",
+                "-Xshare:dump",
+                "-Xlog:all=error",
+                "-XX:+AOTClassLinking",
+                "-XX:SharedClassListFile=" + classList,
+                "-XX:SharedArchiveFile=" + partial,
+                "-cp",
+                classPath));
+    if (dump.code() != 0) {
+      throw new IOException("Failed to create %s: %s".formatted(file(), dump.text()));
+    }
+    Files.move(partial, file(), StandardCopyOption.ATOMIC_MOVE);
   }
 }

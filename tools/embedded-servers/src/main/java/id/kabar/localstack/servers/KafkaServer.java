@@ -2,6 +2,7 @@ package id.kabar.localstack.servers;
 
 import static java.util.stream.Collectors.joining;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * A Kafka broker on loopback: one node, its own controller. Topics are never created by accident.
  */
-public final class KafkaServer extends ServerProcess {
+public class KafkaServer extends ServerProcess {
 
   private final Path home;
   private final List<Listener> listeners;
@@ -129,7 +130,19 @@ public final class KafkaServer extends ServerProcess {
   // Not an argument: it is long, and nobody wants to see it in the process table.
   @Override
   protected Map<String, String> environment() {
-    return Map.of("CLASSPATH", Java.classPath());
+    Stream<String> entries = Stream.concat(libraries().stream(), classPath()).distinct();
+    return Map.of("CLASSPATH", entries.collect(joining(File.pathSeparator)));
+  }
+
+  /**
+   * The versioned jars. They lead the broker's class path, so that a CDS archive can cover them.
+   */
+  public static List<String> libraries() {
+    return classPath().filter(entry -> entry.matches(".*-\\d[^/]*\\.jar")).distinct().toList();
+  }
+
+  private static Stream<String> classPath() {
+    return Stream.of(Java.classPath().split(File.pathSeparator));
   }
 
   // An open port is not yet a serving broker: it says itself when it has started.

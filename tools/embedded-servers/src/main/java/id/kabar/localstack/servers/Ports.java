@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.toSet;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,15 @@ public final class Ports {
               .orElse("");
       throw new ServerFailed(
           "Port %s, which %s needs, is already in use%s.".formatted(port, server, holder));
+    }
+  }
+
+  public static boolean acceptsConnections(int port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 3000);
+      return true;
+    } catch (IOException e) {
+      return false;
     }
   }
 

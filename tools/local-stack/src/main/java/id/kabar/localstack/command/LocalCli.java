@@ -1,6 +1,7 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.Checkout;
+import id.kabar.localstack.ClassRecording;
 import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -175,6 +177,7 @@ public final class LocalCli implements GlobalOptions {
     }
     try (var _ = stack.folder().lock()) {
       long running = stack.instances().values().stream().filter(ServerProcess::isAlive).count();
+      List<ClassRecording> recordings = stack.recordings();
       stack.stop();
       Terminal.info(
           running == 0 ? "Nothing was running in %2$s." : "Stopped %1$s processes of %2$s.",
@@ -183,7 +186,19 @@ public final class LocalCli implements GlobalOptions {
       if (wipe) {
         stack.wipe();
         Terminal.info("Deleted %s.", stack.home());
+      } else if (!recordings.isEmpty()) {
+        createStartupCaches(recordings);
       }
+    }
+  }
+
+  private static void createStartupCaches(List<ClassRecording> recordings) {
+    Terminal.info(
+        "Caching this build's classes for faster starts. This can take a minute; Ctrl-C skips it.");
+    try {
+      ClassRecording.createCaches(recordings);
+    } catch (CompletionException e) {
+      Terminal.caution("%s%nKabar also starts without this cache.", e.getMessage());
     }
   }
 

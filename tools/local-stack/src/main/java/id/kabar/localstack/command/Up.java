@@ -80,7 +80,7 @@ public final class Up implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     long start = System.nanoTime();
-    LocalStack stack = kabar.stack();
+    LocalStack stack = kabar.stack().recordingClasses();
     Optional<String> provider = kabar.externalProvider();
     if (provider.isPresent() && email == Protocol.SMTP) {
       throw new IllegalArgumentException(
