@@ -12,7 +12,9 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("a process that another test is starting briefly holds the sockets of this JVM")
 class PortsTest {
 
   @Test
