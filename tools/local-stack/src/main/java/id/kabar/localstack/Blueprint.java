@@ -109,7 +109,7 @@ final class Blueprint {
 
   private List<String> withRecording(InstanceName name, Checkout source, List<String> java) {
     List<String> command = new ArrayList<>(java);
-    if (name.number() == 1 && !source.isRelease()) {
+    if (name.number() == 1 && !source.release) {
       var recording = new ClassRecording(stack.home(), name.service());
       command.addAll(1, recording.begin(source.startupCache(name.service()), recordsClasses));
     }

@@ -22,7 +22,7 @@ import java.util.zip.CRC32;
 public final class Checkout {
 
   private final Path root;
-  private final boolean release;
+  final boolean release;
 
   Checkout(Path root) {
     this.root = root.toAbsolutePath();
@@ -85,10 +85,6 @@ public final class Checkout {
     command.addAll(startupCache(service).optionsToUse());
     command.addAll(List.of("-jar", jar.toString()));
     return command;
-  }
-
-  boolean isRelease() {
-    return release;
   }
 
   public boolean hasStartupCache(Service service) {

@@ -29,12 +29,9 @@ record Tag(char type, String name, int start, int end, String open, String close
     int position = 0;
     while (true) {
       int start = text.indexOf(open, position);
-      int brace = text.indexOf('{', position);
-      if (open.equals("{{") && brace != start) {
-        Matcher unopened = UNOPENED.matcher(text).region(brace, start < 0 ? text.length() : start);
-        if (unopened.find()) {
-          throw file.invalidAt(text, unopened.start(), unopened.group() + " must start with {{");
-        }
+      Matcher unopened = UNOPENED.matcher(text).region(position, start < 0 ? text.length() : start);
+      if (open.equals("{{") && text.indexOf('{', position) != start && unopened.find()) {
+        throw file.invalidAt(text, unopened.start(), unopened.group() + " must start with {{");
       }
       if (start < 0) {
         return tags;

@@ -193,8 +193,7 @@ public final class LocalCli implements GlobalOptions {
   }
 
   private static void createStartupCaches(List<ClassRecording> recordings) {
-    Terminal.info(
-        "Caching this build's classes for faster starts. This can take a minute; Ctrl-C skips it.");
+    Terminal.info("Caching classes for faster starts takes about a minute; Ctrl-C skips it.");
     try {
       ClassRecording.createCaches(recordings);
     } catch (CompletionException e) {
