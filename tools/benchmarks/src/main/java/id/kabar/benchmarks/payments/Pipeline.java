@@ -161,12 +161,13 @@ public final class Pipeline implements Workload {
     return sample;
   }
 
-  /** Ignores failed requests: a cold service may reject some. */
+  /** Ignores failed requests: a cold service may reject some or all. */
   static double rate(Bench bench, Shop shop, Load load, Duration length) {
     shop.clearEmails();
     Instant start = Instant.now();
-    shop.awaitEmails(load.run(bench.checkout(), shop, length).paid());
-    return shop.awaitMailedSince(start).perSecond();
+    int paid = load.run(bench.checkout(), shop, length).paid();
+    shop.awaitEmails(paid);
+    return paid == 0 ? 0 : shop.awaitMailedSince(start).perSecond();
   }
 
   /** Call it when all earlier orders are reconciled. */

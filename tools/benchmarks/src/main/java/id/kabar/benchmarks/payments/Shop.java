@@ -127,6 +127,9 @@ record Shop(
           sent.putAll(times(variant == Variant.SIMPLE ? "orders" : "notifications", SENT, start));
           return sent.keySet().containsAll(paid.keySet()) && emails() == sent.size();
         });
+    if (paid.isEmpty()) {
+      throw new IllegalStateException("No order was paid; increase --steady or the warm-up");
+    }
     Duration took = Duration.between(start, Collections.max(sent.values()));
     Duration recording =
         Duration.between(Collections.min(paid.values()), Collections.max(paid.values()));
