@@ -39,6 +39,7 @@ public class Claims {
 
   private static final String CLAIM_SMALL = claimStatement(Lane.SMALL);
   private static final String CLAIM_LARGE = claimStatement(Lane.LARGE);
+  private static final String ANY_DUE = "select min(due_at) <= now() from inbox";
   private static final String UNTRIED_DUE_AT = SqlFile.read(Claims.class, "untried-due-at.sql");
   private static final String MARK_MAY_BE_SENT = SqlFile.read(Claims.class, "mark-may-be-sent.sql");
 
@@ -115,6 +116,11 @@ public class Claims {
   private static String claimStatement(Lane lane) {
     return SqlFile.read(Claims.class, "claim.sql")
         .replace(":large", String.valueOf(lane == Lane.LARGE));
+  }
+
+  /** Much cheaper than a claim that finds nothing. */
+  public boolean isAnyDue() {
+    return statements.query(ANY_DUE, Map.of(), (row, _) -> row.getBoolean(1)).getFirst();
   }
 
   /** Claims the emails that have been due longest; none while sending is suspended. */

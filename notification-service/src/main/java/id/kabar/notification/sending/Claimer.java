@@ -69,7 +69,9 @@ class Claimer {
   /** Picks up what time and other instances have changed. */
   void poll() {
     sending.refresh();
-    backlog.addAll(EnumSet.allOf(Lane.class));
+    if (claims.isAnyDue()) {
+      backlog.addAll(EnumSet.allOf(Lane.class));
+    }
   }
 
   /** Returns whether any email was claimed. */
