@@ -74,7 +74,7 @@ FROM eclipse-temurin:25-jdk AS java
 RUN jlink -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 \
       --output /java --compress zip-6 --no-header-files --no-man-pages --strip-java-debug-attributes --add-modules \
       java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
-RUN /java/bin/java -Xshare:dump # speeds up programs without an AOT cache, such as the health check
+RUN /java/bin/java -XX:+UseCompactObjectHeaders -Xshare:dump # speeds up programs without an AOT cache, such as the health check
 COPY <<'EOF' HealthCheck.java
 /** Succeeds if this container returns 200 at the port and path in HEALTH; neither a shell nor curl is needed. */
 void main() throws IOException {
@@ -118,12 +118,15 @@ ENV PATH=/opt/java/bin JAVA_HOME=/opt/java LANG=C.UTF-8
 WORKDIR /app
 # The AOT cache requires the same collector in training and at run time, and an initial heap large enough for its objects.
 # Memory outside the heap is for threads, classes, compiled code, the Kafka client and the health check.
+# Huge pages save CPU time under load, most of all in a virtual machine.
 # Relocating the cache would copy it into private memory.
 # Adapter caching is off because Java 25 logs an adapter mismatch at every start.
 COPY <<EOF java.options
 -XX:+UseSerialGC
 -XX:MaxRAMPercentage=45
 -XX:InitialRAMPercentage=20
+-XX:+UseCompactObjectHeaders
+-XX:+UseTransparentHugePages
 -XX:+ExitOnOutOfMemoryError
 -XX:+UnlockDiagnosticVMOptions
 -XX:-AOTAdapterCaching
@@ -140,7 +143,7 @@ LABEL org.opencontainers.image.version="$VERSION" \
 
 # The timeout and the start period allow for a busy machine, where even starting the check takes seconds.
 HEALTHCHECK --interval=10s --timeout=30s --retries=6 --start-period=600s --start-interval=3s \
-  CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx8m", "HealthCheck"]
+  CMD ["java", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=1", "-Xmx8m", "HealthCheck"]
 
 # Writes each service's JVM options and, if AOT_TRAINING selects one, its AOT cache: docs/guides/run-kabar.md#images
 # A training that fails or exceeds its timeout (in seconds) leaves the images without caches.
@@ -159,6 +162,7 @@ for service in $services; do
 done
 # Without a cache, classes take private memory. order-service has so many that a heap of 45% would not fit into 512 MB.
 echo -XX:MaxRAMPercentage=38 >> /trained/order-service/java.options
+echo -XX:InitialRAMPercentage=8 >> /trained/outbox-relay/java.options # it keeps few objects
 [ "${AOT_TRAINING:-none}" != none ] || exit 0
 
 train() (
