@@ -105,6 +105,14 @@ class ServerFolderIT {
   }
 
   @Test
+  void everyContainerIsCheckedOftenOnlyWhileItStarts() {
+    assertThat(services())
+        .map(it -> it.path("healthcheck"))
+        .map(it -> it.path("start_interval").asString() + ", " + it.path("interval").asString())
+        .containsOnly("3s, 2m0s");
+  }
+
+  @Test
   void noPasswordHasADefault() {
     List<String> passwords =
         folder.variables().keySet().stream().filter(name -> name.endsWith("_PASSWORD")).toList();

@@ -7,10 +7,15 @@ x-build: &build
   context: ${KABAR_RELEASE:?is missing from .env}
   args: [AOT_TRAINING]
 
+# Each check starts a process and makes Docker rewrite the container's state, which would be most of an idle server's load.
+# Docker restarts nothing because of the result. A starting container is still checked every few seconds.
+x-healthcheck: &healthcheck {interval: 2m, retries: 2, timeout: 30s, start_period: 600s, start_interval: 3s}
+
 # The memory limits add up to 3 GB.
 services:
   orders-db:
     extends: {file: compose.base.yaml, service: orders-db}
+    healthcheck: *healthcheck
     environment:
       POSTGRES_PASSWORD: &postgres-password ${POSTGRES_PASSWORD:?is missing from .env}
       ORDER_SERVICE_PASSWORD: &order-service-password ${ORDER_SERVICE_PASSWORD:?is missing from .env}
@@ -20,6 +25,7 @@ services:
 
   notifications-db:
     extends: {file: compose.base.yaml, service: notifications-db}
+    healthcheck: *healthcheck
     environment:
       POSTGRES_PASSWORD: *postgres-password
       NOTIFICATION_SERVICE_PASSWORD: &notification-service-password ${NOTIFICATION_SERVICE_PASSWORD:?is missing from .env}
@@ -27,14 +33,27 @@ services:
 
   kafka:
     extends: {file: compose.base.yaml, service: kafka}
+    healthcheck: *healthcheck
     environment:
-      KAFKA_HEAP_OPTS: -Xms256m -Xmx384m
+      KAFKA_HEAP_OPTS: -Xms64m -Xmx384m
+      KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:TrimNativeHeapInterval=60000
       KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1 # no replica holds an acknowledged event after a power failure
+      # Kafka's defaults suit a cluster. With one broker and four consumer groups, they only cost memory, timers and disk writes.
+      KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 2097152
+      KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS: 1 # an existing topic keeps its partitions
+      KAFKA_NUM_NETWORK_THREADS: 1
+      KAFKA_NUM_IO_THREADS: 2
+      KAFKA_GROUP_COORDINATOR_THREADS: 1
+      KAFKA_METADATA_MAX_IDLE_INTERVAL_MS: 0
+      KAFKA_REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS: 300000 # without replicas, it is the end of the log
+      KAFKA_BROKER_SESSION_TIMEOUT_MS: 9000
+      KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: 2000
     networks: [events]
     mem_limit: 768m
 
   order-service:
     extends: {file: compose.base.yaml, service: order-service}
+    healthcheck: *healthcheck
     image: ${COMPOSE_PROJECT_NAME}/order-service:${KABAR_VERSION:?is missing from .env}
     build: {<<: *build, target: order-service}
     pull_policy: never # anyone could publish an image of this name
@@ -51,12 +70,14 @@ services:
 
   outbox-relay:
     extends: {file: compose.base.yaml, service: outbox-relay}
+    healthcheck: *healthcheck
     image: ${COMPOSE_PROJECT_NAME}/outbox-relay:${KABAR_VERSION}
     build: {<<: *build, target: outbox-relay}
     pull_policy: never
     environment:
       SPRING_DATASOURCE_PASSWORD: *outbox-relay-password
       OPERATOR_PASSWORD: *operator-password
+      RELAY_POLL_MAX_INTERVAL: 5s # order-service is the only writer here, and wakes the relay
     depends_on:
       order-service: {condition: service_healthy} # creates the outbox tables
       kafka: {condition: service_healthy}
@@ -64,6 +85,7 @@ services:
 
   notification-service:
     extends: {file: compose.base.yaml, service: notification-service}
+    healthcheck: *healthcheck
     image: ${COMPOSE_PROJECT_NAME}/notification-service:${KABAR_VERSION}
     build: {<<: *build, target: notification-service}
     pull_policy: never
