@@ -133,6 +133,10 @@ class OneServerIT {
     assertThat(run("kabar doctor --strict")).satisfies(failsWith("unknown outcome"));
     kabar("dead-letters --cause OUTCOME_UNKNOWN --discard checked");
     kabar("doctor --strict");
+
+    kabar("status");
+    sh("docker compose stop orders-db"); // Docker needs minutes to notice the consequence
+    assertThat(run("kabar status").output()).containsPattern("(?i)order-service.* not.ready");
   }
 
   private void initAndStart() throws IOException {

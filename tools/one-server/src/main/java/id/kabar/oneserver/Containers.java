@@ -50,6 +50,7 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
   }
 
   void startDatabases() {
+    restartUnhealthy(Database.NOTIFICATIONS.container(), Database.ORDERS.container());
     run(
         "The databases did not start",
         UP,
@@ -64,7 +65,36 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
    * @param built whether {@link #build} ran; it ignores compose.override.yaml, which may change it
    */
   void start(boolean built) {
+    restartUnhealthy("kafka", "order-service", "outbox-relay", "notification-service");
     run("The services did not start", UP, built ? new String[] {"--build"} : new String[0]);
+  }
+
+  /** {@code up} fails at once on such a container, although its last check may be minutes old. */
+  private void restartUnhealthy(String... services) {
+    List<String> health = health();
+    for (String service : services) {
+      if (health.contains(service + " unhealthy")) {
+        run("Failed to restart " + service, List.of("restart", "--no-deps", service));
+      }
+    }
+  }
+
+  private List<String> health() {
+    try {
+      Path output = Files.createTempFile("kabar-health", ".out");
+      try {
+        String[] ps = {"ps", "--format", "{{.Service}} {{.Health}}"};
+        check(
+            compose.run(folder, NO_INPUT, Redirect.to(output.toFile()), ps),
+            "Cannot list the containers");
+        return Files.readAllLines(output);
+      } finally {
+        Files.delete(output);
+      }
+    } catch (IOException e) {
+      throw new ServerFailed(
+          "Cannot write a temporary file: %s. Check the free space.".formatted(e), e);
+    }
   }
 
   void stopServices() {

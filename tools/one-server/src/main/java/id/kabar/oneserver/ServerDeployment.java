@@ -3,12 +3,15 @@ package id.kabar.oneserver;
 import id.kabar.operatorcli.deployment.BackupStatus;
 import id.kabar.operatorcli.deployment.Container;
 import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.Health;
 import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +44,28 @@ public final class ServerDeployment implements Deployment {
 
   public List<Container> containers() {
     List<String> services = folder.compose("config", "--services").lines().toList();
-    return Container.ofCompose(services, folder::compose);
+    return Container.ofCompose(services, folder::compose).parallelStream()
+        .map(this::checkedNow)
+        .toList();
+  }
+
+  /** Runs a container's health check, because Docker's own result can be minutes old. */
+  private Container checkedNow(Container container) {
+    if (container.health() != Health.UP && container.health() != Health.NOT_READY) {
+      return container;
+    }
+    String format = "{{with .Config.Healthcheck}}{{range .Test}}{{println .}}{{end}}{{end}}";
+    String check =
+        Programs.output(
+            folder.path(), List.of("docker", "inspect", "--format", format, container.name()));
+    if (!check.startsWith("CMD\n")) { // one that the owner has added or changed
+      return container;
+    }
+    List<String> exec =
+        new ArrayList<>(List.of("docker", "exec", "--env=PGCONNECT_TIMEOUT=20", container.name()));
+    check.strip().lines().skip(1).forEach(exec::add);
+    Health health = Programs.run(exec).code() == 0 ? Health.UP : Health.NOT_READY;
+    return new Container(container.name(), container.service(), health);
   }
 
   /** Queries Docker: another program may listen on the configured port of a stopped service. */

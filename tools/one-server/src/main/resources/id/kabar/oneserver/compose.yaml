@@ -38,7 +38,7 @@ services:
       KAFKA_HEAP_OPTS: -Xms64m -Xmx384m
       KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:TrimNativeHeapInterval=60000
       KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1 # no replica holds an acknowledged event after a power failure
-      # Kafka's defaults suit a cluster. With one broker and four consumer groups, they only cost memory, timers and disk writes.
+      # Kafka's defaults suit a cluster. With one broker and a few clients, they only cost memory, timers and disk writes.
       KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 2097152
       KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS: 1 # an existing topic keeps its partitions
       KAFKA_NUM_NETWORK_THREADS: 1
@@ -46,7 +46,7 @@ services:
       KAFKA_GROUP_COORDINATOR_THREADS: 1
       KAFKA_METADATA_MAX_IDLE_INTERVAL_MS: 0
       KAFKA_REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS: 300000 # without replicas, it is the end of the log
-      KAFKA_BROKER_SESSION_TIMEOUT_MS: 9000
+      KAFKA_BROKER_SESSION_TIMEOUT_MS: 9000 # fewer heartbeats; after a crash, the broker waits up to this long
       KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: 2000
     networks: [events]
     mem_limit: 768m

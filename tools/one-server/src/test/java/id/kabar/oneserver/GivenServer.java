@@ -29,6 +29,9 @@ final class GivenServer implements Compose, InstantSource {
   /** The step that fails. */
   String failing = "";
 
+  /** Docker's last verdict on each container. */
+  String health = "orders-db healthy\n";
+
   /** When the databases were first migrated. */
   String migratedAt = "1";
 
@@ -109,14 +112,17 @@ final class GivenServer implements Compose, InstantSource {
                       words.get(3).replace("bash", "restore"),
                       words.get(2),
                       words.contains("--declare") ? " declared" : "");
+          case "restart" -> "restart " + words.getLast();
           default -> words.getFirst();
         };
-    if (!step.startsWith("psql")) {
+    if (!step.startsWith("psql") && !step.equals("ps")) {
       steps.add(step);
       during.accept(step);
     }
     try {
-      if (step.startsWith("psql") && words.get(5).contains("installed_on")) {
+      if (step.equals("ps")) {
+        write(output, health);
+      } else if (step.startsWith("psql") && words.get(5).contains("installed_on")) {
         write(output, migratedAt);
       } else if (step.startsWith("psql")) {
         write(output, databases.containsKey(words.get(2)) ? "t" : "f");

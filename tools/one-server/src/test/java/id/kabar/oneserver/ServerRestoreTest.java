@@ -55,6 +55,16 @@ class ServerRestoreTest {
   }
 
   @Test
+  void databaseThatWasUnhealthyAtItsLastCheckIsRestarted() throws IOException {
+    Path file = server.backUp(14);
+    server.health = "notifications-db healthy\norders-db unhealthy\n";
+
+    restore(file);
+
+    assertThat(server.steps).startsWith("stop", "restart orders-db", "start databases");
+  }
+
+  @Test
   void lostVolumesLeaveNothingToSave() throws IOException {
     Path file = server.backUp(14);
     server.databases.clear();
