@@ -50,5 +50,17 @@ record StartupCache(Path folder, String classPath) {
       throw new IOException("Failed to create %s: %s".formatted(file(), dump.text()));
     }
     Files.move(partial, file(), StandardCopyOption.ATOMIC_MOVE);
+    deleteThoseOfOtherBuilds();
+  }
+
+  /** A process that uses one keeps its mapping. */
+  private void deleteThoseOfOtherBuilds() throws IOException {
+    try (var builds = Files.newDirectoryStream(folder.resolveSibling(""), Files::isDirectory)) {
+      for (Path build : builds) {
+        if (!build.equals(folder)) {
+          Files.deleteIfExists(new StartupCache(build, classPath).file());
+        }
+      }
+    }
   }
 }

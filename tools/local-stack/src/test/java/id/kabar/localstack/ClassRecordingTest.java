@@ -51,6 +51,20 @@ class ClassRecordingTest {
 
   @Test
   @Tag("slow")
+  void newCacheReplacesThoseOfEarlierBuilds() throws IOException {
+    Path earlier = Files.createDirectory(home.resolve("an earlier build"));
+    Files.createFile(earlier.resolve("startup-" + Runtime.version() + ".jsa"));
+    Files.createFile(earlier.resolve("service.jar"));
+    classesLoadedWith(recordingOptions);
+
+    ClassRecording.createCaches(List.of(recording));
+
+    assertThat(earlier.toFile().list()).containsExactly("service.jar");
+    assertThat(cache.exists()).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
   void missingClassListLeavesNoCache() {
     assertThatThrownBy(() -> ClassRecording.createCaches(List.of(recording)))
         .hasMessageStartingWith("Failed to create " + cache.folder());
