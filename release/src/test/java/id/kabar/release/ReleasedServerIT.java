@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.LongScenario;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -78,7 +77,6 @@ class ReleasedServerIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"OneServerIT", "ServerRestoreTest"})
   void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
     assertThat(sh("kabar restore --yes '%s-backup.zip'".formatted(FIXTURE)))
         .contains(

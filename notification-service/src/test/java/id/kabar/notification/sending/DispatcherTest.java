@@ -2,17 +2,23 @@ package id.kabar.notification.sending;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.InOrder;
 
 class DispatcherTest {
 
@@ -44,6 +50,22 @@ class DispatcherTest {
     }
 
     verify(writer, times(25)).flush(any());
+  }
+
+  @Test
+  void resultWithoutAnIdempotencyKeyIsWrittenBeforeItsPermitIsReleased() {
+    Route route = mock(Route.class, RETURNS_DEEP_STUBS);
+    when(calls.isEnabled()).thenReturn(true);
+    when(routes.choose(any())).thenReturn(route);
+
+    new Dispatcher(mock(), calls, routes, writer, mock())
+        .dispatch(List.of(mock(ClaimedEmail.class)));
+
+    verify(route, timeout(60_000)).releasePermit();
+    InOrder order = inOrder(route, writer);
+    order.verify(route).acquirePermit();
+    order.verify(writer).writeNow(any());
+    order.verify(route).releasePermit();
   }
 
   private void given(boolean running, int results, int claimLimit) {

@@ -195,7 +195,7 @@ class ComposeIT {
 
   @Test
   @Order(2) // it recreates the containers, with options that shorten every later restart
-  @LongScenario(coveredBy = "ReleasedServerIT")
+  @LongScenario(coveredBy = {"ComposeFileTest", "ReleasedServerIT"})
   void dataSurvivesDownAndUp() {
     stack.shop().buy(5);
     int paid = stack.verdict().figures().payments();
@@ -268,7 +268,7 @@ class ComposeIT {
   }
 
   @Test
-  @LongScenario(coveredBy = "ReplicasIT")
+  @LongScenario(coveredBy = {"ComposeFileTest", "ReplicasIT"})
   void relaysScaleOutAndIn() {
     stack.up("--scale", "outbox-relay=4", "--no-recreate");
     assertThat(relays()).hasSize(4);

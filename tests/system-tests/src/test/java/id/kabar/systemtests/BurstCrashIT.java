@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** kill -9 during a burst over SMTP, with the default concurrency settings. */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
-@LongScenario(coveredBy = {"NotificationCrashIT", "MayBeSentWriterTest"})
+@LongScenario(coveredBy = {"NotificationCrashIT", "MayBeSentWriterTest", "DispatcherTest"})
 class BurstCrashIT {
 
   private static final int EMAILS = 120;

@@ -87,7 +87,6 @@ class NotificationCrashIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"ReplayJobIT", "ReplayItemsIT"})
   void replayThatAKillInterruptsIsTakenUpWhereItWasLeft(Kabar kabar) {
     kabar.provider().breaks("{\"mode\":\"status\",\"status\":422,\"address\":\"^refused\"}");
     List<Purchase> purchases =
@@ -111,7 +110,7 @@ class NotificationCrashIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"TakeOverIT", "EndToEndIT"})
+  @LongScenario(coveredBy = {"TakeOverIT", "TransitionsIT"})
   void consumerFrozenPastItsClaimAndItsGroupMailsOnceWhenItThaws(Kabar kabar) {
     kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":2500,\"afterAccepting\":true}");
     String event = kabar.eventOf(kabar.shop().buy());
