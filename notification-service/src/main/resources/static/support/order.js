@@ -109,7 +109,8 @@ export function closeOrder() {
 /** @param {import('../live.js').Get} get */
 export async function loadOrder(get) {
   const [ids, before] = [wanted, shown];
-  const isCurrent = () => ids === wanted && before === shown && !byId('order').hidden;
+  // A dialog returns the focus to the button that opened it, so that button must not be replaced meanwhile.
+  const isCurrent = () => ids === wanted && before === shown && !byId('order').hidden && !document.querySelector('dialog[open]');
   try {
     const order = await get(`/orders/${ids.id}`);
     if (isCurrent()) show(before ? withRevealed(order, before) : order);

@@ -71,6 +71,23 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void dialogReturnsTheFocusAlthoughTheOrderChangedMeanwhile() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    open("#/orders/" + order, "agent");
+    browser.click("#emails .preview");
+
+    report("g" + event, "bounced", messageOf(event));
+    browser.run("performance.clearResourceTimings()");
+    String polledTwice = "performance.getEntriesByName(origin + '/orders/%s').length > 1";
+    eventually().until(() -> browser.is(polledTwice.formatted(order)));
+    browser.click("#act-cancel");
+
+    browser.shows("#emails .badge", "Bounced");
+    assertThat(browser.is("document.activeElement.matches('#emails .preview')")).isTrue();
+  }
+
+  @Test
   void retypingTheAddressThatFailedSendsNothing() {
     UUID order = paidOrder(event);
     awaitSent(event);
