@@ -29,7 +29,7 @@ class BouncedEmailIT {
     operator.post(order + "/emails", Map.of("to", "ani@example.com", "reason", "mistyped"));
 
     Kabar.patiently("the other email is delivered")
-        .until(() -> operator.get(order).toString().contains("delivered"));
+        .until(() -> operator.get(order).at("/emails/1/state").asString(""), "DELIVERED"::equals);
     assertThat(operator.get(order).toString())
         .contains("operator resent the receipt email to a***@example.com: mistyped", "\"waits\":[]")
         .doesNotContain(purchase.email());
