@@ -79,11 +79,11 @@ class OrderPageIT extends ServiceWithWebhooks {
 
     report("g" + event, "bounced", messageOf(event));
     browser.run("performance.clearResourceTimings()");
-    String polledTwice = "performance.getEntriesByName(origin + '/orders/%s').length > 1";
-    eventually().until(() -> browser.is(polledTwice.formatted(order)));
+    String polls = "performance.getEntriesByName(origin + '/orders/" + order + "')";
+    eventually().until(() -> browser.is(polls + ".length > 1"));
     browser.click("#act-cancel");
 
-    browser.shows("#emails .badge", "Bounced");
+    browser.shows("#emails .badge", "Address does not exist");
     assertThat(browser.is("document.activeElement.matches('#emails .preview')")).isTrue();
   }
 
