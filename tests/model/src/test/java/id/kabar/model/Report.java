@@ -80,7 +80,8 @@ final class Report {
     this.email = email;
     this.body = new TreeMap<>(body);
     boolean mayBeFirst =
-        type == Type.ORDER || type == Type.PAYMENT || (type == Type.EMAIL && !customer.hasOrder());
+        Set.of(Type.ORDER, Type.REVISION, Type.PAYMENT).contains(type)
+            || (type == Type.EMAIL && !customer.hasOrder());
     if (mayBeFirst && !customer.brand.isEmpty()) {
       this.body.put("brand", customer.brand);
     }
