@@ -126,7 +126,7 @@ class OneServerIT {
     if (PROOF) {
       // Now with the volumes intact, and a container removed as for a database that cannot start.
       sh("docker compose rm --stop --force notifications-db");
-      assertThat(restoreAndAccountForEveryEmail(backup, "newer", "row-outage", "row-after"))
+      assertThat(restoreAndAccountForEveryEmail(backup, "newer", "new", "row-outage", "row-after"))
           .contains("Saved the current state");
     }
     backUpWithAnInvalidComposeFile();
@@ -298,7 +298,7 @@ class OneServerIT {
             "report again", "Sending is paused", "has every event of the backup", "cannot check");
     kabar("notifications resume --reason test");
 
-    List.of("before", "waiting", "between", "after", "unsent").forEach(this::pay);
+    List.copyOf(paidAt.keySet()).forEach(this::pay);
     payAndReceive(newOrder);
 
     eventually()
