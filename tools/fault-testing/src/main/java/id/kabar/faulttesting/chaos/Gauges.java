@@ -54,8 +54,8 @@ record Gauges(LocalStack stack, Map<Figure, NavigableMap<Duration, Double>> read
   static final Pattern KEEPS_ROWS =
       Pattern.compile(
           "orders\\.(orders|order_change|paid_cancellation|milestone|refund|shipment|tracking_update|address_correction"
-              + "|email_request|attachment|idempotent_answer|event_feed|outbox_archive.*)"
-              + "|notifications\\.(processed_event|expected_event)");
+              + "|email_request|attachment|idempotent_answer|applied_row|event_feed|outbox_archive.*)"
+              + "|notifications\\.(processed_event|expected_event|reported_email)");
 
   /**
    * What is read.

@@ -84,7 +84,7 @@ public record SoakRun(LocalStack stack, Options options, Consumer<String> live) 
         that of its first by more than its allowance, it rises in both halves, and most pairs of readings rise (Kendall's tau over 0.4). Memory is private
         memory, after a full collection before each reading; PostgreSQL's is that of all its processes, without its buffers.
         *Kept* marks expected growth: rows that stay until their retention ends (orders and their follow-ups, responses to idempotent
-        requests, archive, event feed and its copy, ledger of emails), and the stub's idempotency keys. Their size per row is evaluated instead.
+        requests, keys of applied rows, archive, event feed and its copy, ledger of emails), and the stub's idempotency keys. Their size per row is evaluated instead.
 
         | | figure | after warm-up | at the end | per hour | |
         |---|---|---|---|---|---|
