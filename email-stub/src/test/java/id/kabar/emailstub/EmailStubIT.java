@@ -65,7 +65,7 @@ class EmailStubIT {
 
       assertCounts(caller.inbox(), EMAILS, 0, 0, EMAILS);
       assertThat(caller.inbox().path("messages")).hasSize(Inbox.MESSAGES_KEPT);
-      List<String> keys = caller.call("GET", "/__admin/inbox/keys", "").body().lines().toList();
+      List<String> keys = allKeys(caller);
       assertThat(keys).hasSize(EMAILS).allMatch(key -> key.contains("\"accepted\":1"));
       String oldest = Caller.json(keys.getFirst()).path("key").textValue();
       assertCounts(caller.inbox("?countsOnly=true&key=" + oldest), 1, 0, 0, 1);
@@ -146,6 +146,17 @@ class EmailStubIT {
       accepted += caller.send(key, email(key + "@example.com")).statusCode() == 202 ? 1 : 0;
     }
     return accepted;
+  }
+
+  /** Reads pages of the size that the history check uses. */
+  private static List<String> allKeys(Caller caller) throws Exception {
+    List<String> keys = new ArrayList<>();
+    String path = "/__admin/inbox/keys?limit=10000";
+    String next = path;
+    while (keys.addAll(caller.call("GET", next, "").body().lines().toList())) {
+      next = path + "&after=" + Caller.json(keys.getLast()).required("key").textValue();
+    }
+    return keys;
   }
 
   private Process start(String heap, String... arguments) throws IOException {

@@ -56,12 +56,12 @@ class RunningStackTest {
     UnaryOperator<String> stub =
         request ->
             switch (request) {
-              case "GET /__admin/inbox/keys" ->
+              case "GET /__admin/inbox/keys?limit=10000" ->
                   """
                   {"key":"one","accepted":1,"repeated":0}
                   {"key":"a key","accepted":1,"repeated":0}
                   """;
-              case "GET /__admin/inbox/keys?after=a+key" ->
+              case "GET /__admin/inbox/keys?limit=10000&after=a+key" ->
                   "{\"key\":\"last\",\"accepted\":1,\"repeated\":2}\n";
               default -> "";
             };

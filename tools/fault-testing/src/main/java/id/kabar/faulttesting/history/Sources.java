@@ -173,7 +173,7 @@ public record Sources(
   /** The email stub's counts, read page by page: a line of JSON for each key. */
   public static List<String> keyCounts(URI emailStub) {
     List<String> keyCounts = new ArrayList<>();
-    String path = "/__admin/inbox/keys";
+    String path = "/__admin/inbox/keys?limit=10000"; // a full page can exhaust the stub's heap
     String next = path;
     while (true) {
       String page = ServiceClient.of(emailStub).call("GET", next, null).orFail().text();
@@ -182,7 +182,7 @@ public record Sources(
       }
       keyCounts.addAll(page.lines().toList());
       String last = JSON.readTree(keyCounts.getLast()).required("key").asString();
-      next = path + "?after=" + URLEncoder.encode(last, UTF_8);
+      next = path + "&after=" + URLEncoder.encode(last, UTF_8);
     }
   }
 
