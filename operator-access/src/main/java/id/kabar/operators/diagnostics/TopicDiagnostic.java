@@ -131,7 +131,8 @@ public final class TopicDiagnostic implements Diagnostic {
       return List.of(
           Finding.error(
               "Topic " + topic + " does not exist.",
-              "Create it, or grant CREATE on it to the service that writes it."));
+              "Create it, or grant CREATE on it to the service that writes it."
+                  + " If Kabar has just started, check again in a minute."));
     } catch (AuthorizationException e) {
       return List.of(rights("topic " + topic, required, Set.of()));
     }

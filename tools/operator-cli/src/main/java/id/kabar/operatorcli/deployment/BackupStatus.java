@@ -19,7 +19,7 @@ public record BackupStatus(@Nullable Duration age, boolean restoreUnfinished) {
   private static final Duration MAXIMUM_AGE = Duration.ofHours(26);
 
   private static final String FIX =
-      "Run `./kabar backup`, and schedule it daily; see docs/operations/backup-and-failover.md.";
+      "Run `./kabar backup`, and schedule it at least daily; see docs/operations/backup-and-failover.md.";
 
   Doctor.Finding assess() {
     if (restoreUnfinished) {
