@@ -95,13 +95,14 @@ public final class Restore implements Callable<Integer> {
     Terminal.title("What to do once the services are running:");
     Terminal.info(
         """
-        1. Once `./kabar reconcile --wait 120` has returned, repeat the pauses, discards, and corrections by support or over HTTP since %s.
+        1. Once `./kabar reconcile --wait 120` has returned, repeat the erasures, pauses, discards, and corrections by support or over HTTP since %s.
+           Repeat corrections before erasures, and use `./kabar erase --former-only` where an erasure kept the order.
            If you made this backup after returning to a snapshot of the server, start at the time of the snapshot instead.
         2. Kabar recovers the rows of the shop's outbox automatically. If `./kabar reconcile` names a period that it cannot check, have the shop report again what happened then.
            Send current addresses, orderedAt, cancelledAt, paidAt, refundedAt and shippedAt: a report dated before this restore may have been mailed, and becomes a dead letter.
            Kabar cannot recognize other reports that it has lost, and may mail them a second time: those without such a time,
            tracking numbers and requested emails. "notify": false records a payment or an order without its email.
-           Then repeat the erasures since the backup with `./kabar erase`, with --former-only where an erasure kept the order.
+           Leave out the customers that you have erased, because a report would store their data again.
         3. Resolve the emails that may have been sent: ./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN --limit 500
            On the support page, choose "It arrived" if the Message-ID is in the mail server's log, and "Send again" if not. Discard what you had discarded before.
            For many, use `./kabar dead-letters discard ID... --reason TEXT` and `./kabar dead-letters replay ID... --force --reason TEXT`.
