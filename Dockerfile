@@ -71,10 +71,11 @@ EOF
 # The base of all images: a minimal Java runtime and the C libraries that it needs.
 # Rationale and debugging: docs/decisions/why-images-without-a-base.md
 FROM eclipse-temurin:25-jdk AS java
+# The excluded libraries need a display or fonts, which the images lack.
 RUN jlink -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 \
+      --exclude-files 'regex:.*/lib(awt_xawt|jawt|splashscreen|fontmanager|freetype)[.]so' \
       --output /java --compress zip-6 --no-header-files --no-man-pages --strip-java-debug-attributes --add-modules \
       java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.jfr,jdk.localedata,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
-RUN /java/bin/java -XX:+UseCompactObjectHeaders -Xshare:dump # speeds up programs without an AOT cache, such as the health check
 COPY <<'EOF' HealthCheck.java
 /** Succeeds if this container returns 200 at the port and path in HEALTH; neither a shell nor curl is needed. */
 void main() throws IOException {
@@ -90,6 +91,10 @@ void main() throws IOException {
 }
 EOF
 RUN javac -d /health-check HealthCheck.java
+# Archives the JDK classes that the check loads, which speeds it up. The default archive is 5 MB larger.
+# This run finds no service, so it must fail.
+RUN ! HEALTH=9080/ /java/bin/java -XX:DumpLoadedClassList=/classes -cp /health-check HealthCheck 2>/dev/null
+RUN sed -i /HealthCheck/d /classes && /java/bin/java -XX:+UseCompactObjectHeaders -Xshare:dump -XX:SharedClassListFile=/classes
 
 FROM eclipse-temurin:25-jre AS files
 COPY --from=java /java /files/opt/java
