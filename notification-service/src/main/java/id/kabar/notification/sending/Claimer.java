@@ -27,6 +27,12 @@ class Claimer {
   /** How far ahead of its rate limit slot an email is claimed: two polls. */
   private static final Duration MAX_SLOT_WAIT = Duration.ofSeconds(1);
 
+  /**
+   * An occasional claim without a due email keeps the statement prepared and planned. Otherwise the
+   * first email after an idle period would wait for that.
+   */
+  private static final int POLLS_PER_IDLE_CLAIM = 20;
+
   private final Claims claims;
   private final Dispatcher dispatcher;
   private final Lanes lanes;
@@ -39,6 +45,8 @@ class Claimer {
 
   /** The lanes that may hold due emails that are not claimed. */
   private final Set<Lane> backlog = ConcurrentHashMap.newKeySet();
+
+  private long idlePolls;
 
   Claimer(
       Claims claims,
@@ -71,6 +79,8 @@ class Claimer {
     sending.refresh();
     if (claims.isAnyDue()) {
       backlog.addAll(EnumSet.allOf(Lane.class));
+    } else if (++idlePolls % POLLS_PER_IDLE_CLAIM == 0) {
+      backlog.add(Lane.SMALL);
     }
   }
 

@@ -60,6 +60,8 @@ services:
     env_file: order-service.env
     environment:
       SPRING_DATASOURCE_PASSWORD: *order-service-password
+      # Unlimited: no proxy closes connections here, and the first email on a new one waits while PostgreSQL fills its caches.
+      SPRING_DATASOURCE_HIKARI_MAX_LIFETIME: &connection-lifetime 0
       OPERATOR_PASSWORD: &operator-password ${OPERATOR_PASSWORD:?is missing from .env}
       ORDERS_ACCESS_REQUIRED: "true"
     extra_hosts: &this-server ["host.docker.internal:host-gateway"]
@@ -92,6 +94,7 @@ services:
     env_file: notification-service.env
     environment:
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
+      SPRING_DATASOURCE_HIKARI_MAX_LIFETIME: *connection-lifetime
       OPERATOR_PASSWORD: *operator-password
       NOTIFICATION_ORDERS_TOKENFILE: /run/secrets/orders-key
       SERVER_FORWARDHEADERSSTRATEGY: native # the client's address and HTTPS, as the reverse proxy reports them
