@@ -9,7 +9,7 @@ x-build: &build
 
 # Each check starts a process and makes Docker rewrite the container's state, which would be most of an idle server's load.
 # Docker restarts nothing because of the result. A starting container is still checked every few seconds.
-x-healthcheck: &healthcheck {interval: 2m, retries: 2, timeout: 30s, start_period: 600s, start_interval: 3s}
+x-healthcheck: &healthcheck {interval: 5m, retries: 2, timeout: 30s, start_period: 600s, start_interval: 3s}
 
 # The memory limits add up to 3 GB.
 services:
@@ -46,6 +46,8 @@ services:
       KAFKA_GROUP_COORDINATOR_THREADS: 1
       KAFKA_METADATA_MAX_IDLE_INTERVAL_MS: 0
       KAFKA_REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS: 300000 # without replicas, it is the end of the log
+      KAFKA_LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS: 300000 # after a crash, the broker checks the log from there
+      KAFKA_LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS: 300000
       KAFKA_BROKER_SESSION_TIMEOUT_MS: 9000 # fewer heartbeats; after a crash, the broker waits up to this long
       KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: 2000
     networks: [events]
@@ -80,6 +82,7 @@ services:
       SPRING_DATASOURCE_PASSWORD: *outbox-relay-password
       OPERATOR_PASSWORD: *operator-password
       RELAY_POLL_MAX_INTERVAL: 5s # order-service is the only writer here, and wakes the relay
+      RELAY_WAKE_UP_TEST_INTERVAL: 15m # each test is a commit, and there is no pooler to detect
     depends_on:
       order-service: {condition: service_healthy} # creates the outbox tables
       kafka: {condition: service_healthy}
