@@ -92,7 +92,7 @@ class UpgradeIT {
       assertThat(status(kabar, "pending1@example.com")).isEqualTo("PENDING");
       assertThat(status(kabar, "cancelled1@example.com")).isEqualTo("CANCELLED");
       assertThat(notifications.get("/orders/" + order(kabar, "mailed1@example.com")).toString())
-          .containsIgnoringCase("delivered");
+          .contains("\"DELIVERED\"");
       assertThat(kabar.provider().acceptedInAll()).isZero();
 
       kabar.operate(Kabar.RELAY, "/outbox/resume", Map.of());
