@@ -1,5 +1,6 @@
 # Publishes the port for the email provider's delivery reports (docs/guides/delivery-reports.md):
 #   docker compose -f compose.yaml -f compose.webhooks.yaml up -d --wait
+# If you have a compose.override.yaml, add it with another -f.
 # Set one of the variables below in .env, and put a reverse proxy with TLS in front of the port.
 services:
   notification-service:
