@@ -29,7 +29,8 @@ class Claimer {
 
   /**
    * An occasional claim without a due email keeps the statement prepared and planned. Otherwise the
-   * first email after an idle period would wait for that.
+   * first email after an idle period would wait for that. Not under a rate limit, where even an
+   * empty claim writes.
    */
   private static final int POLLS_PER_IDLE_CLAIM = 20;
 
@@ -79,7 +80,7 @@ class Claimer {
     sending.refresh();
     if (claims.isAnyDue()) {
       backlog.addAll(EnumSet.allOf(Lane.class));
-    } else if (++idlePolls % POLLS_PER_IDLE_CLAIM == 0) {
+    } else if (!rateLimit.isEnabled() && ++idlePolls % POLLS_PER_IDLE_CLAIM == 0) {
       backlog.add(Lane.SMALL);
     }
   }
