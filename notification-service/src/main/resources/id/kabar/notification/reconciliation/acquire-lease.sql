@@ -1,4 +1,4 @@
-with held as ( -- the end of each run renews the lease, so its holder usually writes nothing here
+with held as ( -- the end of each run renews the lease, and a recent renewal need not be repeated
     select from reconciliation
     where leased_by = :instance and leased_at between now() - cast(:lease as interval) / 2 and now()
 ), taken as ( -- the upper bound ends a lease that was taken before the clock was set back

@@ -49,11 +49,14 @@ class ReconciliationLeaseIT {
     assertThat(holder.acquireLease()).isEmpty();
   }
 
-  @Test
-  void holderRenewsItsExpiredLease() {
-    age("1 hour");
+  @ParameterizedTest
+  @ValueSource(strings = {"15 s", "1 hour"})
+  void holderRenewsALeaseThatIsMoreThanHalfOver(String age) {
+    age(age);
+    String version = rowVersion();
 
     assertThat(holder.acquireLease()).isPresent();
+    assertThat(rowVersion()).isNotEqualTo(version);
     assertThat(other.acquireLease()).isEmpty();
   }
 
