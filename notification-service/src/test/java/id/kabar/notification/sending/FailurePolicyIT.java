@@ -88,13 +88,16 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
               PROVIDER.answersFor(other, 202);
               records().paid(other, UUID.randomUUID());
               awaitSent(other);
-              jdbc.sql("update inbox set due_at = now() where event_id in (:events)")
-                  .param("events", failing)
-                  .update();
-              // No automatic retries, which would reach into the next test.
-              jdbc.sql("update dead_letter set redrives = 99 where event_id in (:events)")
-                  .param("events", failing)
-                  .update();
+              // One row per statement: holding several could deadlock with a batch of results.
+              for (UUID event : failing) {
+                jdbc.sql("update inbox set due_at = now() where event_id = ?")
+                    .param(event)
+                    .update();
+                // No automatic retries, which would reach into the next test.
+                jdbc.sql("update dead_letter set redrives = 99 where event_id = ?")
+                    .param(event)
+                    .update();
+              }
               return failing.stream()
                   .allMatch(
                       event -> redrivesOf(event) == 99 && deadLetterOf(event).startsWith("OPEN"));
