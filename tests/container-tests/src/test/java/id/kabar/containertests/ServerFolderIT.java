@@ -109,7 +109,7 @@ class ServerFolderIT {
     assertThat(services())
         .map(it -> it.path("healthcheck"))
         .map(it -> it.path("start_interval").asString() + ", " + it.path("interval").asString())
-        .containsOnly("3s, 2m0s");
+        .containsOnly("3s, 5m0s");
   }
 
   @Test
