@@ -122,7 +122,7 @@ public final class WakeUpListener implements Runnable {
           testTimedOut();
           return received;
         }
-        if (!awaitsTest && sinceTest.compareTo(settings.wakeUp().testInterval()) > 0) {
+        if (!awaitsTest && sinceTest.compareTo(pauseBetweenTests()) > 0) {
           test();
         }
       }
@@ -134,6 +134,11 @@ public final class WakeUpListener implements Runnable {
       wakeUp.setStandby(false);
     }
     return received;
+  }
+
+  /** Only a test that arrives ends a failure, so one that could not be sent is repeated soon. */
+  private Duration pauseBetweenTests() {
+    return failing ? settings.wakeUp().testTimeout() : settings.wakeUp().testInterval();
   }
 
   private void test() {

@@ -2,6 +2,10 @@ package id.kabar.relay.wakeup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import id.kabar.relay.RelaySettings;
 import id.kabar.relay.Settings;
@@ -9,7 +13,9 @@ import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.relay.publish.GivenRelay;
 import id.kabar.relay.publish.GivenTopic;
 import io.micrometer.core.instrument.Timer;
+import java.sql.SQLException;
 import java.time.Duration;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -84,6 +90,27 @@ class WakeUpListenerIT {
 
     assertThat(listener.maxPollInterval()).isEqualTo(Duration.ofMillis(400));
     listener.stop();
+  }
+
+  @Test
+  void recoversBeforeTheNextTestIntervalWhenATestCouldNotBeSent() throws SQLException {
+    DataSource elsewhere = GivenOutbox.withoutTables().dataSource();
+    DataSource stalling = mock();
+    when(stalling.getConnection())
+        .thenAnswer(_ -> elsewhere.getConnection()) // the first test does not arrive
+        .thenThrow(new SQLException("The pool has no connection"))
+        .thenAnswer(_ -> outbox.dataSource().getConnection());
+    RelaySettings settings = Settings.of("wake-up.test-timeout=100ms", "wake-up.test-interval=1h");
+    var listener =
+        new WakeUpListener(outbox.relay(), JdbcClient.create(stalling), new WakeUp(), settings);
+    try {
+      listener.start();
+
+      await().untilAsserted(() -> verify(stalling, times(3)).getConnection());
+      await().until(() -> !listener.isFailing());
+    } finally {
+      listener.stop();
+    }
   }
 
   /** A lower bound on the time, so a slow machine cannot fail it. */
