@@ -44,7 +44,8 @@ final class ComposeDeployment implements LocalDeployment {
 
   @Override
   public boolean runs() {
-    return docker.prints("compose", "ps", "--quiet", "--status", "running");
+    // Without --status, which also inspects one-off containers and fails if one has just ended.
+    return docker.prints("compose", "ps", "--quiet");
   }
 
   @Override

@@ -122,6 +122,25 @@ class LocalDeploymentTest {
         .contains(new Container("orders-db", "orders-db", Health.DOWN));
   }
 
+  /**
+   * With --all or --status, Compose also inspects one-off containers, unless services are named.
+   */
+  @Test
+  void composeIsFoundWhileTheContainerOfAnotherCommandIsRemoved() {
+    String ps =
+        """
+        case "$*" in
+          *' ps '*' kafka'*) exec echo k-kafka-1,kafka,running,healthy ;;
+          *' ps '*--all* | *' ps '*--status*) echo 'No such container: 8aa0' >&2; exit 1 ;;
+          *' ps '*) exec echo 5c1f ;;
+        esac
+        """;
+    var deployment = new ComposeDeployment(fakeTool(ps + COMPOSE));
+
+    assertThat(deployment.runs()).isTrue();
+    assertThat(deployment.containers()).contains(new Container("k-kafka-1", "kafka", Health.UP));
+  }
+
   @Test
   void clusterListsItsPodsAndTheWorkloadsWithoutAny() {
     String kubectl =

@@ -16,7 +16,13 @@ public record Container(String name, String service, Health health) {
    */
   public static List<Container> ofCompose(
       Collection<String> services, Function<String[], String> compose) {
-    String[] ps = {"ps", "--all", "--format", "{{.Name}},{{.Service}},{{.State}},{{.Health}}"};
+    // Named, because Compose would also inspect one-off containers and fail if one has just ended.
+    String[] ps =
+        Stream.concat(
+                Stream.of(
+                    "ps", "--all", "--format", "{{.Name}},{{.Service}},{{.State}},{{.Health}}"),
+                services.stream())
+            .toArray(String[]::new);
     return ofServices(
         services,
         compose
