@@ -48,11 +48,11 @@ class MigrationAutoConfiguration {
    * jdbc.connections.active and jdbc.connections.idle only for a pool that has started.
    */
   @Bean
-  Callback postgresVersionCheck(DataSource pool) {
+  Callback postgresVersionCheck(DataSource pool, FlywayProperties settings) {
     return on(
         Event.BEFORE_MIGRATE,
         _ -> {
-          try (Connection connection = pool.getConnection()) {
+          try (Connection connection = FirstConnection.of(pool, settings)) {
             PostgresVersion.requireSupported(connection);
           }
         });

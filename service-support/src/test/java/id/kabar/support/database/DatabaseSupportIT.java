@@ -152,6 +152,17 @@ class DatabaseSupportIT {
   }
 
   @Test
+  void startOutlastsTheTimeoutOfASlowFirstConnection() {
+    migratingService
+        .withPropertyValues(
+            "spring.datasource.hikari.initialization-fail-timeout=-1",
+            "spring.datasource.hikari.connection-timeout=250",
+            "spring.datasource.hikari.connection-init-sql=select pg_sleep(1)",
+            "spring.flyway.connect-retries=60")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
   void replacesConnectionsThatWereOpenedDuringAReadOnlyPeriod() throws Exception {
     try (var owner = database.connect();
         var statement = owner.createStatement()) {

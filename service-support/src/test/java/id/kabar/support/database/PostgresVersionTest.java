@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.flyway.autoconfigure.FlywayProperties;
 
 class PostgresVersionTest {
 
@@ -18,7 +19,7 @@ class PostgresVersionTest {
     var server = pool.getConnection().getMetaData();
     when(server.getDatabaseMajorVersion()).thenReturn(14);
     when(server.getDatabaseProductVersion()).thenReturn("14.9");
-    var check = new MigrationAutoConfiguration().postgresVersionCheck(pool);
+    var check = new MigrationAutoConfiguration().postgresVersionCheck(pool, new FlywayProperties());
 
     assertThatThrownBy(() -> check.handle(Event.BEFORE_MIGRATE, mock(Context.class)))
         .hasMessageContainingAll("PostgreSQL 14.9 is not supported", "version 15 or newer");
