@@ -179,7 +179,7 @@ class EmailProvider implements ResponseTransformerV2, AdminApiExtension {
                         404,
                         "not-found",
                         "Not found",
-                        "No attachment has this SHA-256. Only the latest 16 MB are kept.")
+                        "No attachment has this SHA-256. Only the latest 16 MiB are kept.")
                     .asDefinition());
   }
 

@@ -35,7 +35,7 @@ final class LargeEmails implements Filter {
         413,
         "too-large",
         "Too large",
-        "An email must not exceed 5 MB of text, or 16 MB with its encoded attachments.");
+        "An email must not exceed 5 MiB of text, or 16 MiB with its encoded attachments.");
   }
 
   /** Waits until an email of this size may be read. */

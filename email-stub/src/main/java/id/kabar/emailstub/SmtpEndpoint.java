@@ -182,7 +182,7 @@ final class SmtpEndpoint implements AutoCloseable {
         byte[] message =
             new SequenceInputStream(new ByteArrayInputStream(start), data).readNBytes(size);
         if (data.transferTo(OutputStream.nullOutputStream()) > 0) {
-          throw new RejectException(552, "5.3.4 An email must not exceed 16 MB");
+          throw new RejectException(552, "5.3.4 An email must not exceed 16 MiB");
         }
         receive(to, message);
       }

@@ -68,7 +68,7 @@ class WebhookController {
           provider,
           HttpStatus.CONTENT_TOO_LARGE,
           "too-large",
-          "The request exceeds " + reader.maxBodyBytes() / 1_024 + " KB.");
+          "The request exceeds " + reader.maxBodyBytes() / 1_024 + " KiB.");
     }
     reports.add(
         read(reader, new WebhookRequest(new ServletServerHttpRequest(request).getHeaders(), body)));

@@ -402,7 +402,7 @@ class FolderKindTest {
     GivenContent content = load();
 
     assertThatThrownBy(() -> content.email("receipt", "{}"))
-        .hasMessageContainingAll("Waiting for the templates of receipt: ", "limit of 5 MB");
+        .hasMessageContainingAll("Waiting for the templates of receipt: ", "limit of 5 MiB");
     assertThat(content.templates.usableKinds(null)).doesNotContain("receipt");
   }
 

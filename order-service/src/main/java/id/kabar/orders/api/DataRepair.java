@@ -116,8 +116,8 @@ final class DataRepair {
       return data;
     }
     dropOrReject(
-        "was larger than 32 KB, so its largest fields were dropped",
-        "must be at most 32 KB; send only what the templates use, and the rest as an attachment");
+        "was larger than 32 KiB, so its largest fields were dropped",
+        "must be at most 32 KiB; send only what the templates use, and the rest as an attachment");
     Map<String, Integer> sizes = new LinkedHashMap<>();
     data.forEachEntry(
         (name, value) ->

@@ -50,7 +50,7 @@ record SendEmail(
             example = "id")
         @Cosmetic
         @Nullable CustomerLocale locale,
-    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels")
+    @Schema(description = "Free-form JSON for templates, at most 32 KiB and 10 levels")
         @Nullable JsonNode data,
     @Nullable NewAttachments attachments,
     @Schema(

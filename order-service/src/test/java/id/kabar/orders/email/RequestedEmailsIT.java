@@ -335,7 +335,7 @@ class RequestedEmailsIT {
             "[1]",
             "must be a JSON object",
             "{'a': '" + "x".repeat(32 * 1024) + "'}",
-            "32 KB",
+            "32 KiB",
             "{'a':".repeat(11) + "1" + "}".repeat(11),
             "10 levels",
             "{'a': 1e200}",

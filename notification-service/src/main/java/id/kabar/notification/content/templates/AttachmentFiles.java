@@ -159,7 +159,7 @@ public final class AttachmentFiles {
               + size
               + " bytes, more than the limit of "
               + MAX_FOLDER_MEGABYTES
-              + " MB; reduce them or link to them");
+              + " MiB; reduce them or link to them");
     }
     long others = elsewhere + bytes(current);
     if (others + size > (long) MAX_TOTAL_MEGABYTES * MEGABYTE) {
@@ -168,7 +168,7 @@ public final class AttachmentFiles {
               + directory
               + ", all fixed attachments together exceed the limit of "
               + MAX_TOTAL_MEGABYTES
-              + " MB; remove some");
+              + " MiB; remove some");
     }
     List<Attachment> files = new ArrayList<>();
     for (var entry : versions.entrySet()) {

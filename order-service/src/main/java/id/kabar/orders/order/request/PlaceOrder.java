@@ -68,7 +68,7 @@ public record PlaceOrder(
         @Nullable Boolean taxIncluded,
     @Schema(example = "500000") @Min(0) @Max(Receipt.MAX_AMOUNT) @Nullable Long discountAmount,
     @Size(max = Receipt.MAX_ADJUSTMENTS) @Nullable List<@Valid Adjustment> adjustments,
-    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+    @Schema(description = "Free-form JSON for templates, at most 32 KiB and 10 levels") @Cosmetic
         @Nullable JsonNode data,
     @Schema(
             description =

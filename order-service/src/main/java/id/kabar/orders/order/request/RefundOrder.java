@@ -50,7 +50,7 @@ public record RefundOrder(
     @Schema(type = "string", description = "Must be the order's address, or one that was corrected")
         @Nullable EmailAddress customerEmail,
     @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
-    @Schema(description = "Free-form JSON for templates, at most 32 KB and 10 levels") @Cosmetic
+    @Schema(description = "Free-form JSON for templates, at most 32 KiB and 10 levels") @Cosmetic
         @Nullable JsonNode data,
     @Nullable NewAttachments attachments)
     implements CrossChecked {
