@@ -11,22 +11,22 @@ import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 
 /**
- * Waits for a pool's first connection as long as Flyway waits for its own. The pool's timeout is
- * meant for requests, and a start on a busy machine can exceed it.
+ * Retries a pool's first connection as often as Flyway retries its own. The pool's timeout is meant
+ * for requests, and a start on a busy machine can exceed it.
  */
 final class FirstConnection {
 
   private static final Logger log = LoggerFactory.getLogger(FirstConnection.class);
+  private static final String UNREACHABLE_OR_BUSY = "0800[136]|53...|57...";
 
   private FirstConnection() {}
 
   static Connection of(DataSource pool, FlywayProperties settings) throws SQLException {
-    int retries = settings.getConnectRetries();
     RetryPolicy policy =
         RetryPolicy.builder()
-            .maxRetries(retries)
-            .timeout(settings.getConnectRetriesInterval().multipliedBy(retries))
-            .predicate(FirstConnection::isUnanswered)
+            .maxRetries(settings.getConnectRetries())
+            .delay(settings.getConnectRetriesInterval())
+            .predicate(FirstConnection::isTemporary)
             .build();
     try {
       return new RetryTemplate(policy).execute(() -> connect(pool));
@@ -45,8 +45,8 @@ final class FirstConnection {
   }
 
   /** The pool's own timeout has no SQL state. A rejection, such as a wrong password, is final. */
-  private static boolean isUnanswered(Throwable failure) {
+  private static boolean isTemporary(Throwable failure) {
     return failure instanceof SQLException sql
-        && (sql.getSQLState() == null || sql.getSQLState().startsWith("08"));
+        && (sql.getSQLState() == null || sql.getSQLState().matches(UNREACHABLE_OR_BUSY));
   }
 }

@@ -158,7 +158,8 @@ class DatabaseSupportIT {
             "spring.datasource.hikari.initialization-fail-timeout=-1",
             "spring.datasource.hikari.connection-timeout=250",
             "spring.datasource.hikari.connection-init-sql=select pg_sleep(1)",
-            "spring.flyway.connect-retries=60")
+            "spring.flyway.connect-retries=60",
+            "spring.flyway.connect-retries-interval=1s")
         .run(context -> assertThat(context).hasNotFailed());
   }
 

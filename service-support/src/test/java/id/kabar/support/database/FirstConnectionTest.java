@@ -9,6 +9,7 @@ import static org.mockito.Mockito.when;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ class FirstConnectionTest {
   @BeforeEach
   void allowOneRetry() {
     settings.setConnectRetries(1);
+    settings.setConnectRetriesInterval(Duration.ZERO);
   }
 
   @Test
@@ -37,7 +39,14 @@ class FirstConnectionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"connection refused, 08001, 2", "wrong password, 28P01, 1"})
+  @CsvSource({
+    "connection refused, 08001, 2",
+    "too many connections, 53300, 2",
+    "starting up, 57P03, 2",
+    "wrong password, 28P01, 1",
+    "rejected by PgBouncer, 08P01, 1",
+    "no password, 08004, 1"
+  })
   void givesUpWithTheCause(String message, String state, int attempts) throws SQLException {
     var failure = new SQLException(message, state);
     when(pool.getConnection()).thenThrow(failure);
