@@ -155,7 +155,7 @@ public record RelaySettings(
    * @param enabled Whether to listen for wake-up notifications. Disable behind a
    *     transaction-pooling proxy, which cannot deliver them.
    * @param testInterval Interval between the test notifications that the relay sends itself.
-   * @param testTimeout Timeout for a test notification.
+   * @param testTimeout Timeout for a test notification, and their interval while they fail.
    */
   public record WakeUp(
       @DefaultValue("true") boolean enabled,
