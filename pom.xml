@@ -6,7 +6,7 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.1.2</version>
+		<version>4.1.3</version>
 		<relativePath/>
 	</parent>
 
@@ -69,9 +69,11 @@
 
 		<!-- One version for the clients and the embedded broker; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
 		<kafka.version>4.2.1</kafka.version>
-		<!-- Kafka's own versions of these two have published vulnerabilities -->
+		<!-- The versions that Kafka and Spring Boot choose for these four have published vulnerabilities -->
 		<lz4-java.version>1.14.1</lz4-java.version>
+		<snappy-java.version>1.1.10.12</snappy-java.version>
 		<zstd-jni.version>1.5.7-28</zstd-jni.version>
+		<opentelemetry.version>1.68.0</opentelemetry.version>
 		<selenium.version>4.52.0</selenium.version>
 		<springdoc.version>3.1.1</springdoc.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
@@ -360,6 +362,11 @@
 				<groupId>at.yawk.lz4</groupId>
 				<artifactId>lz4-java</artifactId>
 				<version>${lz4-java.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.xerial.snappy</groupId>
+				<artifactId>snappy-java</artifactId>
+				<version>${snappy-java.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.github.luben</groupId>
