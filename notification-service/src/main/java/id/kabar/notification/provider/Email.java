@@ -2,6 +2,7 @@ package id.kabar.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.Collections;
@@ -18,6 +19,8 @@ import org.springframework.web.util.UriUtils;
  *     request that is repeated under an idempotency key must be identical
  * @param attachments empty unless the provider {@linkplain EmailProvider#supportsAttachments
  *     supports them}
+ * @param confidential whether it may contain a secret link, so the provider must neither track it
+ *     nor rewrite its links; not in the JSON, which a released plugin may post as it is
  */
 public record Email(
     String from,
@@ -27,11 +30,24 @@ public record Email(
     String html,
     @JsonInclude(Include.NON_EMPTY) @Nullable String replyTo,
     @JsonInclude(Include.NON_EMPTY) Map<String, String> headers,
-    @JsonInclude(Include.NON_EMPTY) List<Attachment> attachments) {
+    @JsonInclude(Include.NON_EMPTY) List<Attachment> attachments,
+    @JsonIgnore boolean confidential) {
 
   public Email {
     headers = Collections.unmodifiableMap(new TreeMap<>(headers));
     attachments = List.copyOf(attachments);
+  }
+
+  public Email(
+      String from,
+      String to,
+      String subject,
+      String text,
+      String html,
+      @Nullable String replyTo,
+      Map<String, String> headers,
+      List<Attachment> attachments) {
+    this(from, to, subject, text, html, replyTo, headers, attachments, false);
   }
 
   public Email(
@@ -51,19 +67,36 @@ public record Email(
 
   /** Returns this email with the given attachments in place of its own. */
   public Email withAttachments(List<Attachment> files) {
-    return new Email(from, to, subject, text, html, replyTo, headers, files);
+    return new Email(from, to, subject, text, html, replyTo, headers, files, confidential);
+  }
+
+  /** Returns this email, marked as confidential or not. */
+  public Email withConfidential(boolean value) {
+    return new Email(from, to, subject, text, html, replyTo, headers, attachments, value);
+  }
+
+  /** Returns this email with one more header, or with another value for it. */
+  public Email withHeader(String name, String value) {
+    Map<String, String> all = new TreeMap<>(headers);
+    all.put(name, value);
+    return new Email(from, to, subject, text, html, replyTo, all, attachments, confidential);
+  }
+
+  /** Whether the HTML shows one of the attachments by its content id. */
+  public boolean hasInlineAttachments() {
+    return attachments.stream().anyMatch(file -> file.contentId() != null);
   }
 
   /** Returns this email for another mailbox, with its recipient in an ASCII header. */
   Email redirectedTo(String mailbox) {
-    Map<String, String> all = new TreeMap<>(headers);
-    all.put("X-Kabar-Original-To", UriUtils.encodePath(to, UTF_8));
-    return new Email(from, mailbox, subject, text, html, replyTo, all, attachments);
+    return new Email(
+            from, mailbox, subject, text, html, replyTo, headers, attachments, confidential)
+        .withHeader("X-Kabar-Original-To", UriUtils.encodePath(to, UTF_8));
   }
 
-  /** Omits the address, because this text may be logged. */
+  /** Omits the address and a confidential subject, because this text may be logged. */
   @Override
   public String toString() {
-    return "Email[subject=" + subject + "]";
+    return confidential ? "Email[confidential]" : "Email[subject=" + subject + "]";
   }
 }

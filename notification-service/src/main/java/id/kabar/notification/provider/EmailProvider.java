@@ -37,6 +37,14 @@ public interface EmailProvider {
   }
 
   /**
+   * Whether {@code send} delivers a file with an {@link Attachment#contentId} so that the HTML can
+   * show it by {@code cid:}. Otherwise, an email that has one becomes a dead letter.
+   */
+  default boolean supportsInlineAttachments() {
+    return false;
+  }
+
+  /**
    * Whether {@code send} uses the name and address in {@link Email#from} and {@link Email#replyTo}.
    * Otherwise, an email with a brand's sender becomes a dead letter.
    */

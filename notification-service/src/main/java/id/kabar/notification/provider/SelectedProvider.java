@@ -95,6 +95,10 @@ public final class SelectedProvider {
     return provider.supportsAttachments();
   }
 
+  public boolean supportsInlineAttachments() {
+    return supportsAttachments() && provider.supportsInlineAttachments();
+  }
+
   public boolean supportsBrands() {
     return provider.supportsBrands();
   }

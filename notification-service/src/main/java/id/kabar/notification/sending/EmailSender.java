@@ -130,7 +130,23 @@ class EmailSender {
     } catch (RuntimeException e) {
       return notComposed(email, route, e);
     }
-    return content.isEmpty() ? erased(email) : attachAndCall(email, content.get(), route);
+    return content.isEmpty()
+        ? erased(email)
+        : attachAndCall(email, marked(email, content.get()), route);
+  }
+
+  private static boolean isConfidential(ClaimedEmail email) {
+    return email.envelope().isSecret();
+  }
+
+  /**
+   * Gmail folds emails with equal subjects, which hides the newer link, unless their {@code
+   * X-Entity-Ref-ID} differs. The event id is the same for every attempt.
+   */
+  private static Email marked(ClaimedEmail email, Email content) {
+    return isConfidential(email)
+        ? content.withConfidential(true).withHeader("X-Entity-Ref-ID", email.eventId().toString())
+        : content;
   }
 
   private static Outcome erased(ClaimedEmail email) {
@@ -218,6 +234,13 @@ class EmailSender {
   }
 
   private Outcome call(ClaimedEmail email, Email content, Route route) {
+    if (content.hasInlineAttachments() && !route.provider().supportsInlineAttachments()) {
+      return withoutAttachments(
+          email,
+          "The provider "
+              + route.provider().name()
+              + " cannot send an attachment with a contentId; implement EmailProvider.supportsInlineAttachments or change email.provider, then replay");
+    }
     boolean brandSender = composer.hasBrandSender(content);
     if (brandSender && !route.provider().supportsBrands()) {
       return deadLetter(
@@ -264,7 +287,7 @@ class EmailSender {
     log.error(
         "Unexpected error while sending event {}",
         email.eventId(),
-        email.envelope().isSecret() ? StackTraces.withoutMessage(e) : e);
+        isConfidential(email) ? StackTraces.withoutMessage(e) : e);
     String detail =
         "Internal error ("
             + e.getClass().getSimpleName()

@@ -143,9 +143,7 @@ class ProviderCalls {
         return messageId;
       } catch (EmailNotSent e) {
         FailureReport report =
-            claimed.envelope().isSecret()
-                ? SecretFailures.withoutContent(e.report(), email)
-                : e.report();
+            email.confidential() ? SecretFailures.withoutContent(e.report(), email) : e.report();
         Failure failure = route.state().onFailure(call, report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));

@@ -8,7 +8,7 @@ import id.kabar.operators.Reasons;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Keeps the content of a secret email out of the failures that are stored and logged. */
+/** Keeps the content of a confidential email out of the failures that are stored and logged. */
 final class SecretFailures {
 
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");

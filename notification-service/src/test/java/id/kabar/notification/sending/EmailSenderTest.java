@@ -44,6 +44,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -135,6 +136,31 @@ class EmailSenderTest {
     assertThat(((Failed) send(quoting)).attempt().detail()).endsWith("listed: c0de");
     assertThat(((Failed) send(quoting, GivenEmails.secret())).attempt().detail())
         .endsWith("listed: ***");
+  }
+
+  @Test
+  void onlyASecretIsConfidentialAndEveryAttemptHasTheSameReferenceId() {
+    ClaimedEmail secret = GivenEmails.secret();
+    givenFixedAttachment();
+    when(downloads.download(any(), any())).thenReturn(new Download.Complete(List.of()));
+
+    send(withAttachments, secret);
+    send(withAttachments, secret);
+    send(withAttachments);
+
+    var reference = Map.of("X-Entity-Ref-ID", secret.eventId().toString());
+    assertThat(received).extracting(Email::confidential).containsExactly(true, true, false);
+    assertThat(received).extracting(Email::headers).containsExactly(reference, reference, Map.of());
+  }
+
+  @Test
+  void providerWithoutInlineAttachmentsGetsNoEmailWithAContentId() {
+    var logo = new Attachment("logo.png", "image/png", new byte[1], "logo");
+    when(downloads.download(any(), any())).thenReturn(new Download.Complete(List.of(logo)));
+
+    assertThat(((Failed) send(withAttachments, withFile(null))).attempt().detail())
+        .contains("ses cannot send an attachment with a contentId", "supportsInlineAttachments");
+    assertThat(received).isEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import id.kabar.notification.content.EmailKind;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
@@ -114,6 +115,27 @@ class ReleasedProviderApiTest {
             """
             [{"from":"f","to":"t","subject":"s","text":"x","html":"h"},\
             {"from":"f","to":"t","subject":"s","text":"x","html":"h","replyTo":"r","headers":{"A":"b"}}]\
+            """);
+  }
+
+  @Test
+  void emailWithAFileKeepsItsReleasedConstructorsAndJson() throws ReflectiveOperationException {
+    Class<String> text = String.class;
+    Attachment file =
+        Attachment.class
+            .getConstructor(text, text, byte[].class)
+            .newInstance("a", "text/csv", new byte[1]);
+    Email email =
+        Email.class
+            .getConstructor(text, text, text, text, text, text, Map.class, List.class)
+            .newInstance("f", "t", "s", "x", "h", null, Map.of(), List.of(file));
+
+    assertThat(List.of(email, email.withConfidential(true)))
+        .extracting(JsonMapper.shared()::writeValueAsString)
+        .containsOnly(
+            """
+            {"from":"f","to":"t","subject":"s","text":"x","html":"h",\
+            "attachments":[{"name":"a","contentType":"text/csv","content":"AA=="}]}\
             """);
   }
 
