@@ -16,6 +16,8 @@ import java.util.Random;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.web.util.UriUtils;
 
 /** Links that templates build from values, in body.txt, in its HTML form and in body.html. */
@@ -72,6 +74,25 @@ class LinksTest {
           .as(String.join(" ", given))
           .containsOnly(given[3]);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "{{url}}/help/{{x}},            returns/eu,          returns/eu",
+    "{{url}}/help/{{x}},            a.pdf?sig=abc&exp=1, a.pdf?sig=abc&exp=1",
+    "https://s.example/help/{{x}},  returns/eu,          returns/eu",
+    "{{url}}/help/{{token}},        returns/eu,          returns%2Feu",
+    "{{url}}/help/{{x}},            INV/42,              INV%2F42",
+    "{{url}}/help/{{x}},            ab/Cdefghijklmnop=,  ab%2FCdefghijklmnop%3D",
+    "{{url}}/help/?a=/{{x}},        returns/eu,          ?a=/returns%2Feu"
+  })
+  void onlyInTextARelativePathKeepsItsFormAfterAnySegment(
+      String template, String value, String inText) throws IOException {
+    List<String> links = parts(List.of(template)).links(0, "https://s.example", value);
+
+    assertThat(List.of(links.getFirst(), links.getLast()))
+        .containsOnly("https://s.example/help/" + inText);
+    assertThat(links.get(1)).as("in body.html").endsWith(UriUtils.encode(value, UTF_8));
   }
 
   @Test

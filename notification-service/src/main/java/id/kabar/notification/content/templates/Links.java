@@ -76,8 +76,10 @@ public final class Links {
    * Returns what a field adds to a link: a path, a query, or else one encoded component.
    *
    * @param afterBase whether the field follows a value that the template uses as a base URL
+   * @param inText whether the link is in running text, rather than in an attribute
    */
-  static String continuation(String link, String field, String value, boolean afterBase) {
+  static String continuation(
+      String link, String field, String value, boolean afterBase, boolean inText) {
     if (value.isEmpty() || SCHEME.matcher(link).matches()) {
       return ""; // it must not stand in for a missing host
     }
@@ -94,7 +96,7 @@ public final class Links {
     }
     return link.contains("?") || link.contains("=")
         ? inQuery(link, field, value, afterBase)
-        : inPath(link, field, value, afterBase);
+        : inPath(link, field, value, afterBase, inText);
   }
 
   static boolean isPort(String link, String value) {
@@ -119,9 +121,11 @@ public final class Links {
   }
 
   /** A path, such as {@code /orders/7}, keeps its slashes. */
-  private static String inPath(String link, String field, String value, boolean afterBase) {
+  private static String inPath(
+      String link, String field, String value, boolean afterBase, boolean inText) {
     boolean afterSlash = link.endsWith("/");
-    boolean relativePath = afterBase && LIKE_RELATIVE_PATH.matcher(value).matches();
+    boolean relativePath =
+        (afterBase || (inText && afterSlash)) && LIKE_RELATIVE_PATH.matcher(value).matches();
     boolean absolutePath = (afterBase || !afterSlash) && LIKE_PATH.matcher(value).matches();
     return PATH_NAME.matcher(field).matches() || relativePath || absolutePath
         ? encode(NOT_IN_PATH, afterSlash && value.startsWith("/") ? value.substring(1) : value)

@@ -170,7 +170,8 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
         (link.endsWith("://") || IN_HOST.matcher(place.word()).matches())
             && HOST_NAME.matcher(field.name()).matches();
     if (!place.isInHost() && !namedAsHost) {
-      return Links.continuation(link, field.name(), value, place.isAfterBase());
+      return Links.continuation(
+          link, field.name(), value, place.isAfterBase(), place.attribute() == null);
     }
     boolean withPort =
         HOST_AND_PORT.matcher(value).matches() && !place.next().matches("(?s)[\\w.-].*");
