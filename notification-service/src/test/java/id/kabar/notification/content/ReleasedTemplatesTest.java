@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files that version 0.3.0 exported yield the same emails as the built-in templates. */
@@ -74,6 +75,24 @@ class ReleasedTemplatesTest {
         .contains("Guten Tag Sari,", "aufgrund Ihrer Bestellung bei Toko.");
     assertThat(content.email("receipt", "{'customerLocale': 'tr'}").text())
         .contains("Bu e-postayı sipariş verdiğiniz için alıyorsunuz – Toko.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', en, Rundung", "difference=Rest, en, Rest", "'', de, Sonstiges"})
+  void translatedFolderCallsALargeDifferenceRoundingUnlessItsLanguageHasAWord(
+      String moreLabels, String listed, String label) throws IOException {
+    export("en/.*");
+    Path german = Files.move(folder.resolve("en"), folder.resolve("de"));
+    Files.writeString(german.resolve("labels.properties"), "rounding=Rundung\n" + moreLabels);
+
+    Email email =
+        GivenContent.in(folder, "languages", listed)
+            .email(
+                "receipt",
+                "{'customerLocale': 'de', 'totalAmount': 212, 'currency': 'EUR', 'roundingAmount': 12}");
+
+    assertThat(email.text()).contains(label + ": 0,12");
+    assertThat(email.html()).contains(">" + label + "<");
   }
 
   @Test

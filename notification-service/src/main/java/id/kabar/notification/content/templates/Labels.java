@@ -69,19 +69,28 @@ final class Labels {
     }
   }
 
-  /** A later file overrides the keys of an earlier one. */
-  Labels(List<TemplateFile> files) {
-    for (TemplateFile file : files) {
-      LabelFragments.complete(file.properties())
-          .forEach(
-              (key, text) -> {
-                if (isSentence(key)) {
-                  sentences.put(PREFIX + key, new Sentence(key, text, file));
-                } else {
-                  terms.put(key, text);
-                }
-              });
-    }
+  /**
+   * A later file overrides the keys of an earlier one.
+   *
+   * @param english supplies the keys that no file has
+   */
+  Labels(TemplateFile english, List<TemplateFile> files) {
+    files.reversed().forEach(this::addMissing);
+    // The translations of version 0.3.0 have one term for both.
+    Optional.ofNullable(terms.get("rounding")).ifPresent(it -> terms.putIfAbsent("difference", it));
+    addMissing(english);
+  }
+
+  private void addMissing(TemplateFile file) {
+    LabelFragments.complete(file.properties())
+        .forEach(
+            (key, text) -> {
+              if (isSentence(key)) {
+                sentences.putIfAbsent(PREFIX + key, new Sentence(key, text, file));
+              } else {
+                terms.putIfAbsent(key, text);
+              }
+            });
   }
 
   static boolean isSentence(String key) {

@@ -85,10 +85,8 @@ final class Translations {
         language,
         _ ->
             new Labels(
-                Stream.of(
-                        builtIn.labels(Locale.ENGLISH),
-                        builtIn.labels(language),
-                        shop.labels(language))
+                jars.translation(Locale.ENGLISH).orElseThrow(),
+                Stream.of(builtIn.labels(language), shop.labels(language))
                     .flatMap(List::stream)
                     .toList()));
   }
