@@ -134,6 +134,24 @@ class EmailContentIT extends RunningService {
     assertThat(post("/email/preview", request).expect(status).text()).contains(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "7, 0, 200, for order A-1",
+    "11, 0, 413, body-too-large",
+    "3, 2, 413, body-too-large"
+  })
+  void filesOfAnOrderDoNotCountTowardsTheLimitOfAPreview(
+      int fileMebibytes, int dataMebibytes, int status, String text) {
+    String request =
+        """
+        {"fields": {"attachments": [{"content": "%s", "name": "invoice.pdf"}],
+                    "data": {"note": "%s"}, "orderNumber": "A-1"}}
+        """
+            .formatted("A".repeat(fileMebibytes << 20), "A".repeat(dataMebibytes << 20));
+
+    assertThat(post("/email/preview", request).expect(status).text()).contains(text);
+  }
+
   private void publish(String type, String fields) {
     UUID order = UUID.randomUUID();
     records()
