@@ -145,6 +145,8 @@ final class Compose implements AutoCloseable {
         done
         """
             + command;
+    // In a user namespace, root could not enter other users' folders, such as a CI runner's home.
+    boolean root = System.getProperty("user.name").equals("root");
     return Programs.run(
         Checkout.ROOT,
         List.of(
@@ -153,8 +155,7 @@ final class Compose implements AutoCloseable {
             "COMPOSE_PROJECT_NAME=" + project,
             "COMPOSE_ENV_FILES=" + settingsFile,
             ExternalProgram.require("unshare").toString(),
-            "--map-root-user",
-            "--mount",
+            root ? "-m" : "-rm", // --mount, and --map-root-user
             "sh",
             "-c",
             script));
