@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -125,56 +128,101 @@ class UpgradeIT {
 
   @Test
   void dataOf5c86e2fOpensWhole() throws IOException, SQLException {
-    LocalStack stack = unpack("5c86e2f");
-    Path templates = stack.home().resolve("templates").toAbsolutePath();
-    PathUtils.copyDirectory(RELEASED.resolve("5c86e2f-templates"), templates);
-    stack.with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
-    renewRejectedReports(stack);
-    try (Kabar kabar = start(stack)) {
-      ServiceClient orders = kabar.shop().orders();
-      orders
-          .call("POST", "/shipments", Map.of("orderNumber", "R/later1", "reference", "1"))
-          .expect(201);
-      orders.call("POST", "/payments", paymentOf(find(kabar, "later1@example.com"))).expect(201);
-      orders.call("POST", "/payments", paymentOf(find(kabar, "row1@example.com"))).expect(200);
-      orders.call("POST", "/emails", REQUESTED1).expect(200);
-
-      resumeAndAssertCommonOrders(
-          kabar,
-          Map.of(
-              "requested1", List.of(),
-              "row1", List.of(),
-              "later1", List.of("shipped", "Payment"),
-              "requested2", List.of("Low stock: Tea"),
-              "row2", List.of("Payment"),
-              "attached1", List.of("Payment"),
-              "mistyped1", List.of(),
-              "corrected1", List.of("Payment received for order R/mistyped1"),
-              "badrow1", List.of(),
-              "notemplate1", List.of()));
-
-      JsonNode receipt = kabar.provider().messagesFor("attached1@example.com").getFirst();
-      assertThat(receipt.required("attachments").findValuesAsString("name"))
-          .containsExactly("Rechnung ä.txt");
-      assertThat(orders.get("/shop-outbox").required("rows").valueStream())
-          .map(
-              row ->
-                  row.required("orderNumber").asString() + " " + row.required("status").asString())
-          .containsExactly("R/badrow1 failed");
-      assertThat(orders.get("/rejected-reports").findValuesAsString("orderNumber"))
-          .containsExactly("R/badrow1");
-      assertSentOnceItsTemplatesExist(kabar, templates);
+    try (Kabar kabar = start(unpackWithTemplates("5c86e2f"))) {
+      resumeAndAssertRequestedEmailsAndRows(kabar, Map.of());
       assertHasMetricsOf("5c86e2f", kabar);
     }
   }
 
-  private static void assertSentOnceItsTemplatesExist(Kabar kabar, Path templates)
-      throws IOException {
+  /** To keep this archive small, its write-ahead log was zeroed except for the last checkpoint. */
+  @Test
+  void dataOf20ffe7bOpensWhole() throws IOException, SQLException {
+    LocalStack stack =
+        unpackWithTemplates("20ffe7b").with(NOTIFICATION_SERVICE, "EMAIL_LANGUAGES", "de");
+    try (Kabar kabar = start(stack)) {
+      resumeAndAssertRequestedEmailsAndRows(
+          kabar,
+          Map.of(
+              "revised1", List.of(),
+              "cancelled1", List.of("Your order R/cancelled1 was cancelled"),
+              "branded1", List.of("Zahlung für Bestellung R/branded1"),
+              "secret1", List.of()));
+
+      JsonNode revised = find(kabar, "revised1@example.com");
+      assertThat(revised.required("status").asString()).isEqualTo("CANCELLED");
+      assertThat(revised.required("totalAmount").asInt()).isEqualTo(2790);
+      JsonNode branded = kabar.provider().messagesFor("branded1@example.com").getFirst();
+      assertThat(branded.required("from").asString()).contains("<post@tea.example>");
+      assertThat(
+              kabar
+                  .management(Kabar.NOTIFICATION)
+                  .get("/emails?kind=password-reset")
+                  .findValuesAsString("state"))
+          .containsExactly("EXPIRED");
+      Kabar.patiently("the secret is deleted")
+          .until(() -> secretsWithData(stack), List.of(false)::equals);
+      assertHasMetricsOf("20ffe7b", kabar);
+    }
+  }
+
+  /** Whether each secret email still has its data. */
+  private static List<Boolean> secretsWithData(LocalStack stack) throws SQLException {
+    try (Connection connection = stack.postgres().connect("orders")) {
+      return JdbcClient.create(new SingleConnectionDataSource(connection, true))
+          .sql("select secret_data is not null from email_request where secret")
+          .query(Boolean.class)
+          .list();
+    }
+  }
+
+  /**
+   * Checks what every archive since 5c86e2f has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertRequestedEmailsAndRows(
+      Kabar kabar, Map<String, List<String>> others) throws IOException {
+    ServiceClient orders = kabar.shop().orders();
+    orders
+        .call("POST", "/shipments", Map.of("orderNumber", "R/later1", "reference", "1"))
+        .expect(201);
+    orders.call("POST", "/payments", paymentOf(find(kabar, "later1@example.com"))).expect(201);
+    orders.call("POST", "/payments", paymentOf(find(kabar, "row1@example.com"))).expect(200);
+    orders.call("POST", "/emails", REQUESTED1).expect(200);
+
+    Map<String, List<String>> subjects = new HashMap<>(others);
+    subjects.putAll(
+        Map.of(
+            "requested1", List.of(),
+            "row1", List.of(),
+            "later1", List.of("shipped", "Payment"),
+            "requested2", List.of("Low stock: Tea"),
+            "row2", List.of("Payment"),
+            "attached1", List.of("Payment"),
+            "mistyped1", List.of(),
+            "corrected1", List.of("Payment received for order R/mistyped1"),
+            "badrow1", List.of(),
+            "notemplate1", List.of()));
+    resumeAndAssertCommonOrders(kabar, subjects);
+
+    JsonNode receipt = kabar.provider().messagesFor("attached1@example.com").getFirst();
+    assertThat(receipt.required("attachments").findValuesAsString("name"))
+        .containsExactly("Rechnung ä.txt");
+    assertThat(orders.get("/shop-outbox").required("rows").valueStream())
+        .map(
+            row -> row.required("orderNumber").asString() + " " + row.required("status").asString())
+        .containsExactly("R/badrow1 failed");
+    assertThat(orders.get("/rejected-reports").findValuesAsString("orderNumber"))
+        .containsExactly("R/badrow1");
+    assertSentOnceItsTemplatesExist(kabar);
+  }
+
+  private static void assertSentOnceItsTemplatesExist(Kabar kabar) throws IOException {
     Path welcome = Files.createDirectory(kabar.stack().home().resolve("welcome"));
     Files.writeString(welcome.resolve("subject.txt"), "Welcome");
     Files.writeString(welcome.resolve("body.txt"), "Your account is ready.");
 
-    Files.move(welcome, templates.resolve("en/welcome"));
+    Files.move(welcome, templatesOf(kabar.stack()).resolve("en/welcome"));
 
     kabar.awaitMessages("notemplate1@example.com", 1);
     kabar.awaitConsumed();
@@ -256,6 +304,17 @@ class UpgradeIT {
 
   private static Kabar open(String version) throws IOException {
     return start(unpack(version));
+  }
+
+  private static LocalStack unpackWithTemplates(String version) throws IOException, SQLException {
+    LocalStack stack = unpack(version);
+    PathUtils.copyDirectory(RELEASED.resolve(version + "-templates"), templatesOf(stack));
+    renewRejectedReports(stack);
+    return stack.with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templatesOf(stack).toString());
+  }
+
+  private static Path templatesOf(LocalStack stack) {
+    return stack.home().resolve("templates").toAbsolutePath();
   }
 
   private static LocalStack unpack(String version) throws IOException {
