@@ -50,6 +50,12 @@ class ApiDescriptionIT {
   }
 
   @Test
+  void saysThatItsListsOfValuesCanGrow() {
+    assertThat(description().at("/info/description").asString())
+        .contains("states and reasons, can grow");
+  }
+
+  @Test
   void everyReferenceLeadsSomewhere() {
     JsonNode description = description();
     List<String> references =

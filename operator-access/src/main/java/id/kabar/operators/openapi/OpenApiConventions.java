@@ -35,6 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
 public class OpenApiConventions {
 
   private static final String SCHEMAS = "#/components/schemas/";
+  private static final String GROWING_LISTS =
+      "Lists of values, such as states and reasons, can grow, so clients must accept values that they do not know.";
 
   /**
    * springdoc inspects types with Jackson 2, which fails on the overloaded setters of ObjectNode.
@@ -52,6 +54,7 @@ public class OpenApiConventions {
   OpenApiCustomizer sharedConventions(Environment environment) {
     return api -> {
       api.getInfo().title(environment.getProperty("spring.application.name")).version("v1");
+      api.getInfo().description(GROWING_LISTS);
       api.setServers(List.of(new Server().url("/")));
       api.schemaRequirement(
           "operator", new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("basic"));

@@ -22,7 +22,7 @@ class ApiDescription {
   OpenApiCustomizer tokensAndIdempotencyKeys() {
     return api -> {
       api.getInfo()
-          .description(
+          .summary(
               "Records payments, refunds and shipments. The customer gets one email for each. Also accepts requests for other emails.");
       api.schemaRequirement(
           "token",
