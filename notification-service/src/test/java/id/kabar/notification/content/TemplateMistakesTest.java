@@ -179,7 +179,12 @@ class TemplateMistakesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../examples/templates", "src/test/resources/released/5c86e2f-templates"})
+  @ValueSource(
+      strings = {
+        "../examples/templates",
+        "src/test/resources/released/5c86e2f-templates",
+        "src/test/resources/released/20ffe7b-templates"
+      })
   void shippedTemplatesHaveNoWarning(String templates) {
     assertThat(new GivenContent("templates", templates).templates.run()).hasSize(1);
   }

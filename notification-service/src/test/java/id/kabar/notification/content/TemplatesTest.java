@@ -42,7 +42,11 @@ class TemplatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"56b6b35, has shipped", "5c86e2f, has shipped (package SH-0031)"})
+  @CsvSource({
+    "56b6b35, has shipped",
+    "5c86e2f, has shipped (package SH-0031)",
+    "20ffe7b, has shipped (package SH-0031)"
+  })
   void exportedFolderRendersAsBefore(String release, String shipped) {
     var content =
         new GivenContent("templates", "src/test/resources/released/" + release + "-templates");

@@ -208,6 +208,7 @@ class OperatorIT extends RunningService {
         .containsOnly("false");
     assertThat(api.at("/components/schemas/EmailExampleRequest/properties").propertyNames())
         .contains("to");
+    assertThat(api.at("/info/description").asString()).contains("states and reasons, can grow");
     assertThat(new OpenApiTools(folder, api.toString()).lint()).contains("is valid");
   }
 
@@ -217,5 +218,6 @@ class OperatorIT extends RunningService {
 
     assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import id.kabar.notification.store.GivenStore;
 import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
+import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 
 /** The items of a replay job, their audit rows, and the jobs of released versions. */
 @Tag("slow")
@@ -98,7 +101,10 @@ class ReplayItemsIT {
     "56b6b35, 56b6b35",
     "current, 5c86e2f",
     "5c86e2f, current",
-    "5c86e2f, 5c86e2f"
+    "5c86e2f, 5c86e2f",
+    "current, 20ffe7b",
+    "20ffe7b, current",
+    "20ffe7b, 20ffe7b"
   })
   void eitherVersionCancelsTheJobOfEitherVersion(String starts, String cancels) {
     long job = start(starts);
@@ -167,18 +173,19 @@ class ReplayItemsIT {
   }
 
   private static void replayAsReleased(String release, GivenStore store, List<Long> ids, long job) {
-    store
-        .jdbc
-        .sql(released(release, "replay"))
-        .param("ids", ids.toArray(Long[]::new))
-        .param("operator", REQUEST.by())
-        .param("reason", REQUEST.reason())
-        .param("filter", REQUEST.filter())
-        .param("interval", HOURLY)
-        .param("kind", "REPLAY")
-        .param("job", job)
-        .param("force", false)
-        .update();
+    var parameters =
+        new MapSqlParameterSource()
+            .addValue("ids", ids.toArray(Long[]::new))
+            .addValue("operator", REQUEST.by())
+            .addValue("reason", REQUEST.reason())
+            .addValue("filter", REQUEST.filter())
+            .addValue("interval", HOURLY)
+            .addValue("kind", "REPLAY")
+            .addValue("job", job)
+            .addValue("force", false);
+    // It is an update in some releases, and a query in others.
+    new NamedParameterJdbcTemplate(store.connection)
+        .execute(released(release, "replay"), parameters, PreparedStatement::execute);
   }
 
   private static String released(String release, String statement) {

@@ -42,6 +42,7 @@ class OrderTest {
       Clock.fixed(Instant.parse("2026-11-30T12:00:00Z"), ZoneOffset.UTC);
   private static final UUID NAMESPACE = new UUID(0, 0);
   private static final JsonMapper JSON = JsonMapper.shared();
+  private static final List<String> RELEASES = List.of("5c86e2f", "20ffe7b");
   private static final String BODY =
       """
       {'customerEmail': 'private@example.com', 'customerName': 'private', 'customerLocale': 'id', 'brand': 'tee', 'orderNumber': 'INV/1',
@@ -113,14 +114,17 @@ class OrderTest {
     Order order = order(BODY);
     pay(order);
 
-    eventsMatchTheirSchemasWithAndWithoutPersonalFields(
-        order.cancelPaid(new Cancellation(2L, Instant.EPOCH), false, CLOCK).orElseThrow());
+    OrderEvent event =
+        order.cancelPaid(new Cancellation(2L, Instant.EPOCH), false, CLOCK).orElseThrow();
+
+    eventsMatchTheirSchemasWithAndWithoutPersonalFields(event);
+    assertMatchesReleasedSchemas(
+        event.type(), event.toOutboxEvent(JSON, true).payload(), List.of("20ffe7b"));
   }
 
   @Test
   void requestedEmailsMatchTheirSchemaWithAndWithoutPersonalFields() throws IOException {
     Schema schema = schema(schemaOf(EmailRequested.TYPE));
-    Schema released = EventSchemas.releasedSchema("5c86e2f", EmailRequested.TYPE);
     var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id", null);
     List<EmailRequested> emails = new ArrayList<>(List.of(email(standalone, EventPosition.FIRST)));
     events().forEach(event -> emails.add(email(event.order(), event.position())));
@@ -132,7 +136,7 @@ class OrderTest {
       fields.addAll(JSON.readTree(complete).propertyNames());
 
       assertThat(schema.validate(complete, InputFormat.JSON)).isEmpty();
-      assertThat(released.validate(complete, InputFormat.JSON)).isEmpty();
+      assertMatchesReleasedSchemas(EmailRequested.TYPE, complete, RELEASES);
       assertThat(schema.validate(anonymous, InputFormat.JSON)).isEmpty();
       assertThat(anonymous).doesNotContain("private");
     }
@@ -172,11 +176,17 @@ class OrderTest {
 
   @ParameterizedTest
   @MethodSource("events")
-  void eventsMatchTheSchemasOf5c86e2f(OrderEvent event) throws IOException {
-    Schema released = EventSchemas.releasedSchema("5c86e2f", event.type());
+  void eventsMatchTheReleasedSchemas(OrderEvent event) throws IOException {
+    assertMatchesReleasedSchemas(event.type(), event.toOutboxEvent(JSON, true).payload(), RELEASES);
+  }
 
-    assertThat(released.validate(event.toOutboxEvent(JSON, true).payload(), InputFormat.JSON))
-        .isEmpty();
+  private static void assertMatchesReleasedSchemas(
+      String type, String payload, List<String> releases) throws IOException {
+    for (String release : releases) {
+      assertThat(EventSchemas.releasedSchema(release, type).validate(payload, InputFormat.JSON))
+          .as(release)
+          .isEmpty();
+    }
   }
 
   @Test

@@ -77,8 +77,9 @@ class ReleasedProviderApiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"56b6b35, false", "5c86e2f, true"})
-  void mailgunExampleCompilesAndSends(String release, boolean sendsFiles, @TempDir Path folder)
+  @CsvSource({"56b6b35, false, false", "5c86e2f, true, false", "20ffe7b, true, true"})
+  void mailgunExampleCompilesAndSends(
+      String release, boolean sendsFiles, boolean sendsBrands, @TempDir Path folder)
       throws IOException {
     build(release, "MailgunProvider", folder);
     server.answersAt("/v3/mg.toko.example/messages", "{\"id\":\"<m-1>\"}");
@@ -94,6 +95,7 @@ class ReleasedProviderApiTest {
 
       assertThat(mailgun.send(UUID.randomUUID(), EMAIL, Handover.NONE)).contains("m-1");
       assertThat(mailgun.supportsAttachments()).isEqualTo(sendsFiles);
+      assertThat(mailgun.supportsBrands()).isEqualTo(sendsBrands);
     }
   }
 
@@ -139,7 +141,7 @@ class ReleasedProviderApiTest {
             """);
   }
 
-  /** The manual of 5c86e2f has the same example. */
+  /** The manuals of 5c86e2f and 20ffe7b have the same example. */
   @Test
   void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
     build("56b6b35", "PickupEmail", folder);

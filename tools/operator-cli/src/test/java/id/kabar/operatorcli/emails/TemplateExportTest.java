@@ -24,7 +24,7 @@ class TemplateExportTest {
       Path.of("../../notification-service/src/main/resources/email");
 
   private static final Path RELEASED =
-      Path.of("../../notification-service/src/test/resources/released/5c86e2f-templates");
+      Path.of("../../notification-service/src/test/resources/released");
 
   @TempDir Path data;
 
@@ -35,7 +35,8 @@ class TemplateExportTest {
     assertThat(run.output()).contains(watched().toString(), "changes need no restart");
     assertThat(filesIn(watched()))
         .contains("en/receipt/body.html", "partials/layout.html")
-        .containsAll(filesIn(RELEASED))
+        .containsAll(filesIn(RELEASED.resolve("5c86e2f-templates")))
+        .containsAll(filesIn(RELEASED.resolve("20ffe7b-templates")))
         .allSatisfy(
             name ->
                 assertThat(watched().resolve(name))
