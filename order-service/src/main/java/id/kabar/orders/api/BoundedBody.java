@@ -23,15 +23,20 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A body within {@code orders.api.max-body}. In a larger one, the long strings of {@code
- * attachments} are replaced with their digests, so that it can be copied, parsed and fingerprinted
- * like any other, while its files are in memory only once.
+ * attachments} and {@code message} are replaced with their digests, so that it can be copied,
+ * parsed and fingerprinted like any other, while its files are in memory only once.
  */
 final class BoundedBody {
 
-  /** The files of one email in Base64, with line breaks and the escapes of common JSON encoders. */
-  static final int MAX_ENCODED_BYTES = 8 * 1024 * 1024;
+  /**
+   * The message of one email and its files in Base64, with line breaks and the escapes of common
+   * JSON encoders.
+   */
+  static final int MAX_ENCODED_BYTES = 10 * 1024 * 1024;
 
   static final String FIELD = "attachments";
+
+  private static final List<String> LARGE_FIELDS = List.of(FIELD, "message");
 
   /** Also matches the usual misspellings. */
   static final Pattern LIKE_FIELD = Pattern.compile("(?i)attachments?");
@@ -73,7 +78,7 @@ final class BoundedBody {
           throw tooLarge(limit);
         }
         if (token == JsonToken.PROPERTY_NAME && parser.streamReadContext().getNestingDepth() == 1) {
-          inFiles = FIELD.equals(parser.currentName());
+          inFiles = LARGE_FIELDS.contains(parser.currentName());
         } else if (inFiles
             && token == JsonToken.VALUE_STRING
             && read(parser, buffer) > LONG_STRING) {
@@ -118,17 +123,20 @@ final class BoundedBody {
 
   /** Puts the long strings back into the tree that was parsed from {@link #json()}. */
   JsonNode withFiles(JsonNode tree) {
-    for (JsonNode element : tree.path(FIELD)) {
-      if (element instanceof ObjectNode file) {
-        for (String name : List.copyOf(file.propertyNames())) {
-          JsonNode value = file.get(name);
-          if (value.isString() && stringsByDigest.containsKey(value.stringValue())) {
-            file.put(name, stringsByDigest.get(value.stringValue()));
-          }
+    LARGE_FIELDS.forEach(field -> restore(tree.path(field)));
+    return tree;
+  }
+
+  private void restore(JsonNode node) {
+    node.forEach(this::restore);
+    if (node instanceof ObjectNode object) {
+      for (String name : List.copyOf(object.propertyNames())) {
+        String text = stringsByDigest.get(object.get(name).stringValue(""));
+        if (text != null) {
+          object.put(name, text);
         }
       }
     }
-    return tree;
   }
 
   /** A guess, for a body that is incomplete or malformed. */
@@ -140,14 +148,14 @@ final class BoundedBody {
     return Problem.BODY_TOO_LARGE.exception(
         "The body exceeds the limit of "
             + limit
-            + " bytes (orders.api.max-body). Only the shop's files in the field attachments do not count.");
+            + " bytes (orders.api.max-body). Only the shop's files in the field attachments, and an email's message, do not count.");
   }
 
   static ErrorResponseException tooLargeEvenForFiles(int limit) {
     return Problem.BODY_TOO_LARGE.exception(
         "The body is too large. Attachments may have "
             + AttachmentAccess.MAX_FILE_BYTES
-            + " bytes (5 MiB) per email before Base64, and the rest "
+            + " bytes (5 MiB) per email before Base64, a message 1 MiB, and the rest "
             + limit
             + " bytes (orders.api.max-body). Send smaller files, or a link in data.");
   }

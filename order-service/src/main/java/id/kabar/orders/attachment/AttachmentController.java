@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -22,10 +23,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the files of an event. */
+/** Serves the files and the message of an event. */
 @Tag(name = "events")
 @RestController
-@RequestMapping("/events/{eventId}/attachments")
+@RequestMapping("/events/{eventId}")
 class AttachmentController {
 
   record AttachmentList(List<AttachmentView> attachments) {}
@@ -41,9 +42,9 @@ class AttachmentController {
 
   @Operation(summary = "List the attachments of an event")
   @ApiResponse(responseCode = "200", description = "The files, in the order of the request")
-  @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+  @GetMapping(path = "/attachments", produces = MediaType.APPLICATION_JSON_VALUE)
   AttachmentList listAttachments(@PathVariable UUID eventId) {
-    return new AttachmentList(visible(eventId));
+    return new AttachmentList(ifPermitted(eventId, attachments.of(eventId)));
   }
 
   @Operation(summary = "Download an attachment")
@@ -56,10 +57,45 @@ class AttachmentController {
               schema = @Schema(type = "string", format = "binary")))
   @ApiResponse(responseCode = "404", description = "Attachment not found")
   @ApiResponse(responseCode = "410", description = "The file has expired or was erased")
-  @GetMapping("/{index}")
+  @GetMapping("/attachments/{index}")
   void downloadAttachment(
       @PathVariable UUID eventId,
       @Parameter(description = "The position in the list, from 0") @PathVariable int index,
+      HttpServletResponse response)
+      throws IOException {
+    serve(eventId, index, () -> find(eventId, index), MediaType.APPLICATION_OCTET_STREAM, response);
+  }
+
+  @Operation(
+      summary = "Get the content of a message",
+      description = "A private or secret one requires the scope emails:secrets.")
+  @ApiResponse(
+      responseCode = "200",
+      description = "The message of the request, with its repairs",
+      content =
+          @Content(
+              mediaType = MediaType.APPLICATION_JSON_VALUE,
+              schema = @Schema(ref = "#/components/schemas/Message")))
+  @ApiResponse(responseCode = "404", description = "The event has no message")
+  @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
+  @GetMapping("/message")
+  void getMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
+    serve(
+        eventId,
+        AttachmentSql.MESSAGE,
+        () ->
+            ifPermitted(eventId, attachments.messageOf(eventId))
+                .orElseThrow(
+                    () -> Problem.NOT_FOUND.exception("Event " + eventId + " has no message.")),
+        MediaType.APPLICATION_JSON,
+        response);
+  }
+
+  private void serve(
+      UUID eventId,
+      int position,
+      Supplier<AttachmentView> file,
+      MediaType type,
       HttpServletResponse response)
       throws IOException {
     downloads.acquire();
@@ -67,9 +103,9 @@ class AttachmentController {
       // Complete before the response starts, so that a failure cannot look like part of the file.
       byte[] content =
           attachments
-              .content(eventId, index, find(eventId, index).size())
-              .orElseThrow(() -> gone(find(eventId, index)));
-      response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
+              .content(eventId, position, file.get().size())
+              .orElseThrow(() -> gone(file.get()));
+      response.setContentType(type.toString());
       response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
       response.setContentLength(content.length);
       response.getOutputStream().write(content);
@@ -78,16 +114,16 @@ class AttachmentController {
     }
   }
 
-  private List<AttachmentView> visible(UUID eventId) {
-    List<AttachmentView> files = attachments.of(eventId);
-    if (attachments.areSecret(eventId)) { // second, or an email that commits in between would pass
+  /** Checks after the read, or an email that commits in between would pass. */
+  private <T> T ifPermitted(UUID eventId, T read) {
+    if (attachments.areSecret(eventId)) {
       caller.requireSecrets();
     }
-    return files;
+    return read;
   }
 
   private AttachmentView find(UUID eventId, int index) {
-    List<AttachmentView> files = visible(eventId);
+    List<AttachmentView> files = ifPermitted(eventId, attachments.of(eventId));
     if (index < 0 || index >= files.size()) {
       throw Problem.NOT_FOUND.exception("Event " + eventId + " has no attachment " + index + ".");
     }

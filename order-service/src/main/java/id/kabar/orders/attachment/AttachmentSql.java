@@ -1,24 +1,39 @@
 package id.kabar.orders.attachment;
 
 /** The statements of {@link Attachments}. */
-final class AttachmentSql {
+public final class AttachmentSql {
+
+  /**
+   * The position of a message's content. It lies beyond those of files, so version 0.4.0 cannot
+   * serve it as one.
+   */
+  public static final int MESSAGE = 100;
 
   static final String STORE =
       """
-      insert into attachment (event_id, position, aggregate_id, name, content_type, size, sha256, content)
-      values (:eventId, :position, :aggregateId::uuid, :name, :contentType, :size, :sha256, :content)
+      insert into attachment (event_id, position, aggregate_id, name, content_type, size, sha256, content, content_id)
+      values (:eventId, :position, :aggregateId::uuid, :name, :contentType, :size, :sha256, :content, :contentId)
       """;
 
   static final String OF_EVENT =
       """
-      select name, content_type, size, sha256, content is not null as available
+      select name, content_type, size, sha256, content is not null as available, content_id
       from attachment
-      where event_id = :eventId
+      where event_id = :eventId and position between :first and :last
       order by position
       """;
 
+  static final String SUMMARY =
+      """
+      select count(*) filter (where position <> :message) as count,
+             coalesce(sum(size) filter (where position <> :message), 0) as bytes,
+             max(case when content is null then 0 else size end) filter (where position = :message) as message_bytes
+      from attachment
+      where event_id = :eventId
+      """;
+
   static final String ARE_SECRET =
-      "select exists (select from email_request where event_id = ? and secret)";
+      "select exists (select from email_request where event_id = ? and (secret or private))";
 
   static final String PART =
       """
@@ -31,7 +46,7 @@ final class AttachmentSql {
   static final String EXPIRE =
       """
       update attachment
-      set name = null, content = null
+      set name = null, content_id = null, content = null
       where (event_id, position) in (
         select event_id, position
         from attachment

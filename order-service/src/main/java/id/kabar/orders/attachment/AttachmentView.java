@@ -1,5 +1,6 @@
 package id.kabar.orders.attachment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,10 @@ public record AttachmentView(
     @Schema(example = "application/pdf") String contentType,
     @Schema(description = "In bytes, decoded") int size,
     @Schema(description = "In hexadecimal; null once erased") @Nullable String sha256,
-    @Schema(description = "False once expired or erased") boolean available) {
+    @Schema(description = "False once expired or erased") boolean available,
+    @Schema(description = "Absent unless the HTML shows the file")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable String contentId) {
 
   boolean erased() {
     return sha256 == null;

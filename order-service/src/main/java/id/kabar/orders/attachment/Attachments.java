@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The stored files, by event. They are committed with their event, or not at all. */
+/** The stored files and messages, by event. They are committed with their event, or not at all. */
 @Component
 public class Attachments {
 
@@ -30,6 +30,9 @@ public class Attachments {
 
   /** A file is read in parts, because the driver needs three times the size of a value. */
   private static final int PART_BYTES = 512 * 1024;
+
+  /** {@code messageBytes} is null without a message, and 0 once it has expired or was erased. */
+  private record Summary(int count, int bytes, @Nullable Integer messageBytes) {}
 
   private final JdbcClient jdbc;
   private final AttachmentSettings settings;
@@ -50,26 +53,38 @@ public class Attachments {
     }
     int position = 0;
     for (NewAttachment file : attachments.files()) {
-      int size = file.content().length;
-      jdbc.sql(AttachmentSql.STORE)
-          .param("eventId", event.id())
-          .param("position", position++)
-          .param("aggregateId", event.aggregateId())
-          .param("name", file.name())
-          .param("contentType", file.contentType())
-          .param("size", size)
-          .param("sha256", file.sha256())
-          // As a stream, because the driver copies an array.
-          .param(
-              "content",
-              new SqlBinaryValue(new ByteArrayInputStream(file.content()), size),
-              Types.BINARY)
-          .update();
+      store(event, position++, file);
+    }
+    NewAttachment message = attachments.message();
+    if (message != null) {
+      store(event, AttachmentSql.MESSAGE, message);
     }
     return withSummary(event);
   }
 
-  /** Adds attachmentCount and attachmentBytes if the event has files, even expired ones. */
+  private void store(Outbox.Event event, int position, NewAttachment file) {
+    int size = file.content().length;
+    jdbc.sql(AttachmentSql.STORE)
+        .param("eventId", event.id())
+        .param("position", position)
+        .param("contentId", file.contentId())
+        .param("aggregateId", event.aggregateId())
+        .param("name", file.name())
+        .param("contentType", file.contentType())
+        .param("size", size)
+        .param("sha256", file.sha256())
+        // As a stream, because the driver copies an array.
+        .param(
+            "content",
+            new SqlBinaryValue(new ByteArrayInputStream(file.content()), size),
+            Types.BINARY)
+        .update();
+  }
+
+  /**
+   * Adds attachmentCount and attachmentBytes if the event has files, even expired ones, and
+   * messageBytes if it has a message.
+   */
   public Outbox.Event withSummary(Outbox.Event event) {
     JsonNode summary = withSummary(event.id(), JsonNodeFactory.instance.objectNode());
     if (summary.isEmpty()) {
@@ -88,18 +103,35 @@ public class Attachments {
 
   /** The same for a payload, which is changed and returned. */
   public JsonNode withSummary(UUID eventId, ObjectNode payload) {
-    List<AttachmentView> files = of(eventId);
-    return files.isEmpty()
+    Summary stored =
+        jdbc.sql(AttachmentSql.SUMMARY)
+            .param("eventId", eventId)
+            .param("message", AttachmentSql.MESSAGE)
+            .query(Summary.class)
+            .single();
+    if (stored.count() > 0) {
+      payload.put("attachmentCount", stored.count()).put("attachmentBytes", stored.bytes());
+    }
+    return stored.messageBytes() == null
         ? payload
-        : payload
-            .put("attachmentCount", files.size())
-            .put("attachmentBytes", files.stream().mapToInt(AttachmentView::size).sum());
+        : payload.put("messageBytes", stored.messageBytes());
   }
 
   /** The files of an event, in the order of its request. */
   public List<AttachmentView> of(UUID eventId) {
+    return between(eventId, 0, AttachmentSql.MESSAGE - 1);
+  }
+
+  /** What is recorded about the content of a message. */
+  public Optional<AttachmentView> messageOf(UUID eventId) {
+    return between(eventId, AttachmentSql.MESSAGE, AttachmentSql.MESSAGE).stream().findAny();
+  }
+
+  private List<AttachmentView> between(UUID eventId, int first, int last) {
     return jdbc.sql(AttachmentSql.OF_EVENT)
         .param("eventId", eventId)
+        .param("first", first)
+        .param("last", last)
         .query(AttachmentView.class)
         .list();
   }

@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -24,10 +26,13 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
 
   private static final int MAX_FILES = 20;
 
+  private static final Pattern CONTENT_ID = Pattern.compile("<?([!-~&&[^<>\"'\\\\]]{1,255})>?");
+
   private enum Part {
     NAME,
     TYPE,
-    CONTENT
+    CONTENT,
+    CONTENT_ID
   }
 
   /** A field under the name that the client used. */
@@ -78,7 +83,7 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
         room -= file.content().length;
       }
     }
-    return files.size() == value.size() ? new NewAttachments(files) : null;
+    return files.size() == value.size() ? new NewAttachments(files, null) : null;
   }
 
   private static @Nullable NewAttachment file(
@@ -111,7 +116,25 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
         .ifPresent(warning -> fields.warn(givenContent.path(), warning));
     String complete = FileFormat.type(name, type, bytes);
     return new NewAttachment(
-        FileName.of(FileFormat.name(name, complete), warnOfName), complete, bytes);
+        FileName.of(FileFormat.name(name, complete), warnOfName),
+        complete,
+        bytes,
+        contentId(parts.get(Part.CONTENT_ID), fields));
+  }
+
+  /** Without its id, an image is still delivered, as an ordinary attachment. */
+  private static @Nullable String contentId(@Nullable Given given, Fields fields) {
+    if (given == null) {
+      return null;
+    }
+    Matcher id = CONTENT_ID.matcher(given.text().strip());
+    if (id.matches()) {
+      return id.group(1);
+    }
+    fields.warn(
+        given.path(),
+        "was dropped: it must have at most 255 ASCII characters, without spaces, quotes or backslashes");
+    return null;
   }
 
   private static Map<Part, Given> parts(JsonNode object, String prefix, Fields fields) {
@@ -139,10 +162,12 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
       case "name", "filename" -> Part.NAME;
       case "contenttype", "mediatype", "mimetype", "type" -> Part.TYPE;
       case "content", "contentbase64", "base64content", "base64", "data" -> Part.CONTENT;
+      case "contentid", "cid" -> Part.CONTENT_ID;
       case "url", "uri", "href", "path" ->
           throw new InvalidValue("is not supported: " + Base64Text.NEVER_FETCHED);
       case "encoding" -> only("base64", value);
-      case "disposition", "contentdisposition" -> only("attachment", value);
+      case "disposition", "contentdisposition" ->
+          value.asString("").equalsIgnoreCase("inline") ? null : only("attachment", value);
       default -> throw new InvalidValue("is not a known field; use name, contentType and content");
     };
   }

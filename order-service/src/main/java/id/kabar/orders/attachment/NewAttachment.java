@@ -2,6 +2,7 @@ package id.kabar.orders.attachment;
 
 import id.kabar.support.digest.Sha256;
 import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** A valid file of a request. */
 @Schema(requiredProperties = {"name", "content"})
@@ -12,7 +13,9 @@ record NewAttachment(
     @Schema(description = "Derived from the name if omitted", example = "application/pdf")
         String contentType,
     @Schema(type = "string", format = "byte", description = "Base64", example = "JVBERi0xLjcK")
-        byte[] content) {
+        byte[] content,
+    @Schema(description = "For an image that the HTML shows as cid:ID", example = "logo")
+        @Nullable String contentId) {
 
   String sha256() {
     return Sha256.hex(content);

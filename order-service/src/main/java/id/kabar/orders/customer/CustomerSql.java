@@ -13,13 +13,21 @@ public final class CustomerSql {
         and customer_email ~ :pattern
       """;
 
-  /** The ids of the requested emails that support has sent again, to or from this address. */
-  public static final String REDIRECTED_EMAILS =
+  /**
+   * The ids of the requested emails that support has sent again, to or from this address, and of
+   * those to staff that are about it.
+   */
+  public static final String RELATED_EMAILS =
       """
       select email_id
       from email_redirect
       where exists (select from unnest(former_emails || recipient) address where address ~ :pattern)
-      """;
+      union
+      select id
+      from (select id, concerns as customer_email from email_request where concerns is not null) concerned
+      where
+      """
+          + HAS_ADDRESS;
 
   /** The first address stays first, because the order's event ids are derived from it. */
   public static final String ADD_ERASED_ADDRESS =

@@ -37,7 +37,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Accepts requested emails, and shows what was recorded. */
-@Tag(name = "emails", description = "Emails of the shop's own kinds, with or without an order.")
+@Tag(
+    name = "emails",
+    description = "Messages that the shop has written, and emails of its own kinds.")
 @RestController
 @RequestMapping(path = "/emails", produces = MediaType.APPLICATION_JSON_VALUE)
 class EmailController {
@@ -61,7 +63,7 @@ class EmailController {
   @ApiResponse(responseCode = "404", description = "Order not found")
   @ApiResponse(
       responseCode = "409",
-      description = "This kind and key were used for another recipient or order")
+      description = "This kind and key were used for another recipient, order or reference")
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<AcceptedEmail> requestEmail(
       @RequestBody(required = true) @ValidBody SendEmail request,
@@ -89,7 +91,7 @@ class EmailController {
     return ResponseEntity.noContent().build();
   }
 
-  @Operation(summary = "Find emails by key or recipient")
+  @Operation(summary = "Find emails by key, reference or recipient")
   @ApiResponse(
       responseCode = "200",
       description = "The newest " + RecordedEmails.MAX_LISTED + " emails, newest first")
@@ -98,24 +100,26 @@ class EmailController {
   EmailList listEmails(
       @RequestParam(required = false) @Nullable String key,
       @RequestParam(required = false) @Nullable String kind,
-      @RequestParam(required = false) @Nullable String to) {
+      @RequestParam(required = false) @Nullable String to,
+      @RequestParam(required = false) @Nullable String reference) {
     Fields fields = new Fields();
-    String wantedKey = fields.read("key", key, EmailController::key);
+    String wantedKey = fields.read("key", key, EmailController::identifier);
     String wantedKind = fields.read("kind", kind, text -> FolderName.read(text).value());
     EmailAddress recipient = fields.read("to", to, EmailAddress::readStored);
-    if (key == null && to == null) {
-      fields.reject("key", "is required unless to is given");
+    String wantedReference = fields.read("reference", reference, EmailController::identifier);
+    if (key == null && to == null && reference == null) {
+      fields.reject("key", "is required unless to or reference is given");
     }
     fields.requireValid();
-    return new EmailList(recorded.list(recipient, wantedKind, wantedKey));
+    return new EmailList(recorded.list(recipient, wantedKind, wantedKey, wantedReference));
   }
 
-  private static String key(String text) {
-    String key = TypedText.trimmed(text);
-    if (key.isEmpty() || key.indexOf(0) >= 0) {
-      throw new InvalidValue("must be the key of an email, such as INV/2026/0042");
+  private static String identifier(String typed) {
+    String text = TypedText.trimmed(typed);
+    if (text.isEmpty() || text.indexOf(0) >= 0) {
+      throw new InvalidValue("must be the key or reference of an email, such as INV/2026/0042");
     }
-    return key;
+    return text;
   }
 
   @Operation(summary = "Get an email by its id or its event's id")

@@ -14,6 +14,7 @@ import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.receipt.DataColumn;
 import id.kabar.orders.receipt.Details;
+import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -63,6 +64,13 @@ class EmailRequest implements Persistable<UUID> {
   @ColumnTransformer(write = "cast(? as json)")
   private @Nullable JsonNode secretData;
 
+  boolean message;
+
+  @Column(name = "private")
+  boolean isPrivate;
+
+  @Nullable String reference;
+  @Nullable String concerns; // the customer whom an email to staff is about
   boolean secret;
   @Nullable Instant expiresAt;
   boolean dataExpired;
@@ -82,7 +90,7 @@ class EmailRequest implements Persistable<UUID> {
    * @param namespace distinguishes this installation's ids
    */
   EmailRequest(SendEmail request, @Nullable Order order, UUID namespace, Instant now) {
-    this.kind = request.kind().value();
+    this.kind = request.kindName();
     this.key = request.key();
     String mailbox =
         request.to() == null ? requireNonNull(order).firstMailbox() : request.to().mailbox();
@@ -92,7 +100,14 @@ class EmailRequest implements Persistable<UUID> {
     this.recipient = request.to() == null ? null : request.to().value();
     this.locale = request.language();
     this.brand = request.brandName();
-    this.data = request.data();
+    this.message = request.message() != null;
+    this.isPrivate = request.isPrivate();
+    this.reference = request.reference();
+    // An order names its customer itself, and is erased with its emails.
+    this.concerns =
+        (order != null || request.customerEmail() == null) ? null : request.customerEmail().value();
+    this.data = message ? null : request.data();
+    this.dataExpired = message; // so that version 0.4.0 does not render a template of this kind
     this.expiresAt = request.expiresAt();
     this.createdAt = now;
   }
@@ -101,9 +116,10 @@ class EmailRequest implements Persistable<UUID> {
   void keepSecretUntil(Instant expiry) {
     secret = true;
     expiresAt = expiry;
-    // Not null without data, because this column also leads to the files that expire.
+    // Not null without data, because this column also leads to the files that expire. A message
+    // has none, or version 0.4.0 would render a template with it.
     secretData =
-        isExpired(createdAt)
+        (isExpired(createdAt) || message)
             ? null
             : requireNonNullElse(data, JsonNodeFactory.instance.objectNode());
     data = null;
@@ -138,7 +154,10 @@ class EmailRequest implements Persistable<UUID> {
     }
   }
 
-  /** Rejects a request that has this email's kind and key but another order, recipient or brand. */
+  /**
+   * Rejects a request that has this email's kind and key but another order, recipient, brand or
+   * reference.
+   */
   void requireSameAs(SendEmail request, @Nullable Order order, UUID namespace) {
     List<Mismatch.Difference> differences =
         new ArrayList<>(
@@ -152,6 +171,9 @@ class EmailRequest implements Persistable<UUID> {
         // The id still identifies a first address that was erased.
         && !id.equals(new EmailRequest(request, order, namespace, createdAt).id)) {
       differences.add(new Mismatch.Difference("to", "differs from the recorded recipient"));
+    }
+    if (!Objects.equals(request.reference(), reference)) {
+      differences.add(new Mismatch.Difference("reference", "differs from the recorded one"));
     }
     Mismatch.requireNone(
         Mismatch.Subject.EMAIL_KEY,
@@ -180,6 +202,9 @@ class EmailRequest implements Persistable<UUID> {
     }
     if (request.isSecret()) {
       fields.add("secret");
+    }
+    if (message != (request.message() != null)) {
+      fields.add("message");
     }
     JsonNode given = request.data();
     if (!dataExpired
@@ -245,7 +270,8 @@ class EmailRequest implements Persistable<UUID> {
         data == null ? null : new Details(null, data),
         dataExpired,
         expiresAt,
-        secret);
+        secret,
+        isPrivate);
   }
 
   @Override

@@ -34,12 +34,15 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
 
   List<EmailRequest> findByKeyOrderByCreatedAtDesc(String key, Limit limit);
 
+  List<EmailRequest> findByReferenceOrderByCreatedAtDesc(String reference, Limit limit);
+
   @NativeQuery(EmailSql.NEWEST_TO)
   List<EmailRequest> findByRecipient(
       Collection<String> spellings,
       String pattern,
       @Nullable String kind,
       @Nullable String key,
+      @Nullable String reference,
       int limit);
 
   @Modifying

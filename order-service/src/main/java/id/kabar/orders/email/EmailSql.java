@@ -23,12 +23,13 @@ final class EmailSql {
       """
           + CustomerSql.HAS_ADDRESS
           + "union "
-          + CustomerSql.REDIRECTED_EMAILS
+          + CustomerSql.RELATED_EMAILS
           + """
       )
       select email_request.*
       from to_recipient join email_request using (id)
       where kind = coalesce(cast(:kind as text), kind) and key = coalesce(cast(:key as text), key)
+        and (cast(:reference as text) is null or reference = :reference)
       order by created_at desc
       limit :limit
       """;
@@ -64,7 +65,7 @@ final class EmailSql {
       with expired as materialized (
           select id, event_id
           from email_request
-          where secret_data is not null and expires_at <= :now
+          where (secret_data is not null or (secret and message)) and expires_at <= :now
           order by expires_at
           limit :limit
           for no key update skip locked
@@ -72,7 +73,7 @@ final class EmailSql {
           delete from attachment where event_id = any (array(select event_id from expired))
       )
       update email_request
-      set secret_data = null
+      set secret_data = null, message = false
       where id = any (array(select id from expired))
       """;
 

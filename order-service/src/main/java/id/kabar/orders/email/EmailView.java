@@ -1,5 +1,8 @@
 package id.kabar.orders.email;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.attachment.AttachmentView;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.Order;
@@ -24,15 +27,26 @@ record EmailView(
     @Nullable JsonNode data,
     @Schema(
             description =
-                "Whether the data was removed after orders.emails.retention, or a secret has expired")
+                "Whether the data or the message was removed after its retention, or a secret has expired")
         boolean dataExpired,
     List<AttachmentView> attachments,
     Instant createdAt,
     @Nullable Instant expiresAt,
-    @Schema(description = "If true, data and attachments are not shown") boolean secret) {
+    @Schema(description = "If true, data and attachments are not shown") boolean secret,
+    @Schema(description = "Present if GET /events/{eventId}/message returns its content")
+        @JsonInclude(Include.NON_DEFAULT)
+        boolean message,
+    @Schema(description = "Present if the message and its attachments are not shown")
+        @JsonProperty("private")
+        @JsonInclude(Include.NON_DEFAULT)
+        boolean isPrivate,
+    @JsonInclude(Include.NON_NULL) @Nullable String reference,
+    @Schema(description = "The customer whom an email to staff is about")
+        @JsonInclude(Include.NON_NULL)
+        @Nullable String customerEmail) {
 
   static EmailView of(
-      EmailRequest email, @Nullable Order order, List<AttachmentView> files, Instant now) {
+      EmailRequest email, @Nullable Order order, List<AttachmentView> files, boolean dataExpired) {
     return new EmailView(
         email.id,
         email.eventId,
@@ -44,10 +58,14 @@ record EmailView(
         email.brand(order),
         email.locale,
         email.data,
-        email.secret ? email.isExpired(now) : email.dataExpired,
-        email.secret ? List.of() : files,
+        dataExpired,
+        (email.secret || email.isPrivate) ? List.of() : files,
         email.createdAt,
         email.expiresAt,
-        email.secret);
+        email.secret,
+        email.message,
+        email.isPrivate,
+        email.reference,
+        email.concerns);
   }
 }

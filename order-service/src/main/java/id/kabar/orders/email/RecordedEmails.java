@@ -2,6 +2,7 @@ package id.kabar.orders.email;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.orders.attachment.AttachmentView;
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EmailRequested;
@@ -60,21 +61,40 @@ public class RecordedEmails {
     return emails.findByIdOrEventId(id).map(this::view);
   }
 
-  /** The newest emails that match every given value. It takes an address or a key. */
-  List<EmailView> list(@Nullable EmailAddress to, @Nullable String kind, @Nullable String key) {
+  /** The newest emails that match every given value. It takes an address, a key or a reference. */
+  List<EmailView> list(
+      @Nullable EmailAddress to,
+      @Nullable String kind,
+      @Nullable String key,
+      @Nullable String reference) {
     List<EmailRequest> found;
     if (to != null) {
-      found = emails.findByRecipient(to.spellings(), to.pattern(), kind, key, MAX_LISTED);
+      found =
+          emails.findByRecipient(to.spellings(), to.pattern(), kind, key, reference, MAX_LISTED);
+    } else if (key == null) {
+      found =
+          emails.findByReferenceOrderByCreatedAtDesc(
+              requireNonNull(reference), Limit.of(MAX_LISTED));
     } else if (kind != null) {
-      found = emails.findByKindAndKey(kind, requireNonNull(key)).stream().toList();
+      found = emails.findByKindAndKey(kind, key).stream().toList();
     } else {
-      found = emails.findByKeyOrderByCreatedAtDesc(requireNonNull(key), Limit.of(MAX_LISTED));
+      found = emails.findByKeyOrderByCreatedAtDesc(key, Limit.of(MAX_LISTED));
     }
-    return found.stream().map(this::view).toList();
+    return found.stream()
+        .filter(email -> kind == null || kind.equals(email.kind))
+        .filter(email -> reference == null || reference.equals(email.reference))
+        .map(this::view)
+        .toList();
   }
 
   private EmailView view(EmailRequest email) {
-    return EmailView.of(email, orderOf(email), attachments.of(email.eventId), clock.instant());
+    boolean expired =
+        email.secret
+            ? email.isExpired(clock.instant())
+            : email.message
+                ? attachments.messageOf(email.eventId).filter(AttachmentView::available).isEmpty()
+                : email.dataExpired;
+    return EmailView.of(email, orderOf(email), attachments.of(email.eventId), expired);
   }
 
   private @Nullable Order orderOf(EmailRequest email) {

@@ -95,10 +95,10 @@ class RequestedEmails {
 
   /** The response lists the given repairs before its own warnings. */
   Recorded<AcceptedEmail> request(SendEmail request, List<InvalidField> repairs) {
-    UUID namespace = emails.lockKey(request.kind().value(), request.key());
+    UUID namespace = emails.lockKey(request.kindName(), request.key());
     List<InvalidField> warnings = new ArrayList<>(repairs);
     return emails
-        .findByKindAndKey(request.kind().value(), request.key())
+        .findByKindAndKey(request.kindName(), request.key())
         .map(earlier -> repeat(earlier, request, namespace, warnings))
         .orElseGet(() -> new Recorded<>(create(request, namespace, warnings), true));
   }
@@ -127,7 +127,10 @@ class RequestedEmails {
     } else if (email.isRedirected(request, order)) {
       warnings.add(REDIRECTED);
     }
-    if (order != null && order.status() != OrderStatus.PAID && email.kind.equals("receipt")) {
+    if (order != null
+        && order.status() != OrderStatus.PAID
+        && email.kind.equals("receipt")
+        && !email.message) {
       warnings.add(UNPAID);
     }
     boolean expired = email.isExpired(email.createdAt);
@@ -137,7 +140,7 @@ class RequestedEmails {
     emails.save(email);
     events.append(
         email.toEvent(order),
-        (email.isErased(order) || (email.secret && expired)) ? null : request.attachments());
+        (email.isErased(order) || (email.secret && expired)) ? null : request.content());
     return AcceptedEmail.of(email, order, warnings);
   }
 
@@ -153,12 +156,18 @@ class RequestedEmails {
       EmailRequest email, SendEmail request, UUID namespace, List<InvalidField> warnings) {
     Order order = email.orderId == null ? null : orders.find(email.orderId);
     email.requireSameAs(request, order, namespace);
-    if (email.isErased(order) || email.secret) { // a comparison would confirm a guessed code
-      warnings.add(email.isErased(order) ? ERASED : SECRET_REPEATED);
-      return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
-    }
-    if (email.isRedirected(request, order)) {
+    if (email.isErased(order)) {
+      warnings.add(ERASED);
+    } else if (email.isRedirected(request, order)) {
       warnings.add(REDIRECTED);
+    }
+    // A mailer writes each message again, with other times and links.
+    boolean rewritten = request.message() != null && (email.message || email.secret);
+    if (email.isErased(order) || rewritten || email.secret || email.isPrivate) {
+      if (email.secret && !rewritten && !email.isErased(order)) {
+        warnings.add(SECRET_REPEATED); // a comparison would confirm a guessed code
+      }
+      return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
     }
     email
         .differencesFrom(request)
@@ -178,8 +187,9 @@ class RequestedEmails {
     if (email == null) {
       return false;
     }
-    if (email.secret) {
-      throw new InvalidRequest("This email is secret, and never goes to another address.");
+    if (email.secret || email.isPrivate) {
+      throw new InvalidRequest(
+          "This email is secret or private, and never goes to another address.");
     }
     if (email.goesToCustomer() && !orders.find(requireNonNull(email.orderId)).isErased()) {
       throw new InvalidRequest(

@@ -19,11 +19,11 @@ import tools.jackson.databind.JsonNode;
 record SendEmail(
     @Schema(
             type = "string",
-            description = "The name of a folder of templates",
+            description =
+                "The name of a folder of templates. With message, it is only a name, by default message",
             example = "ready-for-pickup",
             maxLength = 64)
-        @NotNull
-        FolderName kind,
+        @Nullable FolderName kind,
     @Schema(
             description =
                 "The shop's id for this email, unique within the kind and case-sensitive. It is kept permanently, so it must not contain personal data",
@@ -67,11 +67,37 @@ record SendEmail(
             description =
                 "The folder in brands/ that gives the email its sender; the order's or the default brand if omitted",
             maxLength = 64)
-        @Nullable FolderName brand)
+        @Nullable FolderName brand,
+    @Nullable NewMessage message,
+    @Schema(
+            description =
+                "A label by which support finds the email, such as the shop's order number. It is kept permanently. A message without it and without orderNumber is private",
+            example = "1042",
+            maxLength = 100)
+        @PlainText(max = 100)
+        @Nullable String reference,
+    @Schema(
+            type = "string",
+            description =
+                "The customer whom an email to staff is about. Erasing the customer erases the email",
+            maxLength = 254)
+        @Nullable EmailAddress customerEmail)
     implements CrossChecked {
 
   @Override
   public void crossCheck(Fields fields) {
+    if (message == null) {
+      if (kind == null && fields.areValid("message")) {
+        fields.reject("kind", "is required");
+      }
+    } else {
+      if (message.text() == null && message.html() == null && attachments == null) {
+        fields.reject("message.text", "is required unless there is html or an attachment");
+      }
+      if (data != null) {
+        fields.warn("data", "was dropped: a message is sent as it is, without a template");
+      }
+    }
     fields.read("to", to, EmailAddress::asRecipient);
     if (isSecret() && to == null) {
       fields.reject("to", "is required for a secret email");
@@ -81,9 +107,26 @@ record SendEmail(
           "orderNumber",
           "must be omitted from a secret email, because support can change an order's address");
     }
+    if (to == null && customerEmail != null && fields.areValid("to")) {
+      fields.reject("customerEmail", "names whom an email to staff is about; the recipient is to");
+    }
     if (to == null && orderNumber == null && fields.areValid("orderNumber")) {
       fields.reject("to", "is required unless orderNumber names the customer's order");
     }
+  }
+
+  String kindName() {
+    return kind == null ? "message" : kind.value();
+  }
+
+  /** Kabar cannot tell which message is a password reset, unless the shop ties it to an order. */
+  boolean isPrivate() {
+    return message != null && reference == null && orderNumber == null;
+  }
+
+  /** What is stored beside the event. */
+  @Nullable NewAttachments content() {
+    return message == null ? attachments : NewAttachments.ofMessage(message.json(), attachments);
   }
 
   boolean isSecret() {

@@ -1,5 +1,6 @@
 package id.kabar.orders.erasure;
 
+import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.CustomerSql;
 
 /** The statements of {@link Erasures}. */
@@ -31,7 +32,7 @@ final class ErasureSql {
       """
           + CustomerSql.HAS_ADDRESS
           + "union "
-          + CustomerSql.REDIRECTED_EMAILS
+          + CustomerSql.RELATED_EMAILS
           + "))";
 
   static final String LOCK_EMAILS_TO = EMAILS_TO + "order by id for no key update";
@@ -44,7 +45,9 @@ final class ErasureSql {
       select count(*)
       from attachment
       where (aggregate_id = any(:orders::uuid[]) or event_id = any(:events::uuid[])) and sha256 is not null
-      """;
+        and position <>
+      """
+          + AttachmentSql.MESSAGE;
 
   private static final String WITHOUT_CUSTOMER =
       """

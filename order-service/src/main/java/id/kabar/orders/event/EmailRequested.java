@@ -1,6 +1,7 @@
 package id.kabar.orders.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.orders.outbox.Outbox;
 import id.kabar.orders.receipt.Details;
@@ -15,8 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param addressee has the email's recipient and language, also if they are not the order's
  * @param otherRecipient whether it has an order, but does not go to that order's customer
  * @param dataExpired whether it had data that is no longer stored, and so cannot be rendered.
- *     Always true for a secret, so that a consumer that knows no secrets sends nothing
+ *     Always true for a secret and a message, so that a consumer that does not know them sends
+ *     nothing
  * @param secret whether only notification-service may read its data, which no event has
+ * @param isPrivate whether only notification-service may read its message
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EmailRequested(
@@ -31,7 +34,8 @@ public record EmailRequested(
     @Nullable Details details,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean dataExpired,
     @Nullable Instant expiresAt,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secret)
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secret,
+    @JsonProperty("private") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isPrivate)
     implements Event {
 
   public static final String TYPE = "EmailRequested";

@@ -121,6 +121,9 @@ public record Report(
             fields.put(name, text);
           }
         }
+        if (name.equals("message") && value == JsonToken.START_OBJECT) {
+          fields.putIfAbsent("kind", "message"); // its default
+        }
         parser.skipChildren();
       }
       return fields;

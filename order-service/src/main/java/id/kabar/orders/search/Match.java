@@ -12,6 +12,7 @@ record Match(
     @Nullable String orderNumber,
     @Nullable String kind,
     @Nullable String key,
+    @Nullable String reference,
     @Schema(description = "The current address; null if it was erased") @Nullable String recipient,
     Instant createdAt,
     Field matchedBy,
@@ -22,6 +23,7 @@ record Match(
     ID,
     ORDER_NUMBER,
     ADDRESS,
+    REFERENCE,
     KEY,
     TRACKING_NUMBER
   }

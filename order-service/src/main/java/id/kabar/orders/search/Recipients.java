@@ -35,6 +35,7 @@ class Recipients {
       UUID eventId,
       String kind,
       String key,
+      @Nullable String reference,
       @Schema(description = "Whether it goes to the address of its order") boolean toCustomer,
       @Schema(description = "Its own address, unless that was erased")
           @Nullable String recipient) {}

@@ -44,6 +44,7 @@ class Search {
     text.address().ifPresent(address -> found.addAll(byAddress(address)));
     for (String form : text.forms()) {
       found.addAll(byBeginning(Match.Field.ORDER_NUMBER, form));
+      found.addAll(byBeginning(Match.Field.REFERENCE, form));
       found.addAll(byBeginning(Match.Field.KEY, form));
     }
     for (String form : text.trackingForms()) {

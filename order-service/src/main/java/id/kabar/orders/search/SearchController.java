@@ -41,7 +41,7 @@ class SearchController {
   Search.Result search(
       @Parameter(
               description =
-                  "An id, an address, or the beginning of an order number, a key or a tracking number, in any case")
+                  "An id, an address, or the beginning of an order number, a reference, a key or a tracking number, in any case")
           @RequestParam(defaultValue = "")
           String q) {
     Fields fields = new Fields();

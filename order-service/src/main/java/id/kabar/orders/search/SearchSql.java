@@ -8,7 +8,7 @@ final class SearchSql {
   /** Follows a query {@code found} of ids of orders or of emails. */
   private static final String DESCRIBE_FOUND =
       """
-      select found.id, o.order_number, e.kind, e.key, found.matched_by, found.exact,
+      select found.id, o.order_number, e.kind, e.key, e.reference, found.matched_by, found.exact,
              nullif(coalesce(e.recipient, o.customer_email), 'erased@kabar.invalid') as recipient,
              coalesce(e.created_at, o.created_at) as created_at
       from found
@@ -40,7 +40,7 @@ final class SearchSql {
       """
           + CustomerSql.HAS_ADDRESS
           + "union "
-          + CustomerSql.REDIRECTED_EMAILS
+          + CustomerSql.RELATED_EMAILS
           + """
         union
         select id
@@ -60,6 +60,8 @@ final class SearchSql {
       """
       with searchable (matched_by, id, text) as not materialized (
         select 'ORDER_NUMBER', id, lower(ltrim(order_number, '# ')) from orders
+        union all
+        select 'REFERENCE', id, lower(ltrim(reference, '# ')) from email_request where reference is not null
         union all
         select 'KEY', id, lower(ltrim(key, '# ')) from email_request
         union all
@@ -97,7 +99,7 @@ final class SearchSql {
 
   static final String EMAILS =
       """
-      select event_id, kind, key, recipient is null as to_customer,
+      select event_id, kind, key, reference, recipient is null as to_customer,
              nullif(recipient, 'erased@kabar.invalid') as recipient
       from email_request
       where event_id = any(:ids)

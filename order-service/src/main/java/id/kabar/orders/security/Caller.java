@@ -73,7 +73,7 @@ public class Caller {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();
     if (caller != null && !Scope.SECRETS.isGrantedTo(caller)) {
       throw Problem.NOT_ALLOWED.exception(
-          "The data and files of a secret email require the scope emails:secrets, which is only for notification-service.");
+          "The content and files of a secret email or a private message require the scope emails:secrets, which is only for notification-service.");
     }
   }
 

@@ -26,7 +26,7 @@ enum Scope {
    * Request and read emails. {@link #WRITE} does not include it, because it reaches any address.
    */
   SEND_EMAILS("emails:send"),
-  /** Extends {@link #READ} to the data and files of secret emails. For notification-service. */
+  /** Extends {@link #READ} to secret emails and private messages. For notification-service. */
   SECRETS("emails:secrets");
 
   private final String value;

@@ -1,6 +1,7 @@
 package id.kabar.orders.api;
 
 import id.kabar.orders.attachment.GivenAttachments;
+import id.kabar.orders.email.GivenMessages;
 import id.kabar.orders.order.request.GivenRequests;
 import jakarta.validation.Validation;
 import java.time.Clock;
@@ -25,7 +26,7 @@ public final class Requests {
           JSON,
           Validation.buildDefaultValidatorFactory().getValidator(),
           List.of(GivenRequests.currency("IDR")),
-          List.of(GivenAttachments.reader()),
+          List.of(GivenAttachments.reader(), GivenMessages.reader()),
           Clock.fixed(NOW, ZoneOffset.UTC));
 
   private Requests() {}

@@ -64,6 +64,21 @@ class AttachmentsReaderTest {
       quoteCharacter = '`',
       textBlock =
           """
+          'contentId': 'logo'                                   | logo
+          'content_id': '<a.1@shop>', 'disposition': 'inline'   | a.1@shop
+          'cid': 'my logo'                                      |
+          'contentId': 'a>\\r\\nBcc: b'                         |
+          """)
+  void keepsOnlyAContentIdThatAHeaderCanCarry(String fields, @Nullable String id) {
+    assertThat(read("'name': 'a', 'content': 'YQ', " + fields).contentId()).isEqualTo(id);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
           'name': 'a'                                                | content  | is empty
           'name': 'a', 'content': 'data:a/b;base64,'                 | content  | is empty
           'name': 'a', 'content': 'Hello world'                      | content  | not Base64
@@ -78,7 +93,7 @@ class AttachmentsReaderTest {
           'name': 'a', 'filename': 'b', 'content': 'YQ'              | filename | repeats
           'name': 'a', 'content': 'YQ', 'type': 'a/b;\\r\\nBcc: x@y' | type     | media type
           'name': 'a', 'content': 'YQ', 'encoding': 'hex'            | encoding | must be base64
-          'name': 'a', 'content': 'YQ', 'cid': 'logo'                | cid      | use name, contentType and content
+          'name': 'a', 'content': 'YQ', 'alt': 'logo'                | alt      | use name, contentType and content
           """)
   void rejectsAnInvalidFile(String fields, String field, String message) {
     assertThat(Requests.errors(body(fields), Request.class).get("attachments[0]." + field))

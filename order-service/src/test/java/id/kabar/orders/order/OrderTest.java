@@ -138,7 +138,7 @@ class OrderTest {
       assertThat(schema.validate(complete, InputFormat.JSON)).isEmpty();
       assertMatchesReleasedSchemas(EmailRequested.TYPE, complete, RELEASES);
       assertThat(schema.validate(anonymous, InputFormat.JSON)).isEmpty();
-      assertThat(anonymous).doesNotContain("private");
+      assertThat(anonymous.replace("\"private\":true", "")).doesNotContain("private");
     }
     assertThat(fields).hasSameElementsAs(EventSchemas.fieldsOf(EmailRequested.TYPE));
   }
@@ -157,6 +157,7 @@ class OrderTest {
         details,
         true,
         CLOCK.instant(),
+        addressee instanceof Addressee.Standalone,
         addressee instanceof Addressee.Standalone);
   }
 

@@ -275,6 +275,33 @@ class ApiAccessIT {
   }
 
   @Test
+  void onlyAPrivateOrSecretMessageNeedsTheScopeForSecrets() {
+    String[] ofShop = token("orders:read orders:write orders:all emails:send", Map.of());
+    String[] ofService = token("orders:read orders:all emails:secrets", Map.of());
+    Map<String, Integer> statusForTheShop =
+        Map.of("", 403, "\"reference\": 7, \"secret\": true,", 403, "\"reference\": 7,", 200);
+    String body =
+        """
+        {"key": "%s", "to": "ani@secret.example", %s "message": {"subject": "z0ne", "text": "z0ne"},
+         "attachments": [{"name": "z0ne.txt", "content": "ejBuZQ=="}]}
+        """;
+
+    statusForTheShop.forEach(
+        (fields, status) -> {
+          String event =
+              shop.post("/emails", body.formatted(fields.length(), fields), ofShop).text("eventId");
+          for (String part : List.of("/message", "/attachments", "/attachments/0")) {
+            String path = "/events/" + event + part;
+            assertThat(shop.get(path).status()).isEqualTo(401);
+            assertThat(shop.get(path, ofShop).status()).as(fields + part).isEqualTo(status);
+            assertThat(shop.get(path, ofService).body()).contains("z0ne");
+          }
+          assertThat(shop.get("/events/" + event + "/attachments/100", ofService).status())
+              .isEqualTo(404);
+        });
+  }
+
+  @Test
   void nobodyGetsAnothersAnswerUnderHisKey() {
     String[] ani = of("ani@two.example");
     String order = order("ani@two.example", ani).text("id");

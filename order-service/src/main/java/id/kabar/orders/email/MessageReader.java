@@ -1,0 +1,178 @@
+package id.kabar.orders.email;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.orders.api.FieldReader;
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.customer.EmailAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads the field {@code message}. The bodies stay as they were written. A value that a header
+ * cannot carry is repaired or dropped with a warning, which never quotes it.
+ */
+@Component
+class MessageReader implements FieldReader<NewMessage> {
+
+  static final int MAX_SUBJECT = 500;
+  static final int MAX_NAME = 100;
+  private static final int MAX_BYTES = 1024 * 1024;
+
+  private static final List<String> FIELDS =
+      List.of("subject", "text", "html", "fromName", "replyTo", "headers");
+
+  private static final List<String> HEADERS =
+      List.of("List-Unsubscribe", "List-Unsubscribe-Post", "In-Reply-To", "References");
+
+  /** Amazon SES has the lowest limit. */
+  private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]{1,870}");
+
+  private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+  private static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+");
+  private static final Pattern NOT_IN_A_NAME = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}<>]+");
+  private static final Pattern NOT_IN_A_BODY = Pattern.compile("[\\x00\\p{Cs}]");
+  private static final Pattern NAMED_ADDRESS =
+      Pattern.compile("([^<>\\p{Cc}\\p{Cs}]{0,200})<([^<>]+)>");
+
+  @Override
+  public Class<NewMessage> type() {
+    return NewMessage.class;
+  }
+
+  @Override
+  public NewMessage read(JsonNode value, String path, Fields fields) {
+    if (!value.isObject()) {
+      throw new InvalidValue("must be an object with subject, and text or html; MIME is not read");
+    }
+    value.propertyNames().stream()
+        .filter(name -> !FIELDS.contains(name))
+        .limit(FIELDS.size())
+        .forEach(
+            name ->
+                fields.reject(
+                    path + "." + name, "is not a known field; use " + String.join(", ", FIELDS)));
+    var message = new Given(value, path, fields);
+    requireRoomFor(message.string("subject"), message.string("text"), message.string("html"));
+    String subject = message.line("subject", NOT_IN_A_LINE, MAX_SUBJECT);
+    if (subject == null) {
+      message.warn("subject", "is missing, so the email shows (no subject)");
+    }
+    return new NewMessage(
+        Objects.requireNonNullElse(subject, "(no subject)"),
+        message.body("text"),
+        message.body("html"),
+        message.line("fromName", NOT_IN_A_NAME, MAX_NAME),
+        replyTo(value.path("replyTo"), warning -> message.warn("replyTo", warning)),
+        headers(value.path("headers"), warning -> message.warn("headers", warning)));
+  }
+
+  private static void requireRoomFor(String... parts) {
+    // The characters are counted first, so that a far too long text is not copied.
+    if (Stream.of(parts).mapToInt(String::length).sum() > MAX_BYTES
+        || Stream.of(parts).mapToInt(part -> part.getBytes(UTF_8).length).sum() > MAX_BYTES) {
+      throw Problem.BODY_TOO_LARGE.exception(
+          "The message's subject, text and html exceed the limit of "
+              + MAX_BYTES
+              + " bytes (1 MiB). Send images as attachments with a contentId, not as data: URIs.");
+    }
+  }
+
+  private static @Nullable String replyTo(JsonNode value, Consumer<String> warn) {
+    if (isAbsent(value)) {
+      return null;
+    }
+    String typed = value.stringValue("").strip();
+    Matcher named = NAMED_ADDRESS.matcher(typed);
+    boolean hasName = named.matches();
+    try {
+      String address =
+          EmailAddress.read(hasName ? named.group(2) : typed)
+              .asRecipient()
+              .forMailServers()
+              .value();
+      if (!HEADER_VALUE.matcher(address).matches()) {
+        throw new InvalidValue("must be an ASCII address, which every mail server accepts");
+      }
+      return hasName ? named.group(1) + "<" + address + ">" : address;
+    } catch (InvalidValue invalid) {
+      warn.accept("was dropped: it must be one ASCII address, such as Ani <ani@example.com>");
+      return null;
+    }
+  }
+
+  private static Map<String, String> headers(JsonNode given, Consumer<String> warn) {
+    Map<String, String> kept = new TreeMap<>();
+    if (!isAbsent(given) && !given.isObject()) {
+      warn.accept("were dropped: they must be an object of names and values");
+    }
+    for (Map.Entry<String, JsonNode> header : given.properties()) {
+      String name =
+          HEADERS.stream().filter(header.getKey()::equalsIgnoreCase).findAny().orElse(null);
+      String value = WHITESPACE.matcher(header.getValue().stringValue("")).replaceAll(" ").strip();
+      if (name == null) {
+        warn.accept("were dropped, except for " + String.join(", ", HEADERS));
+      } else if (HEADER_VALUE.matcher(value).matches()) {
+        kept.put(name, value);
+      } else if (!isAbsent(header.getValue())) {
+        warn.accept("lost " + name + ": it must be a string of at most 870 ASCII characters");
+      }
+    }
+    return kept;
+  }
+
+  /** PHP encodes an empty map as an array. */
+  private static boolean isAbsent(JsonNode value) {
+    return value.isValueNode() ? value.asString("").isBlank() : value.isEmpty();
+  }
+
+  /** The text fields of one message. */
+  private record Given(JsonNode message, String path, Fields fields) {
+
+    /** Empty if the field is absent or invalid. */
+    String string(String name) {
+      if (message.hasNonNull(name) && !message.get(name).isString()) {
+        fields.reject(path + "." + name, "must be a string");
+      }
+      return message.path(name).stringValue("");
+    }
+
+    @Nullable String body(String name) {
+      String body = without(NOT_IN_A_BODY, name, "\uFFFD");
+      return body.isBlank() ? null : body;
+    }
+
+    @Nullable String line(String name, Pattern forbidden, int max) {
+      String line = without(forbidden, name, " ").strip();
+      if (line.codePointCount(0, line.length()) > max) {
+        warn(name, "was shortened to " + max + " characters");
+        return line.substring(0, line.offsetByCodePoints(0, max - 1)) + "…";
+      }
+      return line.isEmpty() ? null : line;
+    }
+
+    private String without(Pattern forbidden, String name, String replacement) {
+      String given = string(name);
+      String repaired = forbidden.matcher(given).replaceAll(replacement);
+      if (!repaired.equals(given)) {
+        warn(name, "had characters that an email cannot carry there, which were replaced");
+      }
+      return repaired;
+    }
+
+    void warn(String name, String warning) {
+      fields.warn(path + "." + name, warning);
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package id.kabar.orders.email;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.networknt.schema.InputFormat;
+import id.kabar.orders.Shop;
+import id.kabar.orders.Shop.Response;
+import id.kabar.orders.WholeService;
+import id.kabar.orders.attachment.GivenAttachments;
+import id.kabar.orders.event.EventSchemas;
+import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.Reports;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+@WholeService
+@Tag("sql")
+class MessagesIT {
+
+  private static final String RESET =
+      "'message': {'subject': 'z0ne', 'text': 'https://shop.example/z0ne'}";
+  private static final String LOGO =
+      "'attachments': [{'name': 'z0ne.txt', 'content': 'ejBuZQ==', 'contentId': '<logo@shop>'}]";
+
+  private final String key = UUID.randomUUID().toString();
+  private final String customer = key + "@example.com";
+
+  @Autowired Shop shop;
+  @Autowired DataExpiry expiry;
+  @Autowired Reports reports;
+
+  @Test
+  void privateMessageIsInNoEventOrViewAndGetsNoOtherRecipient() throws IOException {
+    Response email = send(RESET + ", " + LOGO + ", 'data': {'a': 'z0ne'}");
+    String path = "/emails/" + email.text("id");
+
+    assertThat(email.status()).isEqualTo(201);
+    assertThat(email.text("kind")).isEqualTo("message");
+    assertThat(email.text("expiresAt")).isEmpty();
+    assertThat(email.text("warnings/0/field")).isEqualTo("data");
+    assertThat(shop.payloadOf(email.text("id")))
+        .contains("\"private\":true", "\"dataExpired\":true", "\"attachmentCount\":1,")
+        .contains("\"messageBytes\":" + message(email).body().length())
+        .doesNotContain("z0ne");
+    assertRebuiltAsPublished(email);
+    for (String view :
+        List.of(path, path + "/events", path + "/customer", "/emails?key=" + key, search(key))) {
+      assertThat(shop.get(view).body()).contains(customer).doesNotContain("z0ne", "sha256");
+    }
+    assertThat(shop.get(path).text("dataExpired")).isEqualTo("false");
+    assertThat(shop.report(path + "/recipients", "{'to': 'budi@example.com'}").status())
+        .isEqualTo(400);
+    assertThat(message(email).text("text")).isEqualTo("https://shop.example/z0ne");
+  }
+
+  @Test
+  void referenceIsALabelThatFindsTheMessageAndCreatesNoOrder() {
+    Response email = send(RESET + ", " + LOGO + ", 'reference': '#R-" + key + "'");
+
+    assertThat(shop.payloadOf(email.text("id"))).doesNotContain("private", "z0ne", "orderId");
+    Response found = shop.get(search("r-" + key));
+    assertThat(found.text("matches/0/id")).isEqualTo(email.text("id"));
+    assertThat(found.text("matches/0/matchedBy")).isEqualTo("REFERENCE");
+    Response listed = shop.get("/emails?reference=%23R-" + key);
+    assertThat(listed.json().at("/emails/0/attachments")).hasSize(1);
+    assertThat(listed.text("emails/0/attachments/0/contentId")).isEqualTo("logo@shop");
+    assertThat(shop.get("/emails?reference=other&to=" + customer).json().get("emails")).isEmpty();
+    assertThat(shop.get("/emails?reference=other&key=" + key).json().get("emails")).isEmpty();
+    assertThat(shop.get("/orders?orderNumber=%23R-" + key).json().get("orders")).isEmpty();
+  }
+
+  @Test
+  void repeatedKeyKeepsTheFirstContentWithoutAWarning() {
+    Response first = send(RESET + ", 'reference': 7");
+    Response repeated = send("'message': {'subject': 'b', 'html': 'b'}, 'reference': 7, " + LOGO);
+
+    assertThat(repeated.status()).isEqualTo(200);
+    assertThat(repeated.body()).isEqualTo(first.body());
+    assertThat(message(first).text("subject")).isEqualTo("z0ne");
+    assertThat(shop.eventsOf(first.text("id"))).isEqualTo(1);
+    assertThat(send(RESET + ", 'reference': 8").fieldsAtFault()).containsExactly("reference");
+  }
+
+  @Test
+  void messageUnderTheKeyOfATemplateEmailHasAWarning() {
+    send("'kind': 'note'");
+
+    assertThat(send("'kind': 'note', " + RESET).text("warnings/0/field")).isEqualTo("message");
+  }
+
+  @Test
+  void erasingTheCustomerErasesAMessageToStaffAboutThem() {
+    Response email =
+        shop.report(
+            "/emails",
+            "{'key': '%s', 'to': 'staff-%s', 'reference': 7, 'customerEmail': '%s', %s}",
+            key,
+            customer,
+            customer.toUpperCase(Locale.ROOT),
+            RESET);
+    assertThat(shop.payloadOf(email.text("id"))).doesNotContainIgnoringCase("\"" + customer);
+
+    Response erased = erase(customer);
+
+    assertThat(erased.text("emailIds/0")).isEqualTo(email.text("id"));
+    assertThat(erased.text("attachments")).isEqualTo("0");
+    assertThat(message(email).type()).isEqualTo("customer-erased");
+    assertThat(stored()).doesNotContainIgnoringCase(customer).doesNotContain("7a306e65");
+  }
+
+  @Test
+  void messageOfAnOrderIsErasedWithIt() throws IOException {
+    shop.report(
+        "/payments",
+        "{'orderNumber': '%s', 'customerEmail': '%s', 'totalAmount': 5}",
+        key,
+        customer);
+    Response email =
+        shop.report("/emails", "{'key': '%s', 'orderNumber': '%s', %s}", key, key, RESET);
+    assertThat(shop.get("/emails/" + email.text("id")).json().has("private")).isFalse();
+    assertRebuiltAsPublished(email);
+
+    erase(customer);
+
+    assertThat(message(email).type()).isEqualTo("customer-erased");
+  }
+
+  @Test
+  void secretMessageIsDeletedAtItsExpiry() {
+    Response email = send(RESET + ", " + LOGO + ", 'secret': true");
+    assertThat(shop.get("/emails/" + email.text("id") + "/secret").json().has("details"))
+        .as("version 0.4.0 would render a template with them")
+        .isFalse();
+    expiry.pruneSecrets();
+    assertThat(message(email).status()).isEqualTo(200);
+
+    shop.sql().update("update email_request set expires_at = created_at where key = ?", key);
+    expiry.pruneSecrets();
+
+    await().untilAsserted(() -> assertThat(stored()).doesNotContain("7a306e65", "z0ne"));
+    assertThat(send(RESET + ", 'secret': true").json().has("warnings")).isFalse();
+  }
+
+  @Test
+  void expiredMessageIsMarkedInItsViewAndEvent() {
+    Response email = send(RESET);
+    shop.sql()
+        .update(
+            "update attachment set content = null where event_id = ?::uuid", email.text("eventId"));
+
+    assertThat(message(email).type()).isEqualTo("attachment-expired");
+    assertThat(shop.get("/emails/" + email.text("id")).text("dataExpired")).isEqualTo("true");
+    assertThat(
+            shop.get("/emails/" + email.text("id") + "/events").text("events/0/data/messageBytes"))
+        .isEqualTo("0");
+  }
+
+  @Test
+  void largestMessageFitsBesideTheLargestFilesInARequestAndARow() {
+    String references = "<a@shop.example> ".repeat(40).strip();
+    String body =
+        """
+        {"key": "%s", "to": "%s", %s,
+         "message": {"subject": "a", "html": "%s", "headers": {"References": "%s"}}}
+        """;
+    String escaped = "\\u8acb".repeat(349_525); // as Python and PHP write it
+    String files = GivenAttachments.field(5 * 1024 * 1024);
+
+    Response email =
+        shop.post("/emails", body.formatted(key, customer, files, escaped, references));
+    byte[] row =
+        body.formatted("row-" + key, customer, files, escaped, references)
+            .getBytes(StandardCharsets.UTF_8);
+
+    assertThat(email.status()).as(email.body()).isEqualTo(201);
+    assertThat(message(email).text("html")).isEqualTo("請".repeat(349_525));
+    assertThat(message(email).text("headers/References")).isEqualTo(references);
+    assertThat(reports.apply("email", row, key, true)).isInstanceOf(Outcome.Accepted.class);
+  }
+
+  private Response send(String fields) {
+    return shop.report("/emails", "{'key': '%s', 'to': '%s', %s}", key, customer, fields);
+  }
+
+  private Response message(Response email) {
+    return shop.get("/events/" + email.text("eventId") + "/message");
+  }
+
+  private static String search(String text) {
+    return "/search?q=" + text;
+  }
+
+  private Response erase(String address) {
+    return shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
+  }
+
+  /** The email's rows as text, in which the content of a file is hexadecimal. */
+  private String stored() {
+    return shop.sql()
+        .queryForList(
+            "select e::text, a::text from email_request e left join attachment a using (event_id) where key = ?",
+            key)
+        .toString();
+  }
+
+  private void assertRebuiltAsPublished(Response email) throws IOException {
+    // Reading the feed numbers its new events.
+    while (shop.get("/events?after=" + Long.MAX_VALUE).json().get("hasMore").asBoolean()) {}
+    String rebuilt = shop.get("/events/" + email.text("eventId")).text("value");
+
+    assertThat(rebuilt)
+        .isEqualTo(
+            shop.sql()
+                .queryForObject(
+                    "select payload::text from outbox_event where id = ?::uuid",
+                    String.class,
+                    email.text("eventId")));
+    assertThat(
+            EventSchemas.schema(EventSchemas.schemaOf("EmailRequested"))
+                .validate(rebuilt, InputFormat.JSON))
+        .isEmpty();
+  }
+}
