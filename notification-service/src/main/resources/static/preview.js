@@ -5,12 +5,13 @@ import { root } from './session.js';
 /**
  * Returns a frame in which scripts, forms and links do nothing.
  * @param {string} html
+ * @param {boolean} message whether to block remote images too
  */
-export function previewFrame(html, title = 'Email preview') {
+export function previewFrame(html, title = 'Email preview', message = false) {
   const frame = element('iframe');
   frame.title = title;
   frame.sandbox.add('allow-same-origin'); // lets this page fill the frame; scripts stay disabled
-  frame.src = `${root}/preview.html`;
+  frame.src = `${root}/preview.html${message ? '?message' : ''}`;
   frame.addEventListener('load', () => {
     const email = frame.contentDocument;
     if (!email) return;

@@ -38,7 +38,7 @@ export function sendAgain(order, email, address = 'optional') {
   const text = mayHaveArrived ? 'This email may have arrived. Check with the recipient or the provider first.'
       : ['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation) ? 'This email was already sent. The recipient gets it once more.' : 'Kabar sends this email again.';
   confirmAction({
-    title: `Send again: ${emailName(order, email)}`, label: 'Send again', to: address, reason: 'optional', danger: mayHaveArrived,
+    title: `Send again: ${emailName(order, email)}`, label: 'Send again', to: email.private ? null : address, reason: 'optional', danger: mayHaveArrived,
     text: address === 'required' ? `${text} The address applies to this email only.` : text,
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
     run: ({ reason, to }) => request('POST', `${pathOf(order, email)}/send-again`, { key, reason, to, acceptDuplicate: mayHaveArrived }),

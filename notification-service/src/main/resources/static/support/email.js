@@ -27,7 +27,7 @@ function buttons(order, email) {
   const addressAtFault = email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation);
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
   const primary = email.needsAttention && actions[0]; // an email that is fine invites no action
-  if (email.state !== 'ERASED' && !email.copyOf && !email.secret) actions.push({ name: 'preview', label: 'Preview', run: preview });
+  if (email.state !== 'ERASED' && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
   if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
   return actions.map(action => {
     const { name, label, run, permission = 'may-assist' } = action;
@@ -48,7 +48,7 @@ export function emailCard(order, email) {
   const title = link(emailName(order, email), orderUrl(order.orderId, email.id));
   title.id = `title-${id}`;
   const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, attachmentsOf(email.attachments),
-    email.secret && 'Secret: only the recipient sees its content'].filter(Boolean).join(' · ');
+    (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`].filter(Boolean).join(' · ');
   const deadLetter = email.deadLetter && element('span', '', element('span', 'support-only', String(email.deadLetter)),
       link(`Open dead letter ${email.deadLetter}`, `dead-letters/#${email.deadLetter}`, 'may-monitor'));
   const card = element('li', 'card email',

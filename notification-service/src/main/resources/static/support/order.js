@@ -52,7 +52,8 @@ function render(order) {
   const erased = isErased(order.customer);
   byId('order-title').textContent = titleOf(order);
   document.title = `${titleOf(order)} · Kabar`;
-  byId('order-summary').textContent = [erased ? 'Address erased' : order.customer, amountOf(order), order.brand && `Brand: ${order.brand}`].filter(Boolean).join(' · ');
+  byId('order-summary').textContent = [erased ? 'Address erased' : order.customer, amountOf(order),
+    order.reference && `Reference: ${order.reference}`, order.brand && `Brand: ${order.brand}`].filter(Boolean).join(' · ');
   byId('order-full').hidden = erased || !order.customer?.includes('***');
   byId('order-correct').hidden = erased || !order.status || !order.customer?.includes('@');
   byId('order-note').textContent = order.note ?? '';

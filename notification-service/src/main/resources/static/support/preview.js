@@ -6,8 +6,8 @@ import { attachmentsOf } from './words.js';
 const dialog = typedById('preview', HTMLDialogElement);
 
 /** @param {import('./types.js').Preview} email */
-export function showPreview({ subject, text, html, attachments }) {
-  byId('preview-html').replaceChildren(previewFrame(html));
+export function showPreview({ subject, text, html, attachments, message }) {
+  byId('preview-html').replaceChildren(previewFrame(html, undefined, message));
   byId('preview-subject').textContent = `Subject: ${subject}`;
   byId('preview-attachments').textContent = attachmentsOf(attachments);
   byId('preview-text').textContent = text;

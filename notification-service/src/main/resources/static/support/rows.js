@@ -11,7 +11,7 @@ const body = byId('rows');
 const rowId = email => `row-${email.id}`;
 
 /** @param {ListedEmail} email */
-const subjectOf = ({ orderNumber, key, orderId }) => orderNumber ?? key ?? `No number (${orderId.slice(0, 8)})`;
+const subjectOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? reference ?? key ?? `No number (${orderId.slice(0, 8)})`;
 
 /** @param {ListedEmail} email */
 function newRow(email) {

@@ -31,9 +31,10 @@ function exactMatch(matches, text) {
 }
 
 /** @param {Match} match */
-function matchItem({ id, orderNumber, kind, key, recipient, at, matchedBy }) {
+function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy }) {
   const title = key ? `${kindName(kind ?? 'email')} “${key}”` : `Order ${orderNumber ?? id}`;
-  const facts = [key && orderNumber && `Order ${orderNumber}`, recipient, matchedBy === 'TRACKING_NUMBER' && 'found by tracking number'].filter(Boolean).join(' · ');
+  const facts = [key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`, recipient,
+    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number'].filter(Boolean).join(' · ');
   return element('li', '', link(title, orderUrl(id)), element('span', '', facts), shortTime(at));
 }
 

@@ -5,6 +5,7 @@
  * @property {string} orderId
  * @property {string | null} kind
  * @property {string | null} key
+ * @property {string | null} reference
  * @property {string} verdict
  * @property {string | null} status
  * @property {string | null} orderNumber
@@ -37,13 +38,14 @@
  * @property {string | null} resendOf
  * @property {string | null} copyOf
  * @property {boolean} secret
+ * @property {boolean} private
  * @property {boolean} redirected
  * @property {string | null} replacedBy
  */
 
 /** @typedef {{name: string | null, contentType: string, available: boolean}} Attachment */
 /** @typedef {{at: string, step: string, text: string, plain: string | null, email: string | null, detail: string | null}} Step */
-/** @typedef {{subject: string, text: string, html: string, attachments: Attachment[]}} Preview */
+/** @typedef {{subject: string, text: string, html: string, attachments: Attachment[], message: boolean}} Preview */
 
 /**
  * @typedef {object} ListedEmail
@@ -53,6 +55,7 @@
  * @property {string} kind
  * @property {string} [orderNumber]
  * @property {string} [key]
+ * @property {string} [reference]
  * @property {string} [recipient]
  * @property {boolean} copy
  * @property {boolean} resend
@@ -63,7 +66,7 @@
 
 /** @typedef {{orderNumber?: string, orderId?: string, at: string, summary: string, detail: string}} RejectedReport */
 /** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[]}} EmailPage */
-/** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, recipient?: string, at: string, matchedBy: string, exact: boolean}} Match */
+/** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean}} Match */
 /** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean}} SearchResult */
 
 export {};

@@ -260,7 +260,8 @@ public final class GivenOrders {
     serve("/emails/" + email.id, email.view());
     serve("/emails/" + email.eventId, email.view());
     serve("/events/" + email.eventId + "/attachments", Map.of("attachments", email.attachments));
-    for (String field : List.of("key", "to")) {
+    serve("/events/" + email.eventId + "/message", email.message);
+    for (String field : List.of("key", "to", "reference")) {
       JsonNode value = email.view().get(field);
       List<ObjectNode> found =
           requested.values().stream()
@@ -269,9 +270,15 @@ public final class GivenOrders {
               .toList();
       server.stubFor(
           get(urlPathEqualTo("/emails"))
-              .withQueryParam(field, equalTo(value.asString()))
+              .withQueryParam(field, equalTo(value.asString("")))
               .willReturn(okJson(JsonMapper.shared().writeValueAsString(Map.of("emails", found)))));
     }
+  }
+
+  /** Responds to the request for a message with HTTP 503. */
+  public void withholdsMessage(GivenRequestedEmail email) {
+    server.stubFor(
+        get("/events/" + email.eventId + "/message").willReturn(okJson("{}").withStatus(503)));
   }
 
   /** Records a secret email, and removes its address and data from the event for Kafka. */

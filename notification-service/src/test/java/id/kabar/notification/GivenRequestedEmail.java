@@ -21,7 +21,9 @@ public final class GivenRequestedEmail {
   public final UUID id = UUID.randomUUID();
   public final UUID eventId = UUID.randomUUID();
   public final ObjectNode event = JsonMapper.shared().createObjectNode();
+  public final ObjectNode message = JsonMapper.shared().createObjectNode();
   final UUID order;
+  String reference;
   final List<Map<String, Object>> attachments = new ArrayList<>();
 
   private GivenRequestedEmail(UUID order, String kind, String key, String to) {
@@ -61,6 +63,18 @@ public final class GivenRequestedEmail {
     return ofOrder(null, "low-stock", key, WAREHOUSE);
   }
 
+  /** A message to the warehouse, which is private if the reference is null. */
+  public static GivenRequestedEmail message(String reference, String text) {
+    var email = new GivenRequestedEmail(null, "message", UUID.randomUUID().toString(), WAREHOUSE);
+    email.reference = reference;
+    email.message.put("subject", "From the shop").put("text", text);
+    email.event.put("dataExpired", true).put("messageBytes", email.message.toString().length());
+    if (reference == null) {
+      email.event.put("private", true);
+    }
+    return email;
+  }
+
   public static GivenRequestedEmail ofOrder(UUID order, String kind, String key, String to) {
     var email = new GivenRequestedEmail(order, kind, key, to);
     email.event.putObject("details").putObject("data").put("product", "Sarong " + key);
@@ -92,6 +106,6 @@ public final class GivenRequestedEmail {
     ObjectNode view = event.deepCopy().retain("eventId", "kind", "key", "orderId", "orderNumber");
     view.set("to", event.get("customerEmail"));
     view.set("createdAt", event.get("occurredAt"));
-    return view.put("id", id.toString());
+    return view.put("id", id.toString()).put("reference", reference);
   }
 }

@@ -8,6 +8,9 @@ import id.kabar.notification.attachment.Download.CustomerErased;
 import id.kabar.notification.attachment.Download.Impossible;
 import id.kabar.notification.attachment.Download.Lost;
 import id.kabar.notification.attachment.Download.Unavailable;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.provider.Attachment;
@@ -18,13 +21,20 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Returns all files of an email exactly as order-service stored them, or none. */
+/** Returns all files of an email exactly as order-service stored them, or none, and its message. */
 @Component
 public class Downloads {
+
+  /** Problem types of order-service. */
+  private static final String ERASED = "customer-erased";
+
+  private static final String CONTENT_EXPIRED = "attachment-expired";
 
   private static final String NOT_CONFIGURED =
       "The attachments cannot be downloaded, because the URL of order-service is not configured;"
@@ -47,14 +57,21 @@ public class Downloads {
    */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
+  /** Within the margin that every claim has, and enough for 1 MiB. */
+  private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(3);
+
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Listing(@JsonSetter(nulls = Nulls.FAIL) List<Listed> attachments) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Listed(
-      @Nullable String name, String contentType, long size, @Nullable String sha256) {}
+      @Nullable String name,
+      String contentType,
+      long size,
+      @Nullable String sha256,
+      @Nullable String contentId) {}
 
-  private record Outage(Instant since, Unavailable result) {
+  private record Outage(Instant since, OrderServiceException failure) {
 
     boolean pauses(Instant now) {
       return Duration.between(since, now).abs().compareTo(PAUSE) < 0;
@@ -62,11 +79,13 @@ public class Downloads {
   }
 
   private final OrderServiceClient client;
+  private final OrderService orders;
   private final InstantSource clock;
   private volatile @Nullable Outage latestOutage;
 
-  Downloads(OrderServiceClient client, InstantSource clock) {
+  Downloads(OrderServiceClient client, OrderService orders, InstantSource clock) {
     this.client = client;
+    this.orders = orders;
     this.clock = clock;
   }
 
@@ -82,14 +101,51 @@ public class Downloads {
     if (!client.isConfigured()) {
       return new Impossible(NOT_CONFIGURED);
     }
-    Outage outage = latestOutage;
-    if (outage != null && outage.pauses(clock.instant())) {
-      return outage.result();
-    }
     try {
-      return Deadline.within(timeout, () -> request(wanted, timeout));
+      return unlessPaused(timeout, () -> request(wanted, timeout));
     } catch (OrderServiceException e) {
       return failed(e);
+    }
+  }
+
+  /**
+   * Downloads the message of an event; nothing if it was erased.
+   *
+   * @throws OrderLookupFailed if order-service is unavailable, or has lost the email
+   * @throws UnreadableRecord if the message has expired
+   */
+  public Optional<Message> message(UUID event) {
+    try {
+      return Optional.of(
+          unlessPaused(
+              MESSAGE_TIMEOUT,
+              () -> client.get(Message.class, MESSAGE_TIMEOUT, "/events/{event}/message", event)));
+    } catch (OrderServiceException e) {
+      if (ERASED.equals(e.problem())) {
+        return Optional.empty();
+      }
+      if (CONTENT_EXPIRED.equals(e.problem())) {
+        throw new UnreadableRecord(
+            "the message has expired (orders.attachments.retention); request the email again with a new key");
+      }
+      throw e.status() == 404
+          ? orders.notFound(event, "messages require order-service 0.5.0; upgrade it")
+          : new OrderLookupFailed("Waiting for the message: " + e.getMessage(), false);
+    }
+  }
+
+  private <T> T unlessPaused(Duration timeout, Supplier<T> requests) {
+    Outage outage = latestOutage;
+    if (outage != null && outage.pauses(clock.instant())) {
+      throw outage.failure();
+    }
+    try {
+      return Deadline.within(timeout, requests::get);
+    } catch (OrderServiceException e) {
+      if (e.status() == 0) {
+        latestOutage = new Outage(clock.instant(), e);
+      }
+      throw e;
     }
   }
 
@@ -110,7 +166,7 @@ public class Downloads {
           || !Sha256.hex(content).equals(listed.sha256())) {
         return new Impossible(DIFFERENT);
       }
-      files.add(new Attachment(listed.name(), listed.contentType(), content));
+      files.add(new Attachment(listed.name(), listed.contentType(), content, listed.contentId()));
     }
     return files.size() == wanted.count() ? new Complete(files) : new Impossible(DIFFERENT);
   }
@@ -120,17 +176,13 @@ public class Downloads {
   }
 
   /** HTTP 404 is temporary: it comes from an instance of 0.2.0, or the next listing is empty. */
-  private Download failed(OrderServiceException e) {
-    if ("customer-erased".equals(e.problem())) {
+  private static Download failed(OrderServiceException e) {
+    if (ERASED.equals(e.problem())) {
       return new CustomerErased();
     }
-    if ("attachment-expired".equals(e.problem())) {
+    if (CONTENT_EXPIRED.equals(e.problem())) {
       return new Impossible(EXPIRED);
     }
-    var unavailable = new Unavailable("Waiting for the attachments: " + e.getMessage());
-    if (e.status() == 0) {
-      latestOutage = new Outage(clock.instant(), unavailable);
-    }
-    return unavailable;
+    return new Unavailable("Waiting for the attachments: " + e.getMessage());
   }
 }

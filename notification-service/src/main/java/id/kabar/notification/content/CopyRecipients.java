@@ -94,10 +94,13 @@ class CopyRecipients {
     return setting == null ? List.of() : List.copyOf(setting.byMailbox().values());
   }
 
-  /** Returns the configured names that match none of these kinds. */
+  /**
+   * Returns the configured names that match none of these kinds, nor the default kind of a message.
+   */
   List<String> unknown(Collection<String> kinds) {
     return recipients.values().stream()
         .map(Setting::kind)
+        .filter(name -> !fold(name).equals("message"))
         .filter(name -> kinds.stream().noneMatch(kind -> fold(kind).equals(fold(name))))
         .toList();
   }

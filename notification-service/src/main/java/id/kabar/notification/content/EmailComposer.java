@@ -6,6 +6,7 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.settings.Mailbox;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public class EmailComposer {
   private final EmailKinds kinds;
   private final Templates templates;
   private final EmailRenderer renderer;
+  private final MessageEmails messages;
   private final OrderService orders;
   private final CorrectedOrders corrected;
 
@@ -32,11 +34,13 @@ public class EmailComposer {
       EmailKinds kinds,
       Templates templates,
       EmailRenderer renderer,
+      MessageEmails messages,
       OrderService orders,
       CorrectedOrders corrected) {
     this.kinds = kinds;
     this.templates = templates;
     this.renderer = renderer;
+    this.messages = messages;
     this.orders = orders;
     this.corrected = corrected;
   }
@@ -44,6 +48,18 @@ public class EmailComposer {
   /** Whether an email's sender or reply address differs from the default brand's. */
   public boolean hasBrandSender(Email email) {
     return templates.hasBrandSender(email);
+  }
+
+  /**
+   * Whether a rejection of this email's sender may concern only its brand. A message has a name and
+   * a reply address of its own, but shares the sender's address.
+   */
+  public boolean hasOwnSender(Envelope envelope, Email email) {
+    return hasBrandSender(email)
+        && !(StoredEvent.of(envelope.data()).isMessage()
+            && Mailbox.parse(email.from())
+                .address()
+                .equals(Mailbox.parse(templates.branding(null).from()).address()));
   }
 
   /** For each stored type with fixed attachments, their largest total size in any language. */
@@ -61,7 +77,8 @@ public class EmailComposer {
    * @throws UnreadableRecord if the event is invalid or its data has expired
    * @throws RenderFailed if the templates yield no email for it
    * @throws id.kabar.notification.orderservice.OrderLookupFailed if order-service does not return
-   *     the personal fields, or its list of corrected and erased orders after a restore
+   *     the personal fields or the message, or its list of corrected and erased orders after a
+   *     restore
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
   public Optional<Email> compose(Envelope envelope) {
@@ -82,19 +99,32 @@ public class EmailComposer {
     if (isErased(event) || corrected.isErased(requested ? event.id("emailId") : null, original)) {
       return Optional.empty();
     }
-    if (new StoredEvent(json).isSecret()) {
-      if (!original.equals(envelope.eventId())) { // version 0.3.0 may have queued a copy
-        throw new UnreadableRecord("a secret email has no copy and no resend; discard this one");
-      }
-      json.setAll(orders.secretFields(original));
+    var stored = new StoredEvent(json);
+    // An older version may have queued a copy.
+    if (stored.isSecret()
+        ? !original.equals(envelope.eventId())
+        : stored.isPrivate() && event.has(EmailKinds.COPY_OF)) {
+      throw new UnreadableRecord(
+          "a secret email has no copy and no resend, and a private message no copy; discard this one");
+    }
+    if (stored.isSecret()) {
+      json.setAll(
+          stored.isMessage()
+              ? orders.personalFields(envelope, original)
+              : orders.secretFields(original));
     } else {
       updatePersonalFields(json, envelope, original);
-      if (requested && event.raw("dataExpired").booleanValue(false) && !isErased(event)) {
+      if (requested && stored.isDataExpired() && !isErased(event)) {
         throw new UnreadableRecord(
             "the data of this email has expired; request the email again with a new key");
       }
     }
-    return isErased(event) ? Optional.empty() : Optional.of(renderer.render(kind, event));
+    if (isErased(event)) {
+      return Optional.empty();
+    }
+    return stored.isMessage()
+        ? messages.compose(event, original)
+        : Optional.of(renderer.render(kind, event));
   }
 
   private static boolean isErased(EventData event) {

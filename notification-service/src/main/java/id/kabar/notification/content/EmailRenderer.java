@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 class EmailRenderer {
 
   /** RFC 3834: suppresses out-of-office replies. */
-  private static final Map<String, String> HEADERS = Map.of("Auto-Submitted", "auto-generated");
+  static final Map<String, String> HEADERS = Map.of("Auto-Submitted", "auto-generated");
 
   /** Far above any real subject, and below the limits of providers. */
   private static final int MAX_SUBJECT_LENGTH = 500;
@@ -145,9 +145,13 @@ class EmailRenderer {
   }
 
   /** Mail clients would decode {@code =?} in a customer's text as an RFC 2047 encoded word. */
+  static String withoutEncodedWords(String text) {
+    return text.replace("=?", "= ?");
+  }
+
   private static String subject(String rendered) {
     String line =
-        EventData.singleLine(LINE_BREAK.matcher(rendered).replaceAll(" ")).replace("=?", "= ?");
+        withoutEncodedWords(EventData.singleLine(LINE_BREAK.matcher(rendered).replaceAll(" ")));
     return line.codePointCount(0, line.length()) <= MAX_SUBJECT_LENGTH
         ? line
         : line.substring(0, line.offsetByCodePoints(0, MAX_SUBJECT_LENGTH - 1)) + "…";

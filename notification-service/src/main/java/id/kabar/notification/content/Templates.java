@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,20 +151,35 @@ public class Templates implements Diagnostic {
    * @throws RenderFailed if they are missing or invalid
    */
   Selection select(@Nullable String brand, EmailKind kind, @Nullable Locale requested) {
+    return reloadingOnce(() -> selectLoaded(brand, kind.name(), requested));
+  }
+
+  /**
+   * Returns the sender of a message, which needs no templates.
+   *
+   * @throws RenderFailed if the brand is missing or invalid
+   */
+  Branding branding(@Nullable String brand) {
+    return reloadingOnce(() -> loaded(brand)).branding();
+  }
+
+  private <T> T reloadingOnce(Supplier<T> selection) {
     try {
-      return selectLoaded(brand, kind.name(), requested);
+      return selection.get();
     } catch (RenderFailed e) {
       reloadUnlessFresh(); // the folder may have been created a moment before the request
-      return selectLoaded(brand, kind.name(), requested);
+      return selection.get();
     }
   }
 
+  private Brand loaded(@Nullable String brand) {
+    return current
+        .find(brand)
+        .orElseThrow(() -> waiting("the brand " + brand, adviceForBrand(String.valueOf(brand))));
+  }
+
   private Selection selectLoaded(@Nullable String brand, String kind, @Nullable Locale requested) {
-    Brand from =
-        current
-            .find(brand)
-            .orElseThrow(
-                () -> waiting("the brand " + brand, adviceForBrand(String.valueOf(brand))));
+    Brand from = loaded(brand);
     EmailTemplate template =
         from.catalog()
             .select(kind, requested)

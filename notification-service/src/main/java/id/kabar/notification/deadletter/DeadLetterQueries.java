@@ -116,7 +116,10 @@ public class DeadLetterQueries {
   /** One failure of a dead letter that waits for templates or for its brand. */
   public record AwaitingTemplates(long id, String type, Instant lastFailedAt) {}
 
-  /** Returns those of these kinds that are due for another attempt, oldest first. */
+  /**
+   * Returns the messages, and the emails of these kinds, that are due for another attempt, oldest
+   * first.
+   */
   public List<AwaitingTemplates> awaitingTemplates(Set<String> names) {
     return jdbc.sql(AWAITING_TEMPLATES)
         .params(rules)

@@ -14,7 +14,7 @@ import java.util.UUID;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Envelope(UUID eventId, UUID orderId, String type, byte[] data) {
-  public boolean isSecret() {
-    return StoredEvent.of(data).isSecret();
+  public boolean isConfidential() {
+    return StoredEvent.of(data).isConfidential();
   }
 }

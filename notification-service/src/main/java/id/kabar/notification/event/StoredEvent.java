@@ -38,7 +38,8 @@ public record StoredEvent(JsonNode json) {
           "otherRecipient",
           "emailId",
           "attachmentCount",
-          "attachmentBytes");
+          "attachmentBytes",
+          "messageBytes");
 
   /** Of a requested email only: an event of a custom kind may use these names for anything. */
   private static final List<String> OF_REQUEST = List.of("kind", "key");
@@ -70,6 +71,28 @@ public record StoredEvent(JsonNode json) {
   /** Whether this is a requested email whose content only its recipient may see. */
   public boolean isSecret() {
     return isStandalone() && json.path("secret").booleanValue(false);
+  }
+
+  /** Whether this is a requested email whose content the shop has written. */
+  public boolean isMessage() {
+    return uuid("emailId") != null && json.has("messageBytes");
+  }
+
+  /** Whether this is a message that may hold a secret, because the shop has tied it to no order. */
+  public boolean isPrivate() {
+    return isStandalone() && json.path("private").booleanValue(false);
+  }
+
+  /** Whether its content must reach nobody but its recipient. */
+  public boolean isConfidential() {
+    return isSecret() || isPrivate();
+  }
+
+  /** Whether its content is gone. A message always has dataExpired, for older versions. */
+  public boolean isDataExpired() {
+    return isMessage()
+        ? json.path("messageBytes").longValue(0) == 0
+        : json.path("dataExpired").booleanValue(false);
   }
 
   /** The number of files that came with its request. */

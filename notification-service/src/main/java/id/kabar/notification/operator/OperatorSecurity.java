@@ -4,6 +4,7 @@ import id.kabar.operators.OperatorAccess;
 import id.kabar.operators.OperatorAuthentication;
 import id.kabar.operators.OperatorBodyLimit;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -33,6 +34,9 @@ class OperatorSecurity {
   private static final String PREVIEW_POLICY =
       "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; base-uri 'none';"
           + " form-action 'none'; frame-ancestors 'self'";
+
+  /** A remote image in a message may report to anyone that it was opened. */
+  private static final String MESSAGE_POLICY = PREVIEW_POLICY.replace(" https:", "");
 
   private static final RequestMatcher PREVIEW_FRAME = get("/preview.html");
 
@@ -74,9 +78,7 @@ class OperatorSecurity {
         headers ->
             headers.addHeaderWriter(
                 (request, response) ->
-                    response.setHeader(
-                        "Content-Security-Policy",
-                        PREVIEW_FRAME.matches(request) ? PREVIEW_POLICY : POLICY)));
+                    response.setHeader("Content-Security-Policy", policy(request))));
     var open =
         new OrRequestMatcher(EndpointRequest.to("health", "info", "prometheus"), SIGN_IN_FORM);
     signIn.addTo(http, open);
@@ -86,6 +88,13 @@ class OperatorSecurity {
         // Otherwise an error before authentication, such as an oversized form, would become a 401.
         .protect(
             http, "unauthorized", open, new DispatcherTypeRequestMatcher(DispatcherType.ERROR));
+  }
+
+  private static String policy(HttpServletRequest request) {
+    if (!PREVIEW_FRAME.matches(request)) {
+      return POLICY;
+    }
+    return "message".equals(request.getQueryString()) ? MESSAGE_POLICY : PREVIEW_POLICY;
   }
 
   private static RequestMatcher get(String path) {

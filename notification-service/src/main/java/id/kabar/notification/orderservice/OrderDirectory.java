@@ -36,6 +36,7 @@ public class OrderDirectory {
       @Nullable String orderNumber,
       @Nullable String kind,
       @Nullable String key,
+      @Nullable String reference,
       @Nullable String recipient,
       Instant createdAt,
       String matchedBy,
@@ -79,7 +80,12 @@ public class OrderDirectory {
   /** A requested email goes to its order's customer, or to a recipient of its own. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record EmailRecipient(
-      UUID eventId, String kind, String key, boolean toCustomer, @Nullable String recipient) {}
+      UUID eventId,
+      String kind,
+      String key,
+      @Nullable String reference,
+      boolean toCustomer,
+      @Nullable String recipient) {}
 
   private final OrderServiceClient client;
 

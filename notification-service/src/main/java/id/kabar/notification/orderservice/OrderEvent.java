@@ -33,6 +33,10 @@ public record OrderEvent(
     return reported != null && reported.isBefore(occurredAt) ? reported : occurredAt;
   }
 
+  public StoredEvent stored() {
+    return new StoredEvent(data);
+  }
+
   public String recipient() {
     return data.path("customerEmail").asString();
   }
@@ -61,7 +65,7 @@ public record OrderEvent(
   }
 
   public boolean isDataExpired() {
-    return data.path("dataExpired").booleanValue(false);
+    return stored().isDataExpired();
   }
 
   public int attachmentCount() {

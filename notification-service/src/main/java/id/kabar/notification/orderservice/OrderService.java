@@ -79,7 +79,8 @@ public class OrderService {
   public ObjectNode secretFields(UUID event) {
     ObjectNode fields =
         find(ObjectNode.class, SEND_TIMEOUT, "/emails/{event}/secret", event)
-            .orElseThrow(() -> secretNotFound(event));
+            .orElseThrow(
+                () -> notFound(event, "secret emails require order-service 0.4.0; upgrade it"));
     if (!fields.has("details") && !fields.path("customerEmail").asString("").equals(ERASED)) {
       // The clocks differ, and the next claim finds it expired too.
       throw new OrderLookupFailed("the secret has expired in order-service", false);
@@ -87,9 +88,10 @@ public class OrderService {
     return fields;
   }
 
-  private OrderLookupFailed secretNotFound(UUID event) {
+  /** Explains HTTP 404 for a part of an email: order-service has lost the email, or is too old. */
+  public OrderLookupFailed notFound(UUID event, String ifTooOld) {
     return find(RequestedEmail.class, SEND_TIMEOUT, "/emails/{event}", event).isPresent()
-        ? new OrderLookupFailed("secret emails require order-service 0.4.0; upgrade it", false)
+        ? new OrderLookupFailed(ifTooOld, false)
         : lost();
   }
 
@@ -139,6 +141,11 @@ public class OrderService {
     return searchEmails("key", key);
   }
 
+  /** The latest requested emails with this reference. */
+  public List<RequestedEmail> emailsByReference(String reference) {
+    return searchEmails("reference", reference);
+  }
+
   /** The latest requested emails to a mailbox. */
   public List<RequestedEmail> emailsTo(String address) {
     return searchEmails("to", address);
@@ -156,9 +163,14 @@ public class OrderService {
     }
   }
 
-  /** Lists the request attachments of an event, in the order of the request; none of a secret. */
+  /**
+   * Lists the request attachments of an event, in the order of the request; none if they are
+   * confidential.
+   */
   public List<AttachmentSummary> attachments(OrderEvent event) {
-    if (event.eventId() == null || event.attachmentCount() == 0 || event.isSecret()) {
+    if (event.eventId() == null
+        || event.attachmentCount() == 0
+        || event.stored().isConfidential()) {
       return List.of();
     }
     return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event.eventId())

@@ -235,7 +235,7 @@ public class OrderServiceClient {
         switch (status) {
           case 401 -> "; " + adviceOnToken();
           case 403 ->
-              "; an API key needs the scope orders:read, and a token also orders:all; secret emails need emails:secrets too";
+              "; an API key needs the scope orders:read, and a token also orders:all; secret emails and private messages need emails:secrets too";
           default -> "";
         };
     return new OrderServiceException(

@@ -16,7 +16,10 @@ class OrderServiceDiagnostic implements Diagnostic {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final String SECRET_WAITS =
-      "select exists (select from inbox where is_secret_email(payload))";
+      """
+      select exists (select from inbox where is_secret_email(payload))
+          or exists (select from inbox where message_bytes(payload) > 0 and position('"private"' in payload) > 0)
+      """;
 
   private final OrderServiceClient orders;
   private final JdbcClient jdbc;
@@ -53,15 +56,15 @@ class OrderServiceDiagnostic implements Diagnostic {
     }
   }
 
-  /** No problem for a shop that sends no secret emails. */
+  /** No problem for a shop that sends none. */
   private Finding withoutSecrets() {
     String fix =
         "Grant this service's API key or OAuth client the scope emails:secrets; for a client, also add it to notification.orders.oauth2.scopes.";
     return jdbc.sql(SECRET_WAITS).query(Boolean.class).single()
         ? Finding.error(
-            "Secret emails are waiting and will expire: this service may not read them.", fix)
+            "Secret emails or private messages are waiting: this service may not read them.", fix)
         : Finding.ok(
-            "order-service accepts this service's requests, except for secret emails. Before you send any: "
+            "order-service accepts this service's requests, except for secret emails and private messages. Before you send any: "
                 + fix);
   }
 }

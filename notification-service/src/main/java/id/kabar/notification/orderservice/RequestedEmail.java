@@ -16,6 +16,7 @@ public record RequestedEmail(
     UUID eventId,
     String kind,
     String key,
+    @Nullable String reference,
     String to,
     @Nullable UUID orderId,
     @Nullable String orderNumber,

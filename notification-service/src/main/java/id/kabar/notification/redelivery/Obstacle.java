@@ -8,6 +8,8 @@ public enum Obstacle {
   ERASED,
   /** Nobody sees or repeats it. An operator can replay its stored record, to the same address. */
   SECRET,
+  /** Nobody sees it. It goes again only to the same address, and only after a failure. */
+  PRIVATE,
   EXPIRED,
   DATA_EXPIRED,
   ATTACHMENTS_EXPIRED,

@@ -98,6 +98,10 @@ public final class RedeliveryPolicy {
     if (email.isSecret()) {
       return Obstacle.SECRET;
     }
+    if (email.isPrivate()
+        && (to != null || intent == Intent.RESEND || email.nextActor() == NextActor.NOBODY)) {
+      return Obstacle.PRIVATE;
+    }
     if (email.isExpired()) {
       return Obstacle.EXPIRED;
     }

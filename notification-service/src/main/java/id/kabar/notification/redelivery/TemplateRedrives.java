@@ -9,9 +9,10 @@ import id.kabar.notification.settings.NotificationSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -28,6 +29,9 @@ class TemplateRedrives {
 
   private static final Logger log = LoggerFactory.getLogger(TemplateRedrives.class);
 
+  /** A message needs only its brand. */
+  private record Needs(@Nullable String brand, boolean message) {}
+
   private final DeadLetterQueries queries;
   private final ReplayQueue queue;
   private final Templates templates;
@@ -35,7 +39,7 @@ class TemplateRedrives {
   private final EmailKinds kinds;
 
   /** Saves reading the payloads of a missing brand at every poll. */
-  private final Map<AwaitingTemplates, Optional<String>> brands = new ConcurrentHashMap<>();
+  private final Map<AwaitingTemplates, Needs> needs = new ConcurrentHashMap<>();
 
   TemplateRedrives(
       DeadLetterQueries queries,
@@ -68,26 +72,27 @@ class TemplateRedrives {
 
   private List<Long> due() {
     List<AwaitingTemplates> waiting = queries.awaitingTemplates(templates.kinds());
-    brands.keySet().retainAll(Set.copyOf(waiting));
-    Map<Optional<String>, Set<String>> usable = new HashMap<>();
+    needs.keySet().retainAll(Set.copyOf(waiting));
+    Map<Needs, Predicate<String>> usable = new HashMap<>();
     return waiting.stream()
         .filter(
             each ->
                 usable
-                    .computeIfAbsent(
-                        brandOf(each), brand -> templates.usableKinds(brand.orElse(null)))
-                    .contains(kinds.nameOf(each.type())))
+                    .computeIfAbsent(needs.computeIfAbsent(each, this::needsOf), this::usableKinds)
+                    .test(kinds.nameOf(each.type())))
         .limit(settings.batch())
         .map(AwaitingTemplates::id)
         .toList();
   }
 
-  private Optional<String> brandOf(AwaitingTemplates email) {
-    return brands.computeIfAbsent(
-        email,
-        _ ->
-            Optional.ofNullable(
-                kinds.brandOf(
-                    email.type(), StoredEvent.of(queries.content(email.id()).payload()))));
+  private Needs needsOf(AwaitingTemplates email) {
+    StoredEvent event = StoredEvent.of(queries.content(email.id()).payload());
+    return new Needs(kinds.brandOf(email.type(), event), event.isMessage());
+  }
+
+  private Predicate<String> usableKinds(Needs email) {
+    return email.message()
+        ? _ -> templates.sender(email.brand()).isPresent()
+        : templates.usableKinds(email.brand())::contains;
   }
 }

@@ -1,5 +1,7 @@
 package id.kabar.notification.sending;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.RequestAttachments;
@@ -32,6 +34,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.ReceiverContext;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -135,16 +138,12 @@ class EmailSender {
         : attachAndCall(email, marked(email, content.get()), route);
   }
 
-  private static boolean isConfidential(ClaimedEmail email) {
-    return email.envelope().isSecret();
-  }
-
   /**
    * Gmail folds emails with equal subjects, which hides the newer link, unless their {@code
    * X-Entity-Ref-ID} differs. The event id is the same for every attempt.
    */
   private static Email marked(ClaimedEmail email, Email content) {
-    return isConfidential(email)
+    return email.envelope().isConfidential()
         ? content.withConfidential(true).withHeader("X-Entity-Ref-ID", email.eventId().toString())
         : content;
   }
@@ -181,7 +180,10 @@ class EmailSender {
           call(
               email,
               content.withAttachments(
-                  Stream.concat(content.attachments().stream(), files.stream()).toList()),
+                  Stream.concat(
+                          content.attachments().stream(),
+                          files.stream().map(file -> inlineIfShown(file, content)))
+                      .toList()),
               route);
       case Download.CustomerErased() -> erased(email);
       case Download.Unavailable(String detail) -> {
@@ -193,6 +195,16 @@ class EmailSender {
           deadLetter("unattached", email, Cause.UNEXPECTED, FailureReason.REQUEST_LOST, detail);
       case Download.Impossible(String detail) -> withoutAttachments(email, detail);
     };
+  }
+
+  /** Mail clients may hide an inline file that the HTML does not show. */
+  private static Attachment inlineIfShown(Attachment file, Email email) {
+    String id = file.contentId();
+    return id == null
+            || email.html().contains(":" + id)
+            || email.html().contains(":" + URLEncoder.encode(id, UTF_8))
+        ? file
+        : new Attachment(file.name(), file.contentType(), file.content());
   }
 
   private static Outcome withoutAttachments(ClaimedEmail email, String detail) {
@@ -241,12 +253,12 @@ class EmailSender {
               + route.provider().name()
               + " cannot send an attachment with a contentId; implement EmailProvider.supportsInlineAttachments or change email.provider, then replay");
     }
-    boolean brandSender = composer.hasBrandSender(content);
-    if (brandSender && !route.provider().supportsBrands()) {
+    if (composer.hasBrandSender(content) && !route.provider().supportsBrands()) {
       return deadLetter(
           "unexpected", email, Cause.UNEXPECTED, null, route.provider().withoutBrands());
     }
-    ProviderCalls.Attempt attempt = calls.newAttempt(email, content, brandSender, route);
+    ProviderCalls.Attempt attempt =
+        calls.newAttempt(email, content, composer.hasOwnSender(email.envelope(), content), route);
     if (!attempt.mayCall()) {
       return notCalled(email);
     }
@@ -287,7 +299,7 @@ class EmailSender {
     log.error(
         "Unexpected error while sending event {}",
         email.eventId(),
-        isConfidential(email) ? StackTraces.withoutMessage(e) : e);
+        email.envelope().isConfidential() ? StackTraces.withoutMessage(e) : e);
     String detail =
         "Internal error ("
             + e.getClass().getSimpleName()

@@ -117,6 +117,10 @@ public record EmailFacts(
     return event != null && event.isSecret();
   }
 
+  public boolean isPrivate() {
+    return event != null && event.stored().isPrivate();
+  }
+
   public @Nullable Instant expiresAt() {
     return event == null ? null : event.expiresAt();
   }

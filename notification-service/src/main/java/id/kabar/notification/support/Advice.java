@@ -162,6 +162,7 @@ record Advice(String summary, List<EmailAction> actions) {
     return switch (RedeliveryPolicy.obstacleToSendingAgain(email)) {
       case ERASED -> "the customer's data was erased";
       case SECRET -> "it is secret; the recipient can request a new one from the shop";
+      case PRIVATE -> "it is private; the recipient can request a new one from the shop";
       case EXPIRED -> "it has expired";
       case DATA_EXPIRED -> "its data has expired; the shop must request a new email";
       case ATTACHMENTS_EXPIRED -> "its attachments have expired; the shop must request a new email";
@@ -178,7 +179,7 @@ record Advice(String summary, List<EmailAction> actions) {
     }
     if (obstacle != null || email.id() == null) {
       actions.retainAll(List.of(EmailAction.CONFIRM_ARRIVED));
-    } else if (email.isCopy()) {
+    } else if (email.isCopy() || email.isPrivate()) {
       actions.remove(EmailAction.CORRECT_ADDRESS);
     }
     return List.copyOf(actions);

@@ -2,6 +2,7 @@ package id.kabar.notification.support;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.AttachmentSummary;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     customer's
  * @param attachments the files that came with its request
  * @param secret whether it has no preview and no resend, and lists no files
+ * @param isPrivate whether it has no preview, lists no files and goes to no other address
  * @param at when it reached this state
  * @param nextAttemptAt when it is retried automatically, if that is known
  * @param deadLetter the id of its dead letter, if it has one
@@ -47,6 +49,7 @@ record EmailStatus(
     @Nullable String otherRecipient,
     List<AttachmentSummary> attachments,
     boolean secret,
+    @JsonProperty("private") boolean isPrivate,
     @Nullable Instant expiresAt,
     EmailState state,
     Instant at,
@@ -82,6 +85,7 @@ record EmailStatus(
         origin.otherRecipient(),
         origin.attachments(),
         email.isSecret(),
+        email.isPrivate(),
         email.expiresAt(),
         now.state(),
         now.at(),

@@ -106,6 +106,7 @@ class Histories {
             id,
             standalone == null ? null : standalone.kind(),
             standalone == null ? null : standalone.key(),
+            standalone == null ? null : standalone.reference(),
             verdict,
             order == null ? null : order.status(),
             order == null ? null : order.orderNumber(),

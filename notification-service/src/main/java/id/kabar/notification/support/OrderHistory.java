@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderId for a standalone email, the email's id
  * @param kind of a standalone email; null for an order
  * @param key of a standalone email; null for an order
+ * @param reference the shop's label of a standalone email
  * @param verdict one line on the email that most needs attention, or else the latest
  * @param brand null for the default brand
  * @param customer or the recipient of a standalone email; masked unless the full address was
@@ -23,6 +24,7 @@ record OrderHistory(
     UUID orderId,
     @Nullable String kind,
     @Nullable String key,
+    @Nullable String reference,
     String verdict,
     @Nullable String status,
     @Nullable String orderNumber,

@@ -54,6 +54,7 @@ class OrderSearch {
       UUID id,
       String kind,
       String key,
+      @Nullable String reference,
       String to,
       @Nullable UUID orderId,
       @Nullable String orderNumber,
@@ -64,6 +65,7 @@ class OrderSearch {
           email.id(),
           email.kind(),
           email.key(),
+          email.reference(),
           MaskedAddress.of(email.to()),
           email.orderId(),
           email.orderNumber(),
@@ -85,7 +87,10 @@ class OrderSearch {
     this.orders = orders;
   }
 
-  /** An empty argument is not searched for. A key can look like an address or an order number. */
+  /**
+   * An empty argument is not searched for. A key can look like an address or an order number, and
+   * an order number also finds the emails that have it as their reference.
+   */
   FoundOrders find(String address, String orderNumber, String key) {
     if (address.isEmpty() ? orderNumber.isEmpty() && key.isEmpty() : !orderNumber.isEmpty()) {
       throw Problems.badRequest(
@@ -100,6 +105,7 @@ class OrderSearch {
         found = ordersOf(address);
         emails.addAll(orders.emailsTo(address));
       } else if (!orderNumber.isEmpty()) {
+        emails.addAll(orders.emailsByReference(orderNumber));
         found = orders.ordersByNumber(orderNumber);
         rejected = found.isEmpty() ? orders.rejectedReports(orderNumber).reports() : List.of();
       }

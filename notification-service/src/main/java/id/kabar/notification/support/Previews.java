@@ -20,7 +20,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Renders a recorded email with the current templates; sent emails are not stored. */
+/** Shows a recorded message, or renders an email with the current templates. */
 @Component
 class Previews {
 
@@ -44,6 +44,9 @@ class Previews {
     if (event.isSecret()) {
       throw SupportProblems.of(Obstacle.SECRET);
     }
+    if (event.stored().isPrivate()) {
+      throw SupportProblems.of(Obstacle.PRIVATE);
+    }
     if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
       throw SupportProblems.of(Obstacle.DATA_EXPIRED);
     }
@@ -60,7 +63,8 @@ class Previews {
         email.subject(),
         email.text(),
         email.html(),
-        Stream.concat(fixed, orders.attachments(event).stream()).toList());
+        Stream.concat(fixed, orders.attachments(event).stream()).toList(),
+        event.stored().isMessage());
   }
 
   private Email render(Envelope event) {

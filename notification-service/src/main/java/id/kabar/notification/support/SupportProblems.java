@@ -54,6 +54,10 @@ class SupportProblems {
           conflict(
               "secret-email",
               "This email is secret, so it cannot be shown or sent again. The recipient can request a new one from the shop.");
+      case PRIVATE ->
+          conflict(
+              "private-message",
+              "This message is private, because it has neither a reference nor an order. It cannot be shown, and is sent again only after a failure, to the same address. The recipient can request a new one from the shop.");
       case EXPIRED ->
           conflict(
               "email-expired",
@@ -61,7 +65,7 @@ class SupportProblems {
       case DATA_EXPIRED ->
           conflict(
               "data-expired",
-              "The data of this email has expired (orders.emails.retention), so it cannot be rendered. The shop must request it again with a new key.");
+              "The data of this email has expired (orders.emails.retention; for a message, orders.attachments.retention), so it cannot be rendered. The shop must request it again with a new key.");
       case ATTACHMENTS_EXPIRED ->
           conflict(
               "attachment-expired",

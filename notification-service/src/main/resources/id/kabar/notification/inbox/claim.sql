@@ -32,11 +32,11 @@ with due as materialized (
            end as attachment_bytes
     from (select *, true as urgent from urgent union all select *, false from ordinary) locked
 ), inspected as materialized (
-    select i.*, p.claim_expires_at, p.last_failed_at,
+    select i.*, size.bytes, p.claim_expires_at, p.last_failed_at,
            case when p.state in ('SENT', 'ERASED') then 'FINISHED'
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
                 when email_expiry(i.payload) <= now() then 'EXPIRED'
-                when not i.large and i.attachment_bytes > :maxSmallBytes then 'LARGE'
+                when not i.large and size.bytes > :maxSmallBytes then 'LARGE'
                 when :withoutAttachments and i.attachment_bytes is not null then 'BLOCKED'
                 when :withoutBrands and p.unknown_since is null and is_branded_email(i.type, i.payload) then 'BLOCKED'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
@@ -46,6 +46,8 @@ with due as materialized (
                 else 'READY'
            end as status
     from due i
+    cross join lateral (
+        select coalesce(i.attachment_bytes + message_bytes(i.payload), i.attachment_bytes, message_bytes(i.payload))) size (bytes)
     left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
 ), probe as ( -- one probe at a time across all instances
     update provider
@@ -76,7 +78,7 @@ with due as materialized (
     delete from inbox
     where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
 )
-(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, attachment_bytes,
+(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, bytes as attachment_bytes,
         unknown_since, unknown_provider, unknown_attempts,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid

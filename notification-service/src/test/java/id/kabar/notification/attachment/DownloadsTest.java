@@ -1,11 +1,14 @@
 package id.kabar.notification.attachment;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.http.Fault;
@@ -14,7 +17,9 @@ import id.kabar.notification.attachment.Download.CustomerErased;
 import id.kabar.notification.attachment.Download.Impossible;
 import id.kabar.notification.attachment.Download.Unavailable;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.GivenClient;
+import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +43,7 @@ class DownloadsTest {
   private final GivenFiles files = new GivenFiles(SERVER);
   private final UUID event = UUID.randomUUID();
   private Instant now = Instant.EPOCH;
-  private final Downloads downloads = new Downloads(CLIENT, () -> now);
+  private final Downloads downloads = new Downloads(CLIENT, GivenClient.orders(CLIENT), () -> now);
 
   @Test
   void returnsAllFiles() {
@@ -93,7 +98,8 @@ class DownloadsTest {
 
   @Test
   void namesTheMissingUrl() {
-    var unconfigured = new Downloads(GivenClient.with(Map.of()), () -> now);
+    var unconfigured =
+        new Downloads(GivenClient.with(Map.of()), GivenClient.orders(CLIENT), () -> now);
 
     assertThat(
             ((Impossible) unconfigured.download(new RequestAttachments(event, 1), TIMEOUT))
@@ -122,6 +128,45 @@ class DownloadsTest {
 
     now = now.plusSeconds(5);
     assertThat(download(1)).isInstanceOf(Complete.class);
+  }
+
+  @Test
+  void distinguishesAnErasedExpiredLostAndUnavailableMessage() {
+    files.message(event, GivenFiles.problem("customer-erased"));
+    assertThat(downloads.message(event)).isEmpty();
+
+    files.message(event, GivenFiles.problem("attachment-expired"));
+    assertThatThrownBy(() -> downloads.message(event)).isInstanceOf(UnreadableRecord.class);
+
+    files.message(event, okJson("{}").withStatus(404));
+    SERVER.stubFor(get("/emails/" + event).willReturn(okJson("{}").withStatus(404)));
+    assertThat(failureOfMessage().isPermanent()).isTrue();
+
+    SERVER.stubFor(get("/emails/" + event).willReturn(okJson("{}")));
+    assertThat(failureOfMessage()).hasMessageContaining("0.5.0").matches(e -> !e.isPermanent());
+  }
+
+  @Test
+  void messageIsNotRequestedForAWhileAfterARequestWithoutAResponse() {
+    files.message(event, aResponse().withFault(Fault.EMPTY_RESPONSE));
+    assertThat(failureOfMessage().isPermanent()).isFalse();
+
+    files.message(event, okJson("{\"subject\": \"a\"}"));
+    assertThat(failureOfMessage().isPermanent()).isFalse();
+
+    now = now.plusSeconds(5);
+    assertThat(downloads.message(event).orElseThrow().subject()).isEqualTo("a");
+  }
+
+  @Test
+  void malformedMessageIsNotQuoted() {
+    files.message(event, okJson("{\"subject\": \"a\", \"text\": z0ne"));
+
+    assertThat(failureOfMessage()).hasNoCause().message().doesNotContain("z0ne");
+  }
+
+  private OrderLookupFailed failureOfMessage() {
+    return catchThrowableOfType(OrderLookupFailed.class, () -> downloads.message(event));
   }
 
   private Download download(int count) {

@@ -40,8 +40,16 @@ public final class GivenFiles {
             """
             {"attachments": [{"name": null, "contentType": "application/pdf", "size": 3,
                               "sha256": null, "available": false}]}"""));
-    String body = "{\"type\": \"https://kabar.id/problems/" + problem + "\"}";
-    content(event, 0, okForContentType("application/problem+json", body).withStatus(410));
+    content(event, 0, problem(problem));
+  }
+
+  static ResponseDefinitionBuilder problem(String name) {
+    String body = "{\"type\": \"https://kabar.id/problems/" + name + "\"}";
+    return okForContentType("application/problem+json", body).withStatus(410);
+  }
+
+  void message(UUID event, ResponseDefinitionBuilder response) {
+    server.stubFor(get("/events/" + event + "/message").willReturn(response));
   }
 
   void listing(UUID event, ResponseDefinitionBuilder response) {

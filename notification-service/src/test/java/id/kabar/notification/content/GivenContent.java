@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.mockito.Mockito.mock;
 
+import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
@@ -68,7 +69,13 @@ public final class GivenContent {
   }
 
   public EmailComposer composer(OrderService orders) {
-    return new EmailComposer(kinds, templates, renderer, orders, mock(CorrectedOrders.class));
+    return composer(orders, mock(Downloads.class));
+  }
+
+  EmailComposer composer(OrderService orders, Downloads downloads) {
+    var messages = new MessageEmails(downloads, templates);
+    return new EmailComposer(
+        kinds, templates, renderer, messages, orders, mock(CorrectedOrders.class));
   }
 
   /** Returns the example of a kind with some fields replaced; ' stands for " in the JSON. */

@@ -19,4 +19,8 @@ public final class GivenClient {
         new DefaultSslBundleRegistry(),
         Clock.systemUTC());
   }
+
+  public static OrderService orders(OrderServiceClient client) {
+    return new OrderService(client);
+  }
 }

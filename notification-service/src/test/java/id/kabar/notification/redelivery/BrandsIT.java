@@ -2,6 +2,7 @@ package id.kabar.notification.redelivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
@@ -43,6 +44,23 @@ class BrandsIT extends RunningService {
     assertThat(PROVIDER.callsOf(misspelt)).isEmpty();
     assertThat(one(Integer.class, "select redrives from dead_letter where event_id = ?", misspelt))
         .isZero();
+  }
+
+  @Test
+  void messageWaitsOnlyForItsBrand() throws IOException {
+    GivenRequestedEmail message = GivenRequestedEmail.message("1042", "Thank you");
+    message.event.put("brand", "late");
+    ORDERS.requested(message);
+    message.publishTo(records());
+    awaitDeadLetter(message.eventId, "OPEN UNEXPECTED");
+
+    create("late");
+    redrives.redrive();
+
+    awaitSent(message.eventId);
+    assertThat(PROVIDER.callsOf(message.eventId))
+        .singleElement()
+        .matches(call -> call.getBodyAsString().contains("post@late.example"));
   }
 
   @Test

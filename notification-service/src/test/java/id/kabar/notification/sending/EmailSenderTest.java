@@ -154,7 +154,22 @@ class EmailSenderTest {
   }
 
   @Test
+  void fileThatTheHtmlDoesNotShowIsAnOrdinaryAttachment() {
+    var invoice = new Attachment("invoice.pdf", "application/pdf", new byte[1], "invoice");
+    when(downloads.download(any(), any())).thenReturn(new Download.Complete(List.of(invoice)));
+
+    assertThat(send(withAttachments, withFile(null))).isInstanceOf(Sent.class);
+    assertThat(received.getFirst().attachments())
+        .singleElement()
+        .matches(file -> file.contentId() == null);
+  }
+
+  @Test
   void providerWithoutInlineAttachmentsGetsNoEmailWithAContentId() {
+    when(composer.compose(any()))
+        .thenReturn(
+            Optional.of(
+                new Email("a@example.com", "b@example.com", "s", "t", "<img src=cid:logo>")));
     var logo = new Attachment("logo.png", "image/png", new byte[1], "logo");
     when(downloads.download(any(), any())).thenReturn(new Download.Complete(List.of(logo)));
 

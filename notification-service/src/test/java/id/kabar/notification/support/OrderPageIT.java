@@ -7,6 +7,8 @@ import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -305,6 +307,33 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.click("#emails summary");
 
     browser.shows("#emails", "<img src=x>");
+  }
+
+  @Test
+  void previewOfAMessageRunsNoScriptAndLoadsNoRemoteImage() {
+    GivenRequestedEmail message = GivenRequestedEmail.message("R-" + event, "Thank you");
+    message.message.put(
+        "html",
+        "<p>Thank you</p><img src='https://localhost:1/pixel.png' onerror='parent.hacked = true'>");
+    ORDERS.requested(message);
+    message.publishTo(records());
+    awaitSent(message.eventId);
+    open("#/orders/" + message.id, "agent");
+    browser.shows("#order-summary", "Reference: R-" + event);
+
+    browser.click("#emails .preview");
+    browser.click("#act-do");
+
+    List<String> blocked = new ArrayList<>();
+    eventually()
+        .untilAsserted(
+            () -> {
+              blocked.addAll(browser.errors());
+              assertThat(blocked)
+                  .anyMatch(line -> line.contains("pixel.png") && line.contains("img-src data:"))
+                  .anyMatch(line -> line.contains("Blocked script execution"));
+            });
+    assertThat(browser.is("window.hacked === undefined")).isTrue();
   }
 
   @Test

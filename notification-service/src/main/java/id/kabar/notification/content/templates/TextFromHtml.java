@@ -20,12 +20,17 @@ record TextFromHtml(Template subject, Template html) implements EmailTemplate.Pa
 
   @Override
   public String execute(Map<String, Object> context) {
-    Element body = Jsoup.parse(html.execute(context)).body();
+    String text = text(html.execute(context));
+    return text.isEmpty() ? subject.execute(context) : text;
+  }
+
+  static String text(String html) {
+    Element body = Jsoup.parse(html).body();
     body.select(HIDDEN).remove();
     var text = new Text(new StringBuilder());
     body.traverse(text);
     String lines = text.out().toString().lines().map(String::strip).collect(joining("\n")).strip();
-    return lines.isEmpty() ? subject.execute(context) : lines.replaceAll("\n{3,}", "\n\n") + "\n";
+    return lines.isEmpty() ? "" : lines.replaceAll("\n{3,}", "\n\n") + "\n";
   }
 
   private record Text(StringBuilder out) implements NodeVisitor {

@@ -71,7 +71,7 @@ record TextInLayout(Template subject, Template text, Template layout) {
     return layout.execute(around);
   }
 
-  private static String html(String marked) {
+  static String html(String marked) {
     String text = Links.END.matcher(marked).replaceAll(BREAK + "$0");
     var html = new StringBuilder();
     Matcher url = URL.matcher(text);

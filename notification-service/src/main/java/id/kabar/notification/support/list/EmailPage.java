@@ -39,6 +39,7 @@ record EmailPage(
       String kind,
       @Nullable String orderNumber,
       @Nullable String key,
+      @Nullable String reference,
       @Nullable String recipient,
       EmailState state,
       Situation situation,

@@ -95,6 +95,7 @@ class EmailRows {
         kind,
         order == null ? null : order.orderNumber(),
         request == null ? null : request.key(),
+        request == null ? null : request.reference(),
         dispatch.copyOf() != null
             ? kinds
                 .copyRecipient(kind, email.eventId(), dispatch.copyOf())

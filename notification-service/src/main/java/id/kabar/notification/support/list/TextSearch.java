@@ -39,7 +39,7 @@ class TextSearch {
    * An order, or a requested email if it has a kind and a key. Its id leads to its history.
    *
    * @param recipient masked; null if it was erased
-   * @param matchedBy ID, ORDER_NUMBER, ADDRESS, KEY or TRACKING_NUMBER
+   * @param matchedBy ID, ORDER_NUMBER, ADDRESS, REFERENCE, KEY or TRACKING_NUMBER
    * @param exact false if only the beginning matches
    */
   record SearchMatch(
@@ -47,6 +47,7 @@ class TextSearch {
       @Nullable String orderNumber,
       @Nullable String kind,
       @Nullable String key,
+      @Nullable String reference,
       @Nullable String recipient,
       Instant at,
       String matchedBy,
@@ -58,6 +59,7 @@ class TextSearch {
           match.orderNumber(),
           match.kind(),
           match.key(),
+          match.reference(),
           match.recipient() == null ? null : MaskedAddress.of(match.recipient()),
           match.createdAt(),
           match.matchedBy(),

@@ -1,0 +1,176 @@
+package id.kabar.notification.content;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.attachment.Downloads;
+import id.kabar.notification.attachment.Message;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.Email;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+class MessageEmailsTest {
+
+  private static final GivenContent SHOP =
+      new GivenContent(
+          "from", "Toko Sari <shop@toko.example>",
+          "shop.support-email", "help@toko.example",
+          "kinds.message.copy-to", "books@toko.example");
+
+  private final UUID id = UUID.randomUUID();
+  private final Downloads downloads = mock(Downloads.class);
+  private GivenContent content = SHOP;
+
+  @Test
+  void addsNoLayoutAndEvaluatesNoTemplateEvenUnderTheNameOfAKind() {
+    given(
+        "'subject': '{{orderNumber}} 注文', 'text': ' {{>footer}}\\r\\n', 'html': '<p>{{data.a}}',"
+            + " 'headers': {'References': '<a@b>'}");
+
+    Email email = compose(event("'kind': 'receipt'"));
+
+    assertThat(email)
+        .isEqualTo(
+            new Email(
+                "Toko Sari <shop@toko.example>",
+                "ani@example.com",
+                "{{orderNumber}} 注文",
+                " {{>footer}}\r\n",
+                "<p>{{data.a}}",
+                "help@toko.example",
+                Map.of("References", "<a@b>", "Auto-Submitted", "auto-generated")));
+  }
+
+  @Test
+  void derivesTheTextWithTheLinksOfTheHtml() {
+    given(
+        "'subject': 'a', 'html': '<style>p{}</style><p>Hi<p><a href=https://s.example/?a=1&amp;b=2>Pay</a>'");
+
+    assertThat(compose(event()).text()).isEqualTo("Hi\n\nPay <https://s.example/?a=1&b=2>\n");
+  }
+
+  @Test
+  void derivesHtmlInWhichTheTextStaysTextAndALinkStaysWhole() {
+    given("'subject': 'a', 'text': '<b>Hi</b>\\nOpen https://s.example/r/a-_b?c=1&d=%2F.'");
+
+    assertThat(compose(event()).html())
+        .contains("&lt;b&gt;Hi&lt;/b&gt;<br>", "href=\"https://s.example/r/a-_b?c=1&amp;d=%2F\"");
+  }
+
+  @Test
+  void usesTheSubjectIfNoBodyHasText() {
+    given("'subject': 'Invoice', 'html': '<img src=cid:a>'");
+    assertThat(compose(event()).text()).isEqualTo("Invoice");
+
+    given("'subject': 'Invoice'");
+    assertThat(compose(event()).html()).contains("Invoice");
+  }
+
+  @Test
+  void takesTheNameAndReplyAddressButNotTheSendersAddress() {
+    given("'subject': 'a', 'text': 'a', 'fromName': 'Tea, Inc.', 'replyTo': '山田, 様 <y@x.example>'");
+
+    Email email = compose(event());
+
+    assertThat(email.from()).isEqualTo("\"Tea, Inc.\" <shop@toko.example>");
+    assertThat(email.replyTo()).isEqualTo("\"山田, 様\" <y@x.example>");
+    assertThat(composer().hasBrandSender(email)).isTrue();
+    assertThat(composer().hasOwnSender(event(), email))
+        .as("a rejection of the shop's own sender suspends sending")
+        .isFalse();
+  }
+
+  @Test
+  void brandGivesTheAddressAndAMissingBrandWaits(@TempDir Path folder) throws IOException {
+    GivenContent.write(folder.resolve("brands/tea/brand.properties"), "from=post@tea.example");
+    content = GivenContent.in(folder);
+    given("'subject': 'a', 'text': 'a', 'fromName': 'Tea'");
+    Envelope ofBrand = event("'kind': 'message', 'brand': 'tea'");
+
+    assertThat(compose(ofBrand).from()).isEqualTo("Tea <post@tea.example>");
+    assertThat(composer().hasOwnSender(ofBrand, compose(ofBrand))).isTrue();
+    assertThatThrownBy(() -> compose(event("'kind': 'message', 'brand': 'tae'")))
+        .isInstanceOf(RenderFailed.class)
+        .hasMessageContaining("brands/tae/brand.properties");
+  }
+
+  @Test
+  void onlyAMessageThatIsNotPrivateHasACopy() {
+    given("'subject': 'a', 'text': 'b'");
+    Envelope copy = content.kinds.shopCopies(event()).getFirst();
+
+    assertThat(compose(copy).to()).isEqualTo("books@toko.example");
+    assertThat(compose(copy).text()).contains("ani@example.com").endsWith("b");
+    assertThat(content.kinds.shopCopies(event("'kind': 'message', 'private': true"))).isEmpty();
+  }
+
+  @Test
+  void copyOfAPrivateMessageThatAnOlderVersionQueuedIsNotSent() {
+    given("'subject': 'a', 'text': 'b'");
+    Envelope copy =
+        event(
+            "'kind': 'message', 'private': true, 'copyOf': '%s', 'copyTo': 'books@toko.example'"
+                .formatted(UUID.randomUUID()));
+
+    assertThatThrownBy(() -> compose(copy)).isInstanceOf(UnreadableRecord.class);
+  }
+
+  @Test
+  void erasedMessageYieldsNoEmail() {
+    when(downloads.message(any())).thenReturn(Optional.empty());
+
+    assertThat(composer().compose(event())).isEmpty();
+  }
+
+  @Test
+  void headersAreTheSameInEveryAttempt() {
+    given("'subject': 'a', 'html': '<p>b', 'headers': {'List-Unsubscribe': '<https://s.example>'}");
+
+    assertThat(compose(event())).isEqualTo(compose(event()));
+    assertThat(compose(event()).headers())
+        .contains(entry("List-Unsubscribe", "<https://s.example>"));
+  }
+
+  private void given(String fields) {
+    Message message = JsonMapper.shared().readValue(json(fields), Message.class);
+    when(downloads.message(id)).thenReturn(Optional.of(message));
+  }
+
+  private Envelope event() {
+    return event("'kind': 'message'");
+  }
+
+  private Envelope event(String fields) {
+    return content.kinds.read(
+        EmailKinds.REQUESTED_TYPE,
+        json(
+            "'eventId': '%s', 'emailId': '%s', 'key': '1', 'customerEmail': 'ani@example.com', 'dataExpired': true, 'messageBytes': 9, %s"
+                .formatted(id, UUID.randomUUID(), fields)));
+  }
+
+  private static byte[] json(String fields) {
+    return ("{" + fields.replace('\'', '"') + "}").getBytes(UTF_8);
+  }
+
+  private Email compose(Envelope event) {
+    return composer().compose(event).orElseThrow();
+  }
+
+  private EmailComposer composer() {
+    return content.composer(mock(OrderService.class), downloads);
+  }
+}

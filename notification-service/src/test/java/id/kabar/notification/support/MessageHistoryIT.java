@@ -1,0 +1,155 @@
+package id.kabar.notification.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.GivenRequestedEmail;
+import id.kabar.notification.ServiceWithWebhooks;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Support can help with a message that the shop has written, and cannot take over an account. */
+@Tag("sql")
+class MessageHistoryIT extends ServiceWithWebhooks {
+
+  private static final String LINK = "https://shop.example/reset/z0ne";
+
+  private final UUID resendId = UUID.randomUUID();
+  private final String reference = "R/" + UUID.randomUUID();
+
+  @BeforeEach
+  void clearResends() {
+    jdbc.sql("delete from resend").update();
+  }
+
+  @Test
+  void messageWithAReferenceIsFoundPreviewedAndResentElsewhere() {
+    GivenRequestedEmail receipt = published(GivenRequestedEmail.message(reference, LINK));
+    awaitSent(receipt.eventId);
+
+    assertThat(get("/orders?orderNumber=" + reference).at("/emails/0/id").asString())
+        .isEqualTo(receipt.id.toString());
+    assertThat(get("/orders/" + receipt.id).path("reference").asString()).isEqualTo(reference);
+    JsonNode preview = get(pathOf(receipt) + "/preview");
+    assertThat(preview.path("text").asString()).isEqualTo(LINK);
+    assertThat(preview.path("message").asBoolean()).isTrue();
+
+    operator()
+        .post(pathOf(receipt) + "/send-again", Map.of("key", resendId, "to", "budi@example.com"));
+
+    awaitSent(resendId);
+    assertThat(PROVIDER.callsOf(resendId).getFirst().getBodyAsString())
+        .contains("budi@example.com", LINK)
+        .doesNotContain("X-Entity-Ref-ID");
+  }
+
+  @Test
+  void privateMessageThatWasSentHasNoPreviewAndNoResend() {
+    GivenRequestedEmail reset = published(GivenRequestedEmail.message(null, LINK));
+    awaitSent(reset.eventId);
+    String again = "{\"key\": \"" + resendId + "\", \"reason\": \"lost\"}";
+
+    JsonNode shown = get("/orders/" + reset.id).at("/emails/0");
+    assertThat(shown.get("private").asBoolean()).isTrue();
+    assertThat(shown.get("actions")).isEmpty();
+    assertThat(PROVIDER.callsOf(reset.eventId).getFirst().getBodyAsString())
+        .contains(LINK, "X-Entity-Ref-ID");
+    assertThat(
+            List.of(
+                operator().call("GET", pathOf(reset) + "/preview", null),
+                post("/orders/" + reset.id + "/emails", again),
+                post(pathOf(reset) + "/send-again", again)))
+        .allSatisfy(
+            response -> assertThat(response.expect(409).text()).contains("private-message"));
+  }
+
+  @Test
+  void rejectedPrivateMessageHasAMaskedErrorAndIsReplayedOnlyToItsRecipient() {
+    PROVIDER.answers(422, "{\"message\": \"spam link " + LINK + "\"}");
+    GivenRequestedEmail reset = published(GivenRequestedEmail.message(null, LINK));
+    awaitDeadLetter(reset.eventId, "OPEN REJECTED");
+    PROVIDER.reset();
+
+    for (String view : List.of("/orders/" + reset.id, "/dead-letters/" + idOf(reset.eventId))) {
+      assertThat(get(view + "?full=true").toString()).contains("422").doesNotContain("z0ne");
+    }
+    assertThat(get("/orders/" + reset.id).at("/emails/0/actions").toString())
+        .isEqualTo("[\"SEND_AGAIN\"]");
+    operator()
+        .call(
+            "POST",
+            pathOf(reset) + "/send-again",
+            Map.of("key", resendId, "to", "budi@example.com"))
+        .expect(409);
+
+    operator().post(pathOf(reset) + "/send-again", Map.of("key", resendId));
+
+    awaitSent(reset.eventId);
+    assertThat(PROVIDER.callsOf(reset.eventId).getFirst().getBodyAsString())
+        .contains(GivenRequestedEmail.WAREHOUSE, LINK);
+  }
+
+  @Test
+  void bouncedPrivateMessageIsReplayedToItsRecipient() {
+    GivenRequestedEmail reset = published(GivenRequestedEmail.message(null, LINK));
+    awaitSent(reset.eventId);
+    report("r" + reset.eventId, "bounced", messageOf(reset.eventId));
+    awaitDeadLetter(reset.eventId, "OPEN BOUNCED");
+
+    post(
+            "/dead-letters/" + idOf(reset.eventId) + "/replay",
+            "{\"force\":true,\"reason\":\"mailbox created\"}")
+        .expect(200);
+
+    UUID replay =
+        one(UUID.class, "select event_id from resend where original_id = ?", reset.eventId);
+    awaitSent(replay);
+    assertThat(PROVIDER.callsOf(replay).getFirst().getBodyAsString())
+        .contains(GivenRequestedEmail.WAREHOUSE, LINK, "X-Entity-Ref-ID");
+  }
+
+  @Test
+  void expiredMessageCannotBeResent() {
+    GivenRequestedEmail receipt = published(GivenRequestedEmail.message(reference, LINK));
+    awaitSent(receipt.eventId);
+    receipt.event.put("messageBytes", 0);
+    ORDERS.requested(receipt);
+
+    assertThat(
+            post("/orders/" + receipt.id + "/emails", "{\"reason\":\"lost\"}").expect(409).text())
+        .contains("data-expired");
+  }
+
+  @Test
+  void largeMessageWaitsInTheLaneOfLargeEmails() {
+    GivenRequestedEmail large = GivenRequestedEmail.message(reference, LINK);
+    large.event.put("messageBytes", 300_000);
+    ORDERS.requested(large);
+    ORDERS.withholdsMessage(large);
+    large.publishTo(records());
+
+    eventually()
+        .until(
+            () ->
+                one(
+                    Boolean.class,
+                    "select exists (select from inbox where event_id = ? and large and due_at > now())",
+                    large.eventId));
+    assertThat(PROVIDER.callsOf(large.eventId)).isEmpty();
+    jdbc.sql("delete from inbox where event_id = ?").param(large.eventId).update();
+  }
+
+  private GivenRequestedEmail published(GivenRequestedEmail message) {
+    ORDERS.requested(message);
+    message.publishTo(records());
+    return message;
+  }
+
+  private static String pathOf(GivenRequestedEmail message) {
+    return "/orders/" + message.id + "/emails/" + message.eventId;
+  }
+}
