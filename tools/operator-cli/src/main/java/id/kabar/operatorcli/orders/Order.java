@@ -47,7 +47,7 @@ public final class Order implements Runnable {
   @Parameters(
       paramLabel = "NUMBER|KEY|ID|ADDRESS",
       description =
-          "The shop's order number, the key of a requested email, Kabar's id of either, or the recipient's address.")
+          "The shop's order number, the key or reference of a requested email, Kabar's id of either, or the recipient's address.")
   private String query = "";
 
   @Option(
@@ -163,10 +163,21 @@ public final class Order implements Runnable {
 
   private JsonNode history(ServiceClient service) {
     String options = full ? "?full=true" : "";
-    ServiceClient.Response response = service.call("GET", path(service) + options, null);
-    return response.status() == 404 && isId()
-        ? service.get(search(service) + options) // shops often use UUIDs as keys
-        : response.expect(200).json();
+    if (isId()) {
+      ServiceClient.Response response = service.call("GET", "/orders/" + query + options, null);
+      if (response.status() != 404) { // shops often use UUIDs as keys
+        return response.expect(200).json();
+      }
+    }
+    JsonNode found = search(service);
+    return sharesReference(found) ? found : service.get(pathOf(found, service) + options);
+  }
+
+  /** An order that Kabar knows only by the shop's messages usually has several. */
+  private boolean sharesReference(JsonNode found) {
+    return found.path("orders").isEmpty()
+        && found.path("emails").size() > 1
+        && found.path("emails").valueStream().anyMatch(it -> text(it, "reference").equals(query));
   }
 
   private boolean isId() {
@@ -178,15 +189,17 @@ public final class Order implements Runnable {
   }
 
   private String path(ServiceClient service) {
-    return isId() ? "/orders/" + query : search(service);
+    return isId() ? "/orders/" + query : pathOf(search(service), service);
+  }
+
+  private JsonNode search(ServiceClient service) {
+    String number = parameter("orderNumber");
+    String key = parameter("key");
+    return service.get("/orders?" + (byNumber ? number : byKey ? key : number + "&" + key));
   }
 
   /** Returns the path of the order with this number, or else of the email with this key. */
-  private String search(ServiceClient service) {
-    String number = parameter("orderNumber");
-    String key = parameter("key");
-    JsonNode found =
-        service.get("/orders?" + (byNumber ? number : byKey ? key : number + "&" + key));
+  private String pathOf(JsonNode found, ServiceClient service) {
     List<JsonNode> emails = found.path("emails").valueStream().toList();
     if (!found.path("orders").isEmpty()) {
       foundByNumber = true;
@@ -207,8 +220,11 @@ public final class Order implements Runnable {
     }
     if (emails.size() > 1) {
       throw new ServerFailed(
-          "Several emails have the key '%s'. Repeat the command with the id of one:%n%s"
-              .formatted(query, emails.stream().map(Order::describe).collect(joining("\n"))));
+          "Several emails have the %s '%s'. Repeat the command with the id of one:%n%s"
+              .formatted(
+                  sharesReference(found) ? "reference" : "key",
+                  query,
+                  emails.stream().map(Order::describe).collect(joining("\n"))));
     }
     if (emails.size() == 1) {
       return "/orders/" + text(emails.getFirst(), "id");
@@ -239,7 +255,7 @@ public final class Order implements Runnable {
   }
 
   private static String adviceOnKey(List<JsonNode> emails) {
-    return "This number is also the key of a requested email. To select that email, add --key:\n"
+    return "This number is also the key or reference of a requested email. To select that email, add --key or use its id:\n"
         + emails.stream().map(Order::describe).collect(joining("\n"));
   }
 
@@ -259,12 +275,18 @@ public final class Order implements Runnable {
   }
 
   private void printWithNamesakes(JsonNode order) {
+    if (sharesReference(order)) {
+      printFound(order);
+      Terminal.info("\nFor the history of one, repeat the command with its id.");
+      return;
+    }
     print(order);
     namesakes.stream()
         .filter(email -> !text(email, "orderId").equals(text(order, "orderId")))
         .forEach(
             email ->
-                Terminal.caution("Another email has this number as its key: %s", describe(email)));
+                Terminal.caution(
+                    "Another email has this number as its key or reference: %s", describe(email)));
   }
 
   private void printResent(JsonNode order) {

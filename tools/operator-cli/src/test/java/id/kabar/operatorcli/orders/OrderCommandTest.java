@@ -117,6 +117,23 @@ class OrderCommandTest {
   }
 
   @Test
+  void listsTheMessagesThatShareAReference() throws IOException {
+    String emails =
+        """
+        {"orders": [], "emails": [{"id": "m-1", "kind": "paid", "reference": "1042", "createdAt": "2026-12-20T05:00:00Z"},
+                                  {"id": "m-2", "kind": "shipped", "reference": "1042", "createdAt": "2026-12-20T05:00:00Z"}]}
+        """;
+    try (var deployment = new FakeDeployment(emails)) {
+      var listed = deployment.kabar("order", "1042");
+
+      assertThat(listed.errors()).isEmpty();
+      assertThat(listed.output()).contains("m-1", "paid", "m-2", "shipped", "with its id");
+      assertThat(deployment.kabar("order", "1042", "--resend", "--reason=lost").errors())
+          .contains("Several emails have the reference '1042'");
+    }
+  }
+
+  @Test
   void resendsNothingIfSeveralEmailsHaveTheKey() throws IOException {
     String emails =
         """
