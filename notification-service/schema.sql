@@ -473,6 +473,10 @@ CREATE FUNCTION public.matching_dead_letters(with_cause text, in_state text, of_
       and (ids is null or id = any(ids))
 $$;
 
+CREATE FUNCTION public.message_bytes(payload bytea) RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    RETURN CASE WHEN (POSITION(('\x226d657373616765427974657322'::bytea) IN (payload)) > 0) THEN ("substring"(encode(payload, 'escape'::text), '"messageBytes"\s*:\s*([0-9]{1,10})'::text))::bigint ELSE NULL::bigint END;
+
 CREATE FUNCTION public.move_to_dead_letters(entry public.processed_event, cause text, detail text, reopen boolean) RETURNS boolean
     LANGUAGE plpgsql
     AS $$

@@ -21,7 +21,7 @@ CREATE FUNCTION public.erase_attachments(uuid[]) RETURNS void
     LANGUAGE sql
     AS $_$
 	update public.attachment
-	set name = null, sha256 = null, content = null
+	set name = null, content_id = null, sha256 = null, content = null
 	where (aggregate_id = any($1) or event_id = any($1)) and sha256 is not null
 $_$;
 
@@ -54,6 +54,7 @@ CREATE FUNCTION public.erase_secret() RETURNS trigger
     AS $$
 begin
 	new.secret_data := null;
+	new.concerns := null;
 	return new;
 end $$;
 
@@ -142,6 +143,10 @@ CREATE TABLE public.email_request (
     secret boolean DEFAULT false NOT NULL,
     secret_data json,
     brand text,
+    message boolean DEFAULT false NOT NULL,
+    private boolean DEFAULT false NOT NULL,
+    reference text COLLATE pg_catalog."C",
+    concerns text,
     CONSTRAINT email_request_has_recipient CHECK (((order_id IS NOT NULL) OR (recipient IS NOT NULL)))
 );
 
@@ -506,7 +511,8 @@ CREATE TABLE public.attachment (
     size integer NOT NULL,
     sha256 text,
     content bytea,
-    created_at timestamp with time zone DEFAULT now() NOT NULL
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    content_id text
 );
 ALTER TABLE ONLY public.attachment ALTER COLUMN content SET STORAGE EXTERNAL;
 
@@ -854,7 +860,13 @@ CREATE INDEX attachment_by_age ON public.attachment USING btree (created_at) WHE
 
 CREATE INDEX attachment_by_aggregate ON public.attachment USING btree (aggregate_id);
 
+CREATE INDEX email_request_by_reference ON public.email_request USING btree (reference) WHERE (reference IS NOT NULL);
+
+CREATE INDEX email_request_by_search_reference ON public.email_request USING btree (lower(ltrim(reference, '# '::text))) WHERE (reference IS NOT NULL);
+
 CREATE INDEX email_request_by_search_text ON public.email_request USING btree (lower(ltrim(key, '# '::text)));
+
+CREATE INDEX email_request_of_concerned ON public.email_request USING btree (lower(concerns)) WHERE (concerns IS NOT NULL);
 
 CREATE INDEX email_request_of_order ON public.email_request USING btree (order_id) WHERE (order_id IS NOT NULL);
 
@@ -864,7 +876,11 @@ CREATE INDEX email_request_with_data ON public.email_request USING btree (create
 
 CREATE INDEX email_request_with_international_address ON public.email_request USING btree (id) WHERE ((recipient || lower(recipient)) ~ '[^ -~]'::text);
 
+CREATE INDEX email_request_with_international_concerned ON public.email_request USING btree (id) WHERE ((concerns || lower(concerns)) ~ '[^ -~]'::text);
+
 CREATE INDEX email_request_with_secret ON public.email_request USING btree (expires_at) WHERE (secret_data IS NOT NULL);
+
+CREATE INDEX email_request_with_secret_message ON public.email_request USING btree (expires_at) WHERE (secret AND message);
 
 CREATE INDEX erased_order_by_time ON public.erased_order USING btree (erased_at);
 
