@@ -1,17 +1,18 @@
 package id.kabar.orders.api;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Recognizes the request of a secret email before it is validated, or after it was rejected. */
 public final class SecretBodies {
@@ -22,6 +23,9 @@ public final class SecretBodies {
   private static final Pattern FLAG =
       Pattern.compile("(?i)\\bsecret[\\\\\"']{0,4}\\s*+:\\s*+[\\\\\"']{0,4}(true|1|yes)\\b");
 
+  private static final Pattern DECISIVE_FIELDS =
+      Pattern.compile("kind|to|message|expiresAt|(?i:secret)\\s?");
+
   private SecretBodies() {}
 
   /** When a secret expires. */
@@ -30,24 +34,29 @@ public final class SecretBodies {
   }
 
   /** Empty unless the body was meant as a secret email. An invalid time counts as absent. */
-  public static Optional<Instant> expiryOf(byte[] body, Instant createdAt) {
-    JsonNode json = parse(body);
-    boolean secret = json.isObject() ? isSecret(json) : looksSecret(new String(body, ISO_8859_1));
+  public static Optional<Instant> expiryOf(Supplier<InputStream> body, Instant createdAt) {
+    Optional<Map<String, JsonScan.Field>> fields = JsonScan.fields(body.get(), DECISIVE_FIELDS);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    fields.ifPresent(all -> all.forEach((name, field) -> json.put(name, field.text())));
+    boolean secret = fields.isPresent() ? isSecret(json) : looksSecret(body.get());
     Instant requested = new Fields().read("expiresAt", json.get("expiresAt"), ScalarFields::time);
     return secret ? Optional.of(expiry(requested, createdAt)) : Optional.empty();
   }
 
-  /** Returns whether there was one. A short code could be guessed from a digest of the body. */
+  /**
+   * Removes the content of a secret email, and any message, which may have a code without being
+   * marked. Returns whether there was either. A short code could be guessed from a digest.
+   */
   public static boolean removeSecret(JsonNode body) {
     boolean secret = isSecret(body);
     if (secret) {
       body.asObject().remove(List.of("data", BoundedBody.FIELD));
     }
-    return secret;
+    return (body instanceof ObjectNode fields && fields.remove("message") != null) || secret;
   }
 
   private static boolean isSecret(JsonNode json) {
-    return (json.has("kind") || json.has("to"))
+    return (json.has("kind") || json.has("to") || json.has("message"))
         && json.propertyStream()
             .filter(field -> field.getValue().isValueNode())
             .anyMatch(
@@ -55,16 +64,16 @@ public final class SecretBodies {
                     FLAG.matcher(field.getKey() + ":" + field.getValue().asString()).matches());
   }
 
-  /** Without a kind, it is another report, whose data may have a field of that name. */
-  private static boolean looksSecret(String malformed) {
-    return malformed.contains("kind") && FLAG.matcher(malformed).find();
-  }
-
-  private static JsonNode parse(byte[] body) {
-    try {
-      return JsonMapper.shared().readTree(body);
-    } catch (JacksonException | NumberFormatException malformed) {
-      return MissingNode.getInstance();
-    }
+  /** Without a kind or message, it is another report, whose data may have a field "secret". */
+  private static boolean looksSecret(InputStream malformed) {
+    var email = new AtomicBoolean();
+    var flag = new AtomicBoolean();
+    JsonScan.forEachPiece(
+        malformed,
+        piece -> {
+          email.compareAndSet(false, piece.contains("kind") || piece.contains("message"));
+          flag.compareAndSet(false, FLAG.matcher(piece).find());
+        });
+    return email.get() && flag.get();
   }
 }

@@ -2,31 +2,38 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.Reports;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Reads and overwrites rows of any status, in short transactions that lock one row at most. */
+/** Reads rows of any status and size, in short transactions without locks. */
 record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
 
   /** The {@code error} of a row that an erasure has blanked. */
   static final String ERASED = "erased";
 
   private static final int SMALL_PAYLOAD = 16 * 1024;
+  private static final int PAGE_SIZE = 500;
+
+  /** One large payload is in memory at a time, however many jobs run. */
+  private static final ReentrantLock LARGE = new ReentrantLock(true);
 
   record Stored(long id, long createdAt, long dueAt, String status, Report report) {
 
@@ -45,89 +52,122 @@ record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   }
 
   /** Visits the rows that have a payload, by id. */
-  void forEach(BiConsumer<Stored, byte[]> visitor) {
+  void forEach(BiConsumer<Stored, Payload> visitor) {
     for (var ids = idsAfter(Long.MIN_VALUE); !ids.isEmpty(); ids = idsAfter(ids.getLast())) {
-      read(ids, SMALL_PAYLOAD)
+      forEach(ids, visitor);
+    }
+  }
+
+  /** The same for some rows, whose ids are sorted. */
+  void forEach(List<Long> ids, BiConsumer<Stored, Payload> visitor) {
+    for (List<Long> page : ids.stream().gather(Gatherers.windowFixed(PAGE_SIZE)).toList()) {
+      read(page, SMALL_PAYLOAD)
           .forEach(
-              (row, start) -> {
-                if (start.length < SMALL_PAYLOAD) {
-                  visitor.accept(row, start);
+              (row, payload) -> {
+                if (payload.isInMemory()) {
+                  visitor.accept(row, payload);
                 } else {
-                  read(List.of(row.id()), maxPayloadBytes).forEach(visitor);
+                  withPayload(
+                      row.id(),
+                      (large, whole) -> {
+                        visitor.accept(large, whole);
+                        return true;
+                      });
                 }
               });
     }
   }
 
-  Optional<byte[]> payloadOf(long id) {
-    return read(List.of(id), maxPayloadBytes).values().stream().findAny();
+  /** Returns nothing if the row has no payload. */
+  <T> Optional<T> withPayload(long id, BiFunction<Stored, Payload, T> work) {
+    LARGE.lock();
+    try {
+      return read(List.of(id), maxPayloadBytes + 1).entrySet().stream()
+          .findAny()
+          .map(row -> work.apply(row.getKey(), row.getValue()));
+    } finally {
+      LARGE.unlock();
+    }
   }
 
-  /** Returns false if the row has changed. */
-  boolean blank(Stored row, String status) {
-    return shop.inTransaction(
-            now ->
-                update(RowErasureSql.BLANK, row)
-                    .param("newStatus", status)
-                    .param("error", ERASED)
-                    .param(
-                        "number",
-                        Ascii.escape(row.report().orderNumber(), Row.ORDER_NUMBER_LENGTH),
-                        Types.VARCHAR)
-                    .param("due", row.isDone() ? row.dueAt() : status.equals("done") ? now : 0)
-                    .update())
-        > 0;
+  List<Long> unfinishedIds() {
+    return ids(shop.sql(RowErasureSql.UNFINISHED_IDS)).stream().sorted().toList();
   }
 
-  /** Returns false if the row has changed. */
-  boolean readdress(Stored row, EmailAddress former, EmailAddress current, ErasedAddress erased) {
-    return read(List.of(row.id()), maxPayloadBytes).values().stream()
-        .map(
-            payload -> Ascii.escape(new PayloadAddresses(payload).replace(former, current, erased)))
-        .allMatch(
-            text ->
-                shop.inTransaction(
-                    _ -> update(RowErasureSql.REWRITE, row).param("payload", text).update() > 0));
-  }
-
-  private JdbcClient.StatementSpec update(String sql, Stored row) {
-    return shop.sql(sql).param("id", row.id()).param("status", row.status());
+  List<Long> doneIdsOf(Set<String> orderNumbers) {
+    return ShopConnection.inSlices(
+        orderNumbers.stream().map(it -> Ascii.escape(it, Row.ORDER_NUMBER_LENGTH)).toList(),
+        slice -> ids(shop.sql(RowErasureSql.DONE_IDS_OF_ORDERS).param("numbers", slice)));
   }
 
   private List<Long> idsAfter(long id) {
-    return shop.inTransaction(
-        _ -> ShopConnection.ids(shop.sql(RowErasureSql.NEXT_IDS).param("after", id)));
+    return ids(shop.sql(RowErasureSql.NEXT_IDS).param("after", id).param("limit", PAGE_SIZE));
   }
 
-  private Map<Stored, byte[]> read(List<Long> ids, int bytes) {
+  private List<Long> ids(JdbcClient.StatementSpec query) {
+    return shop.inTransaction(_ -> ShopConnection.ids(query));
+  }
+
+  private Map<Stored, Payload> read(List<Long> ids, int bytes) {
+    return convertedOrElse(
+        () -> query(ShopOutboxSql.READ, ids, bytes),
+        () -> {
+          if (ids.size() == 1) {
+            return query(RowErasureSql.READ_UNCONVERTED, ids, bytes);
+          }
+          Map<Stored, Payload> rows = new LinkedHashMap<>();
+          ids.forEach(id -> rows.putAll(read(List.of(id), bytes)));
+          return rows;
+        });
+  }
+
+  private static <T> T convertedOrElse(Supplier<T> converted, Supplier<T> unconverted) {
     try {
-      return shop.inTransaction(_ -> query(ShopOutboxSql.READ, ids, bytes));
+      return converted.get();
     } catch (DataAccessException failure) {
       if (Fault.sqlCauses(failure).stream().noneMatch(Fault::isCausedByData)) {
         throw failure;
       }
-      if (ids.size() == 1) {
-        return shop.inTransaction(_ -> query(RowErasureSql.READ_UNCONVERTED, ids, bytes));
-      }
-      Map<Stored, byte[]> rows = new LinkedHashMap<>();
-      ids.forEach(id -> rows.putAll(read(List.of(id), bytes)));
-      return rows;
+      return unconverted.get();
     }
   }
 
-  private Map<Stored, byte[]> query(String sql, List<Long> ids, int bytes) {
-    Map<Stored, byte[]> rows = new LinkedHashMap<>();
-    shop.sql(sql + " order by id")
-        .param("ids", ids)
-        .param("bytes", bytes)
-        .query(
-            row -> {
-              byte[] payload = row.getBytes("payload");
-              if (payload != null) {
-                rows.put(stored(row, payload), payload);
-              }
-            });
-    return rows;
+  private Map<Stored, Payload> query(String sql, List<Long> ids, int bytes) {
+    Map<Stored, Payload> rows = new LinkedHashMap<>();
+    RowCallbackHandler add =
+        row -> {
+          long id = row.getLong("id");
+          byte[] start = row.getBytes("payload");
+          if (start != null) {
+            rows.put(
+                stored(row, start),
+                new Payload(start, row.getLong("size"), bytes, offset -> part(id, offset, bytes)));
+          }
+        };
+    return shop.inTransaction(
+        _ -> {
+          shop.sql(sql + " order by id").param("ids", ids).param("bytes", bytes).query(add);
+          return rows;
+        });
+  }
+
+  private byte[] part(long id, int offset, int bytes) {
+    return convertedOrElse(
+        () -> part(RowErasureSql.READ_PART, id, offset, bytes),
+        () -> part(RowErasureSql.READ_PART_UNCONVERTED, id, offset, bytes));
+  }
+
+  /** Empty if the payload was removed meanwhile. */
+  private byte[] part(String sql, long id, int offset, int bytes) {
+    return shop.inTransaction(
+        _ ->
+            shop.sql(sql)
+                .param("id", id)
+                .param("from", offset + 1)
+                .param("bytes", bytes)
+                .query((row, _) -> Objects.requireNonNullElse(row.getBytes(1), new byte[0]))
+                .optional()
+                .orElse(new byte[0]));
   }
 
   private static Stored stored(ResultSet row, byte[] payload) throws SQLException {

@@ -1,208 +1,110 @@
 package id.kabar.orders.shopoutbox;
 
-import static java.util.Objects.requireNonNull;
-
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.AddressErasure.Request;
 import id.kabar.orders.shopoutbox.ErasableRows.Stored;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** One pass over the shop's outbox for one erased address: decides what becomes of each row. */
+/** Reads rows of the shop's outbox once for any number of erasures, and then changes them. */
 final class ErasurePass {
 
-  /** A row of {@code shop_erasure}. */
-  record Request(UUID id, String digest, boolean formerOnly, long ageMs) {
-
-    boolean isFor(EmailAddress address) {
-      return ErasedAddress.matches(digest, address, id.toString());
-    }
-  }
-
-  /**
-   * A row that may have to change.
-   *
-   * @param mention the erased address, if the payload has it anywhere
-   * @param addressed whether it is, or may be meant as, the recipient
-   */
-  private record Candidate(Stored row, @Nullable EmailAddress mention, boolean addressed) {}
-
-  /** The order or redirected email that Kabar has recorded for a row. */
-  private record Owner(String salt, EmailAddress address, List<String> former) {
-
-    ErasedAddress remainsOf(EmailAddress erased) {
-      return former.stream()
-          .filter(it -> ErasedAddress.matches(it, erased, salt))
-          .flatMap(it -> ErasedAddress.parse(it).stream())
-          .findFirst()
-          .orElseGet(() -> ErasedAddress.of(erased, salt, List.of()));
-    }
-
-    boolean formerlyHad(EmailAddress erased) {
-      return !address.isSameMailbox(erased)
-          && former.stream().anyMatch(it -> ErasedAddress.matches(it, erased, salt));
-    }
-  }
-
-  private final Request request;
   private final ErasableRows rows;
+  private final RowChanges changes;
   private final JdbcClient kabar;
-  private final Reports reports;
+  private final List<Request> requests;
+  private final long now;
   private final Set<String> erasedOrders;
   private final Set<String> erasedEmails;
-  private final List<Candidate> candidates = new ArrayList<>();
+  private final List<Stored> ofErased = new ArrayList<>();
+  private final Set<String> mentionedOrders = new HashSet<>();
+  private List<AddressErasure> erasures = List.of();
 
-  /** The person's orders that Kabar has not recorded. */
-  private final Set<String> unrecorded = new HashSet<>();
-
-  /** By order number: the address of its last correction row, unless that is the erased one. */
-  private final Map<String, EmailAddress> correctedTo = new HashMap<>();
-
-  private int changed;
-
-  ErasurePass(Request request, ErasableRows rows, JdbcClient kabar, Reports reports) {
-    this.request = request;
+  ErasurePass(List<Request> requests, ErasableRows rows, RowChanges changes, JdbcClient kabar) {
+    this.requests = requests;
     this.rows = rows;
+    this.changes = changes;
     this.kabar = kabar;
-    this.reports = reports;
+    now = rows.shop().inTransaction(time -> time);
     erasedOrders = kabar.sql(RowErasureSql.ERASED_ORDERS).query((row, _) -> row.getString(1)).set();
     erasedEmails = kabar.sql(RowErasureSql.ERASED_EMAILS).query((row, _) -> row.getString(1)).set();
   }
 
-  /**
-   * Returns false if a row changed meanwhile, so that another pass is needed.
-   *
-   * @param requestedAt by the shop's clock; the person's later orders are not erased
-   */
-  boolean run(long requestedAt) {
-    rows.forEach(
-        (row, payload) -> {
-          if (isOfErased(row)) {
-            if (!isAnotherPersons(row, payload)) {
-              candidates.add(new Candidate(row, null, false));
-            }
-          } else if (row.createdAt() <= requestedAt) {
-            inspect(row, new PayloadAddresses(payload));
-          }
-        });
-    // The rows with the address come last: after a failure, they lead to the others again.
-    candidates.sort(Comparator.comparing(Candidate::addressed));
-    return candidates.stream().allMatch(this::erase);
+  /** Returns the completed requests. The others need another pass, because a row has changed. */
+  List<Request> overAllRows() {
+    begin();
+    rows.forEach(this::inspect);
+    return erase();
   }
 
-  int changed() {
-    return changed;
+  /** The same for the waiting and failed rows. */
+  List<Request> overUnfinishedRows() {
+    List<Long> unfinished = rows.unfinishedIds();
+    begin();
+    rows.forEach(unfinished, this::inspect);
+    // A done row of the same order, such as a correction, can decide what becomes of them.
+    List<Long> done = rows.doneIdsOf(mentionedOrders);
+    if (!done.isEmpty()) {
+      begin();
+      rows.forEach(
+          Stream.concat(unfinished.stream(), done.stream()).sorted().distinct().toList(),
+          this::inspect);
+    }
+    return erase();
+  }
+
+  private void begin() {
+    ofErased.clear();
+    erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
+  }
+
+  private void inspect(Stored row, Payload payload) {
+    String number = row.report().orderNumber();
+    if (erasedOrders.contains(number) || erasedEmails.contains(row.email())) {
+      if (!isAnotherPersons(row, payload)) {
+        ofErased.add(row);
+      }
+      return;
+    }
+    // A person's later orders are not erased.
+    List<AddressErasure> applicable =
+        erasures.stream().filter(it -> row.createdAt() <= now - it.request().ageMs()).toList();
+    if (applicable.isEmpty()) {
+      return;
+    }
+    var addresses = new PayloadAddresses(payload);
+    Map<AddressErasure, EmailAddress> mentions = new HashMap<>();
+    addresses.forEach(
+        address ->
+            applicable.stream()
+                .filter(it -> it.request().isFor(address))
+                .forEach(it -> mentions.putIfAbsent(it, address)));
+    applicable.forEach(it -> it.inspect(row, addresses, mentions.get(it)));
+    if (number != null && !mentions.isEmpty()) {
+      mentionedOrders.add(number);
+    }
   }
 
   /** A report that failed because it reused the erased person's order number or key. */
-  private boolean isAnotherPersons(Stored row, byte[] payload) {
-    return row.status().equals("failed")
-        && !row.is("correction")
-        && new PayloadAddresses(payload).recipient().filter(to -> !request.isFor(to)).isPresent();
+  private boolean isAnotherPersons(Stored row, Payload payload) {
+    if (!row.status().equals("failed") || row.is("correction")) {
+      return false;
+    }
+    var addresses = new PayloadAddresses(payload);
+    return addresses.recipient().isPresent()
+        && addresses.persons().noneMatch(it -> requests.stream().anyMatch(r -> r.isFor(it)));
   }
 
-  private void inspect(Stored row, PayloadAddresses payload) {
-    String number = row.report().orderNumber();
-    boolean setsAddress = row.is("order", "confirmation", "payment", "correction");
-    EmailAddress mention = payload.all().filter(request::isFor).findFirst().orElse(null);
-    boolean addressed =
-        mention != null
-            && payload
-                .recipient()
-                .map(request::isFor)
-                .orElse(setsAddress || !payload.omitsRecipient());
-    if (number != null && row.is("correction")) {
-      payload
-          .recipient()
-          .ifPresent(to -> correctedTo.compute(number, (_, _) -> addressed ? null : to));
-    }
-    if (number != null && addressed && setsAddress && ownerOf(row).isEmpty()) {
-      unrecorded.add(number);
-    }
-    if (mention != null || !row.isDone() || unrecorded.contains(number)) {
-      candidates.add(new Candidate(row, mention, addressed));
-    }
-  }
-
-  private boolean erase(Candidate candidate) {
-    Stored row = candidate.row();
-    EmailAddress mention = candidate.mention();
-    if (isOfErased(row)) {
-      return close(row);
-    }
-    if (unrecorded.contains(row.report().orderNumber())) {
-      EmailAddress current = correctedTo.get(row.report().orderNumber());
-      return (request.formerOnly() && current != null)
-          ? (mention == null
-              || readdress(
-                  row,
-                  mention,
-                  new Owner(requireNonNull(row.report().orderNumber()), current, List.of())))
-          : close(row);
-    }
-    if (mention == null) {
-      return true;
-    }
-    Owner owner = ownerOf(row).orElse(null);
-    boolean correctsToIt =
-        candidate.addressed()
-            && row.is("correction")
-            && !row.isDone()
-            && !correctedTo.containsKey(row.report().orderNumber());
-    if (owner != null
-        && !correctsToIt
-        && (owner.formerlyHad(mention)
-            || (!candidate.addressed() && row.is("correction", "refund")))) {
-      return readdress(row, mention, owner);
-    }
-    if (!candidate.addressed()) {
-      return true;
-    }
-    // The failed row keeps the order's emails from going to an address that may be wrong.
-    return (owner != null && !row.isDone() && !row.is("email"))
-        ? count(rows.blank(row, "failed"))
-        : close(row);
-  }
-
-  private boolean readdress(Stored row, EmailAddress former, Owner owner) {
-    return count(rows.readdress(row, former, owner.address(), owner.remainsOf(former)));
-  }
-
-  private boolean close(Stored row) {
-    reports.dismiss(Row.key(row.id(), row.createdAt())); // first: a blank row is not found again
-    return count(rows.blank(row, "done"));
-  }
-
-  private boolean count(boolean written) {
-    changed += written ? 1 : 0;
-    return written;
-  }
-
-  private boolean isOfErased(Stored row) {
-    return erasedOrders.contains(row.report().orderNumber()) || erasedEmails.contains(row.email());
-  }
-
-  private Optional<Owner> ownerOf(Stored row) {
-    return kabar
-        .sql(RowErasureSql.OWNER)
-        .param("email", row.email())
-        .param("number", row.report().orderNumber())
-        .query(
-            (it, _) ->
-                new Owner(
-                    it.getString("salt"),
-                    new EmailAddress(it.getString("address")),
-                    List.of((String[]) it.getArray("former_emails").getArray())))
-        .optional();
+  private List<Request> erase() {
+    long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
+    List<Request> completed =
+        erasures.stream().filter(AddressErasure::erase).map(AddressErasure::request).toList();
+    return missed == 0 ? completed : List.of();
   }
 }

@@ -43,15 +43,17 @@ final class LostRows {
 
   private final RecoveryState state;
   private final Reports reports;
+  private final RowErasures erasures;
   private final long retention;
   private String comparedServer = "";
   private boolean recovering;
   private long comparedAt;
   private boolean appliedSinceComparison;
 
-  LostRows(RecoveryState state, Reports reports, Duration retention) {
+  LostRows(RecoveryState state, Reports reports, RowErasures erasures, Duration retention) {
     this.state = state;
     this.reports = reports;
+    this.erasures = erasures;
     this.retention = retention.toMillis();
   }
 
@@ -92,15 +94,11 @@ final class LostRows {
 
   private void reopenLost(ShopConnection shop, List<Done> rows) {
     Set<String> known = inKabar(() -> state.appliedAmong(rows.stream().map(Done::key).toList()));
-    var lost =
-        inKabar(
-            () ->
-                rows.stream()
-                    .filter(row -> !known.contains(row.key()))
-                    .map(this::reopened)
-                    .toList());
+    List<Done> lost = rows.stream().filter(row -> !known.contains(row.key())).toList();
     if (!lost.isEmpty()) {
-      shop.inTransaction(_ -> shop.batch(ShopOutboxSql.REOPEN, lost));
+      erasures.finish(shop); // a lost row would bring an erased person's data back
+      var marks = inKabar(() -> lost.stream().map(this::reopened).toList());
+      shop.inTransaction(_ -> shop.batch(ShopOutboxSql.REOPEN, marks));
       log.warn("Recovering {} done rows of the shop's outbox that Kabar has lost", lost.size());
     }
   }

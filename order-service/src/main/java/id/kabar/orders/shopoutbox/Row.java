@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderNumber as it is stored in the column {@code order_number}
  * @param postponedAt when Kabar last postponed it; 0 for a new or retried row
  * @param waited how much of the maximum wait was used by then
- * @param large whether the payload exceeds the limit of a report without files
+ * @param large whether the payload is too large to be applied beside others of its size
  * @param payload loads a large payload only when it is needed; null if the row cannot be read
  */
 record Row(

@@ -36,10 +36,21 @@ final class RowErasureSql {
       """;
 
   static final String NEXT_IDS =
-      "select id from kabar_outbox where id > :after order by id limit 500";
+      "select id from kabar_outbox where id > :after order by id limit :limit";
+
+  static final String UNFINISHED_IDS =
+      "select id from kabar_outbox where status in ('waiting', 'failed') and payload is not null";
+
+  static final String DONE_IDS_OF_ORDERS =
+      "select id from kabar_outbox where status = 'done' and order_number in (:numbers)";
+
+  static final String READ_PART =
+      "select substring(UTF8[payload] from :from for :bytes) from kabar_outbox where id = :id";
 
   /** For a row with bytes that the database cannot convert. */
   static final String READ_UNCONVERTED = ShopOutboxSql.READ.replace("UTF8[", "ASCII[");
+
+  static final String READ_PART_UNCONVERTED = READ_PART.replace("UTF8[", "ASCII[");
 
   /** Here and below, a row whose status has changed since it was read is left for the next pass. */
   static final String BLANK =

@@ -3,11 +3,17 @@ package id.kabar.orders.shopoutbox;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.AddressErasure.Request;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +21,10 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Carries erasures into the shop's outbox. Each is stored until a pass over the table succeeds. */
+/**
+ * Carries erasures into the shop's outbox. A short pass erases the unfinished rows, so that the
+ * reader does not apply them. Each erasure is stored until a pass over all rows succeeds.
+ */
 @Component
 public class RowErasures {
 
@@ -23,11 +32,21 @@ public class RowErasures {
 
   private static final int MAX_WAIT_SECONDS = 10;
 
-  /** {@code pending} is why the erasure is not finished; null if it is. */
+  /**
+   * {@code pending} is why the erasure is not finished; null if it is. {@code rows} includes those
+   * of concurrent erasures.
+   */
   public record Result(int rows, @Nullable String pending) {}
 
-  /** Also limits erasures to one connection to the shop. */
-  private final ReentrantLock running = new ReentrantLock();
+  /** Each also limits its passes to one connection to the shop. */
+  private final ReentrantLock shortPass = new ReentrantLock(true);
+
+  private final ReentrantLock wholePass = new ReentrantLock(true);
+
+  /** The pending erasures whose short pass is complete. Guarded by {@link #shortPass}. */
+  private final Set<UUID> pastShortPass = new HashSet<>();
+
+  private final AtomicInteger changedRows = new AtomicInteger();
 
   private final ShopOutboxSettings settings;
   private final JdbcClient kabar;
@@ -47,55 +66,97 @@ public class RowErasures {
     UUID id = UUID.randomUUID();
     String digest = ErasedAddress.of(address, id.toString(), List.of()).stored();
     kabar.sql(RowErasureSql.ADD).params(id, digest, formerOnly).update();
-    return CompletableFuture.supplyAsync(this::connectAndRun, Thread::startVirtualThread)
-        .completeOnTimeout(
-            new Result(0, "Kabar is still reading the table."), MAX_WAIT_SECONDS, TimeUnit.SECONDS)
-        .join();
+    int before = changedRows.get();
+    Optional<String> pending =
+        CompletableFuture.supplyAsync(() -> runBothPasses(id), RowErasures::inBackground)
+            .completeOnTimeout(
+                Optional.of("Kabar is still reading the table."),
+                MAX_WAIT_SECONDS,
+                TimeUnit.SECONDS)
+            .join();
+    return new Result(changedRows.get() - before, pending.orElse(null));
+  }
+
+  /** Returns why the erasure is not finished. */
+  private Optional<String> runBothPasses(UUID id) {
+    attempt(shortPass, () -> connected(this::eraseUnfinishedRows));
+    Optional<String> failure = attempt(wholePass, () -> connected(this::eraseAllRows));
+    return failure.isEmpty() && pending().stream().anyMatch(it -> it.id().equals(id))
+        ? Optional.of("A row changed during the erasure.")
+        : failure;
   }
 
   /**
-   * Retries the pending erasures on the reader's connection. A failure does not stop the reader.
+   * Retries the pending erasures: the short pass on the reader's connection, and the other in the
+   * background. A failure does not stop the reader.
    */
   void retry(ShopConnection shop) {
-    running.lock();
+    attempt(
+        shortPass,
+        () -> {
+          try {
+            eraseUnfinishedRows(shop);
+          } finally {
+            if (!wholePass.isLocked()) {
+              inBackground(() -> attempt(wholePass, () -> connected(this::eraseAllRows)));
+            }
+          }
+        });
+  }
+
+  /** Waits for the pass over all rows. A failure does not stop the reader. */
+  void finish(ShopConnection shop) {
+    attempt(wholePass, () -> eraseAllRows(shop));
+  }
+
+  /** Runs a pass, unless an earlier one has served all erasures. Returns the cause of a failure. */
+  private Optional<String> attempt(ReentrantLock lock, Runnable pass) {
+    lock.lock();
     try {
-      runPending(shop);
-    } catch (DataAccessException failure) {
-      logged(failure);
-    } finally {
-      running.unlock();
-    }
-  }
-
-  private Result connectAndRun() {
-    running.lock();
-    try (ShopConnection shop = new ShopConnection(settings)) {
-      return runPending(shop);
-    } catch (DataAccessException failure) {
-      return new Result(0, logged(failure));
-    } finally {
-      running.unlock();
-    }
-  }
-
-  private Result runPending(ShopConnection shop) {
-    var pending = kabar.sql(RowErasureSql.PENDING).query(ErasurePass.Request.class).list();
-    if (pending.isEmpty()) {
-      return new Result(0, null);
-    }
-    long now = shop.inTransaction(time -> time);
-    var rows = new ErasableRows(shop, reports.maxPayloadBytes());
-    int changed = 0;
-    for (ErasurePass.Request request : pending) {
-      var pass = new ErasurePass(request, rows, kabar, reports);
-      boolean complete = pass.run(now - request.ageMs());
-      changed += pass.changed();
-      if (!complete) {
-        return new Result(changed, "A row changed during the erasure.");
+      if (!pending().isEmpty()) {
+        pass.run();
       }
-      kabar.sql(RowErasureSql.FINISH).param(request.id()).update();
+      return Optional.empty();
+    } catch (DataAccessException failure) {
+      return Optional.of(logged(failure));
+    } finally {
+      lock.unlock();
     }
-    return new Result(changed, null);
+  }
+
+  private void connected(Consumer<ShopConnection> pass) {
+    try (ShopConnection shop = new ShopConnection(settings)) {
+      pass.accept(shop);
+    }
+  }
+
+  /** A pass computes for long stretches, in which a virtual thread would hold up others. */
+  private static void inBackground(Runnable task) {
+    Thread.ofPlatform().daemon().name("row-erasure").start(task);
+  }
+
+  private void eraseUnfinishedRows(ShopConnection shop) {
+    List<Request> pending = pending();
+    pastShortPass.retainAll(pending.stream().map(Request::id).toList());
+    List<Request> open = pending.stream().filter(it -> !pastShortPass.contains(it.id())).toList();
+    if (!open.isEmpty()) {
+      pass(open, shop).overUnfinishedRows().forEach(it -> pastShortPass.add(it.id()));
+    }
+  }
+
+  private void eraseAllRows(ShopConnection shop) {
+    pass(pending(), shop)
+        .overAllRows()
+        .forEach(it -> kabar.sql(RowErasureSql.FINISH).param(it.id()).update());
+  }
+
+  private ErasurePass pass(List<Request> requests, ShopConnection shop) {
+    var rows = new ErasableRows(shop, reports.maxPayloadBytes());
+    return new ErasurePass(requests, rows, new RowChanges(rows, reports, changedRows), kabar);
+  }
+
+  private List<Request> pending() {
+    return kabar.sql(RowErasureSql.PENDING).query(Request.class).list();
   }
 
   private static String logged(DataAccessException failure) {

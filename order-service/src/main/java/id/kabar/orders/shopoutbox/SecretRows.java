@@ -22,6 +22,9 @@ class SecretRows {
 
   private static final int BATCH_SIZE = 100;
 
+  /** After this much, the reader polls again. */
+  private static final int BATCH_BYTES = 4 * 1024 * 1024;
+
   /** A retry, which may replace the payload, changes {@code processedMs}. */
   record Version(long id, String status, long createdMs, long processedMs) {
 
@@ -85,13 +88,17 @@ class SecretRows {
     Set<Version> failed =
         shop.inTransaction(_ -> shop.sql(SecretRowSql.FAILED).query(Version.class).set());
     expiryOfFailed.keySet().retainAll(failed);
-    List<Version> unread =
-        failed.stream().filter(row -> !expiryOfFailed.containsKey(row)).limit(BATCH_SIZE).toList();
-    unread.forEach(row -> expiryOfFailed.put(row, expiryOf(shop, row)));
+    long bytes = 0;
+    for (Version row :
+        failed.stream().filter(it -> !expiryOfFailed.containsKey(it)).limit(BATCH_SIZE).toList()) {
+      if (bytes < BATCH_BYTES) {
+        bytes += readExpiry(shop, row);
+      }
+    }
     if (expiryOfFailed.values().stream().anyMatch(Instant.MAX::isAfter)) {
       shop.inTransaction(now -> erase(shop, failedAndExpired(Instant.ofEpochMilli(now))));
     }
-    return unread.size() == BATCH_SIZE;
+    return expiryOfFailed.size() < failed.size();
   }
 
   private List<Version> failedAndExpired(Instant now) {
@@ -101,13 +108,23 @@ class SecretRows {
         .toList();
   }
 
-  private Instant expiryOf(ShopConnection shop, Version row) {
+  /** Returns the size of the payload. */
+  private long readExpiry(ShopConnection shop, Version row) {
+    record Read(Instant expiry, long size) {}
+    Read read =
+        new ErasableRows(shop, reports.maxPayloadBytes())
+            .withPayload(row.id(), (_, payload) -> new Read(expiryOf(row, payload), payload.size()))
+            .orElse(new Read(Instant.MAX, 0));
+    expiryOfFailed.put(row, read.expiry());
+    return read.size();
+  }
+
+  private static Instant expiryOf(Version row, Payload payload) {
     // A shop may write local time.
     Instant createdAt = Instant.ofEpochMilli(Math.min(row.createdMs(), row.processedMs()));
-    return new ErasableRows(shop, reports.maxPayloadBytes())
-        .payloadOf(row.id())
-        .flatMap(payload -> SecretBodies.expiryOf(payload, createdAt))
-        .orElse(Instant.MAX);
+    return payload.isSearchable()
+        ? SecretBodies.expiryOf(payload::open, createdAt).orElse(Instant.MAX)
+        : SecretBodies.expiry(null, createdAt);
   }
 
   /** Returns the rows that no other transaction holds. */

@@ -136,8 +136,8 @@ final class ShopConnection implements AutoCloseable {
   }
 
   /** Keeps a query below the drivers' limit of parameters. */
-  static <T> List<T> inSlices(List<Long> ids, Function<List<Long>, List<T>> query) {
-    return ids.stream()
+  static <V, T> List<T> inSlices(List<V> values, Function<List<V>, List<T>> query) {
+    return values.stream()
         .gather(Gatherers.windowFixed(IDS_PER_STATEMENT))
         .flatMap(slice -> query.apply(slice).stream())
         .toList();

@@ -73,7 +73,7 @@ class ShopOutboxReader implements SmartLifecycle {
     this.secrets = secrets;
     this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
     this.recovery = recovery;
-    this.lost = new LostRows(recovery, reports, settings.retention());
+    this.lost = new LostRows(recovery, reports, erasures, settings.retention());
     this.clock = new WaitClock(settings.maxWait());
   }
 

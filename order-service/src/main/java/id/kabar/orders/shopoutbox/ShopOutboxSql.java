@@ -91,7 +91,7 @@ final class ShopOutboxSql {
       """
       select substring(UTF8[payload] from nullif(position('"orderNumber"' in UTF8[payload]), 0) for :bytes)
       from kabar_outbox
-      where id = :id
+      where id = :id and octet_length(payload) <= :maxBytes
       """;
 
   static final String MARK =

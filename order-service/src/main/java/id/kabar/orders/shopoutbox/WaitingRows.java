@@ -31,6 +31,9 @@ final class WaitingRows {
   /** Larger payloads are loaded one at a time, which bounds the memory of a batch. */
   private static final int SMALL_PAYLOAD = 16 * 1024;
 
+  /** Each worker builds a tree, and so takes only rows up to this fraction of the body limit. */
+  private static final int LARGE_SHARE = 4;
+
   private final ShopConnection shop;
   private final Reports reports;
   private final LargeRows largeRows;
@@ -93,7 +96,7 @@ final class WaitingRows {
         (result, _) -> {
           long id = result.getLong("id");
           byte[] start = result.getBytes("payload");
-          boolean large = result.getLong("size") > reports.maxBytesWithoutFiles();
+          boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
           Row row =
               row(result, large, () -> start == null || start.length < bytes ? start : payload(id));
           String orderNumber = large ? orderNumberIn(start, id) : null;
@@ -172,6 +175,7 @@ final class WaitingRows {
     return shop.sql(ShopOutboxSql.READ_FROM_ORDER_NUMBER)
         .param("id", id)
         .param("bytes", SMALL_PAYLOAD)
+        .param("maxBytes", Payload.MAX_SEARCHED_BYTES) // a timeout would stop the reader
         .query((result, _) -> Optional.ofNullable(result.getBytes(1)))
         .optional()
         .flatMap(rest -> rest)

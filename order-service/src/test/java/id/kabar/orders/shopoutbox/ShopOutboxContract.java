@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import id.kabar.orders.Shop;
@@ -18,6 +19,7 @@ import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.testservers.Database;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -35,6 +37,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +96,7 @@ abstract class ShopOutboxContract {
 
   private final List<AutoCloseable> resources = new ArrayList<>();
   private volatile Function<Long, @Nullable Outcome> interceptor = _ -> null;
+  private volatile Consumer<Long> beforeDismissal = _ -> {};
   private Reports reports;
   private ShopOutboxReader reader;
   private ShopConnection connection;
@@ -123,6 +128,7 @@ abstract class ShopOutboxContract {
     prefix = UUID.randomUUID() + "-";
     accepted.clear();
     interceptor = _ -> null;
+    beforeDismissal = _ -> {};
     reports = observed(realReports);
     reader = reader(kabar);
     connection = closing(new ShopConnection(settings(kabar)));
@@ -211,6 +217,50 @@ abstract class ShopOutboxContract {
     for (long id = 1; id <= statuses.size(); id++) {
       outbox.dismiss(id); // other tests count the reports without a key
     }
+  }
+
+  @Test
+  void secretAfterMoreFilesThanARowMayHaveLeavesItsFailedRow() {
+    String files = "{" + GivenAttachments.field(reports.maxPayloadBytes() * 4 / 5) + ", ";
+    String secret = "\"to\": \"ani@example.com\", \"message\": {}, \"secret\": true}";
+    insert("email", "A", files + secret);
+    insert("email", "B", files + secret.replace("true", "false"));
+    shop.execute(
+        "update kabar_outbox set status = 'failed', created_at = created_at - interval '61' minute");
+    SecretRows secrets = secrets();
+
+    var more = List.of(secrets.eraseExpired(connection), secrets.eraseExpired(connection));
+
+    assertThat(column("left(payload, 1)")).containsExactly(null, "{");
+    assertThat(more).as("the reader polls between large rows").containsExactly(true, false);
+  }
+
+  @Test
+  void noJobBuildsATreeOfARow() {
+    String paid = PAID.replace("ani", prefix + "x");
+    String data = "{\"data\": [" + "{\"a\":1},".repeat(900_000) + "{}], ";
+    insertDone("payment", "A", paid);
+    insertDone("correction", "A", correctionTo("budi"));
+    insert("refund", "A", data + paid.substring(1));
+    assertThat(drain()).endsWith("failed");
+    erase(kabar.as("nobody"), true);
+
+    long forSecrets = allocatedBy(() -> secrets().eraseExpired(connection));
+    long forErasure = allocatedBy(() -> erasures(kabar).finish(connection));
+
+    assertThat(forSecrets).isLessThan(10L * data.length());
+    assertThat(forErasure).isLessThan(40L * data.length());
+    assertThat(column("right(payload, 500)").getLast())
+        .contains("{}], ", "budi@")
+        .doesNotContain("x@");
+  }
+
+  /** All bytes, including those that are garbage at once. */
+  private static long allocatedBy(Runnable job) {
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    job.run();
+    return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
   @Test
@@ -850,7 +900,7 @@ abstract class ShopOutboxContract {
 
   @Test
   void idleHousekeepingWritesNothingButNoticesALostServer() {
-    var lost = new LostRows(recovery, reports, Duration.ofDays(7));
+    var lost = new LostRows(recovery, reports, erasures(kabar), Duration.ofDays(7));
     String version = "select xmin::text from row_comparison";
     lost.reopen(connection);
     String before = api.sql().queryForObject(version, String.class);
@@ -1211,7 +1261,94 @@ abstract class ShopOutboxContract {
     await().until(() -> column("status"), List.of("done", "done")::equals);
     assertThat(events("A")).isEmpty();
     assertThat(events("B")).hasSize(1);
-    assertThat(api.sql().queryForList("select id from shop_erasure")).isEmpty();
+    await().until(this::erasuresAreFinished);
+  }
+
+  @Test
+  void readerWaitsForTheErasureOfUnfinishedRowsOnly() {
+    String paid = PAID.replace("ani", prefix + "x");
+    insertDone("payment", "A", paid);
+    insert("payment", "B", paid);
+    insert("payment", "C", PAID);
+    erase(kabar.as("nobody"), false);
+    var doneRowMayBeErased = new CompletableFuture<Boolean>();
+    closing(() -> doneRowMayBeErased.complete(true));
+    beforeDismissal =
+        id -> {
+          if (id == 1) {
+            doneRowMayBeErased.join();
+          }
+        };
+
+    reader.start();
+
+    await().until(() -> column("status"), List.of("done", "done", "done")::equals);
+    assertThat(accepted).containsExactly(1L, 3L);
+    assertThat(column("payload")).containsExactly(json("A", paid), null, json("C", PAID));
+    doneRowMayBeErased.complete(true);
+    await().until(this::erasuresAreFinished);
+    assertThat(column("payload")).containsExactly(null, null, json("C", PAID));
+  }
+
+  @Test
+  void recoveryWaitsForTheErasureOfDoneRows() {
+    insert("payment", "A", PAID.replace("ani", prefix + "x"));
+    insert("payment", "B", PAID);
+    drainOnAServerThatIsLost();
+    erase(kabar.as("nobody"), false);
+
+    drain();
+
+    assertThat(accepted).containsExactly(2L);
+    assertThat(erasuresAreFinished()).isTrue();
+  }
+
+  @Test
+  void erasureOfAFormerAddressKeepsAWaitingRowWhoseOrderIsLost() {
+    String former = "\"customerEmail\": \"" + prefix + "x@example.com\"";
+    insert("payment", "A", PAID.replace("ani", prefix + "x"));
+    insert("correction", "A", correctionTo("budi"));
+    drainOnAServerThatIsLost();
+    insert("refund", "A", REFUND.replace("}", ", " + former + "}"));
+
+    erase(kabar, true);
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(recipients("A")).containsExactly("budi", "budi");
+  }
+
+  @Test
+  void onePassServesAllWaitingErasures() {
+    for (int i = 0; i < 12; i++) {
+      insert("email", "E" + i, STANDALONE_EMAIL.replace("stock", prefix + i));
+      erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + i + "@example.com"), false);
+    }
+    ShopConnection counted = Mockito.spy(connection);
+
+    erasures(kabar).finish(counted);
+
+    assertThat(column("payload")).containsOnlyNulls();
+    assertThat(erasuresAreFinished()).isTrue();
+    Mockito.verify(counted).sql(ShopOutboxSql.READ + " order by id");
+  }
+
+  @Test
+  void erasureFindsTheCustomerOfAMessageToStaffAlsoAfterTooManyFiles() {
+    String about = ", \"customerEmail\": \"" + prefix + "x@example.com\"}";
+    String quote = ", \"message\": {\"text\": \"" + prefix + "x@example.com\"}}";
+    String files = ", " + GivenAttachments.field(reports.maxPayloadBytes() * 4 / 5);
+    insert("email", "A", STANDALONE_EMAIL.replace("}", about));
+    insert("email", "B", STANDALONE_EMAIL.replace("}", files + about));
+    insert("email", "C", STANDALONE_EMAIL.replace("}", quote));
+
+    erase(kabar, false);
+
+    await().until(this::erasuresAreFinished);
+    assertThat(column("left(payload, 1)")).containsExactly(null, null, "{");
+  }
+
+  private boolean erasuresAreFinished() {
+    return api.sql().queryForList("select id from shop_erasure").isEmpty();
   }
 
   private void insertDone(String type, String order, String template) {
@@ -1234,6 +1371,9 @@ abstract class ShopOutboxContract {
     Answer<Object> delegate = AdditionalAnswers.delegatesTo(real);
     Answer<Object> observer =
         call -> {
+          if (call.getMethod().getName().equals("dismiss")) {
+            beforeDismissal.accept(Row.idOf(call.getArgument(0)));
+          }
           if (!call.getMethod().getName().equals("apply")) {
             return delegate.answer(call);
           }
@@ -1285,7 +1425,7 @@ abstract class ShopOutboxContract {
     return replica;
   }
 
-  private SecretRows secrets() {
+  SecretRows secrets() {
     return new SecretRows(JdbcClient.create(api.sql()), reports);
   }
 
@@ -1309,6 +1449,19 @@ abstract class ShopOutboxContract {
     try (var own = new ShopConnection(settings(database))) {
       return own.inTransaction(_ -> own.sql(query).query().singleRow().toString());
     }
+  }
+
+  void assertLoginIsRejectedUntil(Database database, Runnable fix) {
+    var time = new AtomicLong();
+    var limit = new HandshakeLimit(time::get);
+    assertThatThrownBy(() -> limit.connect(settings(database)))
+        .hasMessageContainingAll("rejects the login", "has not expired");
+
+    fix.run();
+
+    assertThatThrownBy(() -> limit.connect(settings(database))).hasMessageContaining("pause");
+    time.addAndGet(Duration.ofMinutes(5).toNanos());
+    closing(limit.connect(settings(database)));
   }
 
   void assertTlsFails(Database database) {

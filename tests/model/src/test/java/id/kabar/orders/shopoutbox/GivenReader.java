@@ -14,6 +14,7 @@ public final class GivenReader {
     ReflectionTestUtils.setField(reader, "nextHousekeeping", System.nanoTime());
     try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
       ReflectionTestUtils.invokeMethod(reader, "keepHouse", shop);
+      service.getBean(RowErasures.class).finish(shop); // leaves no work in the background
     }
   }
 
