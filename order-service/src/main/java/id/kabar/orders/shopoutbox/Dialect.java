@@ -37,6 +37,7 @@ enum Dialect {
           "socketTimeout", "10000",
           "socketFactory", GreetingSockets.class.getName(),
           "allowLocalInfile", "false",
+          "initSql", "do 1", // MariaDB accepts an expired password until the first statement
           "allowPublicKeyRetrieval", "true")); // for MySQL's default authentication without TLS
 
   private final String begin;

@@ -31,6 +31,7 @@ final class DriverUrl {
         case "" -> {}
         case "sslmode" -> parameters.put(mode, mode(value, postgres));
         case "sslca", "sslrootcert", "serversslcert" -> parameters.put(authority, value);
+        case "channelbinding" -> parameters.put("channelBinding", value);
         case "ssl", "tls", "requiressl", "sslaccept" -> {
           switch (normalized(value)) {
             case "false", "0", "off", "no" -> {}
@@ -44,8 +45,12 @@ final class DriverUrl {
       }
     }
     boolean publicAuthority = parameters.remove(authority, "system");
+    String verifying = publicAuthority ? "verify-full" : "verify-ca";
     if (publicAuthority || parameters.containsKey(authority)) {
-      parameters.putIfAbsent(mode, publicAuthority ? "verify-full" : "verify-ca");
+      parameters.putIfAbsent(mode, verifying);
+    }
+    if (postgres && (publicAuthority || hasRootCertificate(parameters))) {
+      parameters.replace(mode, "require", verifying); // as libpq does, and pgJDBC does not
     }
     if (postgres
         && "verify-full".equals(parameters.get(mode))
@@ -74,8 +79,11 @@ final class DriverUrl {
 
   /** pgJDBC reads either these files or Java's trust store. */
   private static boolean hasCertificateFiles(Map<String, String> parameters) {
-    return parameters.containsKey("sslrootcert")
-        || parameters.containsKey("sslkey")
+    return parameters.containsKey("sslkey") || hasRootCertificate(parameters);
+  }
+
+  private static boolean hasRootCertificate(Map<String, String> parameters) {
+    return !parameters.getOrDefault("sslrootcert", "").isEmpty()
         || Files.exists(Path.of(System.getProperty("user.home"), ".postgresql", "root.crt"));
   }
 

@@ -20,13 +20,13 @@ record Fault(Kind kind, String detail) {
   /** The names are the statuses of the health component. */
   enum Kind {
     LOGIN_REJECTED(
-        "28...|1045|1130|1698|3118|4151",
+        "28...|1045|1130|1698|1820|1862|3118|4151",
         "The shop's database rejects the login",
-        "Check orders.shop-outbox.username and orders.shop-outbox.password, and that the role may connect from this host, with or without TLS as the URL says."),
+        "Check orders.shop-outbox.username and orders.shop-outbox.password, that the password has not expired, and that the role may connect from this host, with or without TLS as the URL says."),
     TLS_FAILED(
         "3159",
         "No TLS connection to the shop's database could be established",
-        "Check that the server has TLS enabled, and that orders.shop-outbox.url names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem."),
+        "Check that the server has TLS enabled, and that orders.shop-outbox.url names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem. channel_binding=require needs a SCRAM password."),
     STOPPED(
         "",
         "Kabar has stopped connecting, because more failed handshakes would make the shop's database block this host",
@@ -96,7 +96,12 @@ record Fault(Kind kind, String detail) {
   }
 
   private static final Pattern ABOUT_TLS =
-      Pattern.compile("(?i)\\b(ssl|tls)|certificate|hostnameverifier|(key|trust)store");
+      Pattern.compile(
+          "(?i)\\b(ssl|tls)|certificate|hostnameverifier|(key|trust)store|channel ?binding");
+
+  /** PgBouncer reports a rejected login as a protocol violation, and pgJDBC a missing password. */
+  private static final Pattern ABOUT_LOGIN =
+      Pattern.compile("authentication failed|no such user|server requested \\S+ authentication");
 
   /** The drivers have no code for a TLS failure, and often no cause either. */
   static Fault ofConnecting(SQLException failure) {
@@ -112,7 +117,12 @@ record Fault(Kind kind, String detail) {
           case SSLException _, GeneralSecurityException _ -> true;
           default -> ABOUT_TLS.matcher(fault.detail).find();
         };
-    return unexplained && tls ? new Fault(Kind.TLS_FAILED, fault.detail) : fault;
+    if (unexplained && tls) {
+      return new Fault(Kind.TLS_FAILED, fault.detail);
+    }
+    return unexplained && ABOUT_LOGIN.matcher(fault.detail).find()
+        ? new Fault(Kind.LOGIN_REJECTED, fault.detail)
+        : fault;
   }
 
   static Fault of(Throwable failure) {

@@ -40,7 +40,7 @@ final class ShopConnection implements AutoCloseable {
   ShopConnection(ShopOutboxSettings settings) {
     dialect = Dialect.of(settings.url());
     dueCheck = dialect.asTransaction(ShopOutboxSql.IS_ANY_DUE);
-    connection = HandshakeLimit.of(settings.url()).connect(settings);
+    connection = HandshakeLimit.of(settings).connect(settings);
     source = new SingleConnectionDataSource(connection, true);
     jdbc = new NamedParameterJdbcTemplate(source);
   }

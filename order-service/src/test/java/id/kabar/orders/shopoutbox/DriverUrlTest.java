@@ -37,7 +37,11 @@ class DriverUrlTest {
     "sslrootcert=system, sslmode=verify-full&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory",
     "sslmode=verify-full&sslfactory=own, sslmode=verify-full&sslfactory=own",
     "sslmode=verify-full&sslkey=/key, sslmode=verify-full&sslkey=/key",
-    "sslmode=verify-ca, sslmode=verify-ca"
+    "sslmode=verify-ca, sslmode=verify-ca",
+    "sslmode=require&sslrootcert=/ca.pem, sslmode=verify-ca&sslrootcert=/ca.pem",
+    "sslmode=require&sslrootcert=system, sslmode=verify-full&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory",
+    "sslmode=disable&sslrootcert=/ca.pem, sslmode=disable&sslrootcert=/ca.pem",
+    "sslmode=require&channel_binding=require, sslmode=require&channelBinding=require"
   })
   void translatesForPostgres(String given, String expected) {
     assertThat(DriverUrl.of("jdbc:postgresql://db/shop?" + given))

@@ -75,6 +75,16 @@ class HandshakeLimitTest {
     assertThat(connections).hasValue(30);
   }
 
+  @Test
+  void rejectedLoginSlowsDownToMinutesWithoutLimit() {
+    respondWith("\20\0\0\0\377\25\4Access denied"); // error 1045
+
+    assertThat(attempts(3600, Duration.ofSeconds(1))).containsOnly(Fault.Kind.LOGIN_REJECTED);
+    assertThat(connections).hasValue(17);
+    assertThat(attempts(30, Duration.ofMinutes(5))).containsOnly(Fault.Kind.LOGIN_REJECTED);
+    assertThat(connections).hasValue(47);
+  }
+
   private void respondWith(String bytes) {
     Thread.startVirtualThread(
         new FutureTask<>(

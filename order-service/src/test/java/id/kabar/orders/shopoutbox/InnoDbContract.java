@@ -95,6 +95,16 @@ abstract class InnoDbContract extends ShopOutboxContract {
         .hasMessageContainingAll("stopped connecting", "TLS", "restart order-service");
   }
 
+  @Test
+  void expiredPasswordIsNamedAndWorksAfterThePauseOnceItIsRenewed() {
+    Database expiring = server.createUser("shop", "expiring", "select on shop.*");
+    administer("alter user expiring password expire");
+
+    assertLoginIsRejectedUntil(
+        expiring,
+        () -> administer("alter user expiring identified by '" + expiring.password() + "'"));
+  }
+
   private long connections() {
     String row = server.execute("shop", "show global status like 'Connections'").getFirst();
     return Long.parseLong(row.replaceAll("\\D", ""));

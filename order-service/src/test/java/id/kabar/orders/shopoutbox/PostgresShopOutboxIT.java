@@ -88,6 +88,36 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
   }
 
   @Test
+  void passwordThatIsCorrectedInTheDatabaseWorksAfterThePause() {
+    admin.execute("alter role " + ROLE + " password 'another'");
+    Runnable correct = () -> admin.execute("alter role %1$s password '%1$s'".formatted(ROLE));
+    closing(correct::run);
+
+    assertLoginIsRejectedUntil(kabar, correct);
+  }
+
+  @Test
+  void pgBouncersRejectionAndAMissingPasswordAreRejectedLogins() {
+    Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
+
+    assertThat(List.of(pooled.as("nobody"), new Database(kabar.jdbcUrl(), ROLE, "")))
+        .allSatisfy(it -> assertThat(doctor(it).toString()).contains("rejects the login", "pause"));
+  }
+
+  @Test
+  void payloadThatIsTooLargeToSearchCountsAsSecret() {
+    shop.execute(
+        """
+        insert into kabar_outbox (status, created_at, payload)
+        values ('failed', now() - interval '61 minutes', repeat('a', 70000000))
+        """);
+
+    secrets().eraseExpired(closing(new ShopConnection(settings(kabar))));
+
+    assertThat(column("left(payload, 1)")).containsOnlyNulls();
+  }
+
+  @Test
   void runningReaderNoticesRowLevelSecurityAndRecoversWithThePolicyThatItNames() {
     String policy = "create policy kabar on kabar_outbox to " + ROLE + " using (true)";
     ShopOutboxReader reader = reader(kabar);
@@ -159,6 +189,7 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
     var certificate = ServerCertificate.in(folder);
     String verified = "sslmode=verify-full&sslrootcert=" + certificate.file();
     assertTlsFails(at("localhost", "ssl-mode=REQUIRED"));
+    assertTlsFails(at("localhost", "channel_binding=require"));
     upload(certificate.file(), "server.crt");
     upload(certificate.key(), "server.key");
     closing(() -> switchTls("off"));
@@ -171,6 +202,12 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
     String version = "select version from pg_stat_ssl where pid = pg_backend_pid()";
     assertThat(List.of(verified, "sslmode=require"))
         .allSatisfy(it -> assertThat(queryAs(at("localhost", it), version)).contains("TLS"));
+    String required = "sslmode=require&channel_binding=require&sslrootcert=";
+    Path otherAuthority =
+        ServerCertificate.in(Files.createDirectory(folder.resolve("other"))).file();
+    assertThat(queryAs(at("127.0.0.1", required + certificate.file()), version)).contains("TLS");
+    assertTlsFails(at("localhost", required + otherAuthority));
+    assertTlsFails(at("localhost", required + certificate.file() + ".missing"));
     closing(certificate.trustByDefault());
     assertThat(queryAs(at("localhost", "sslmode=verify-full"), version)).contains("TLS");
     assertTlsFails(at("127.0.0.1", "sslmode=verify-full"));
