@@ -7,6 +7,7 @@ import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.store.PayloadPages;
 import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,7 +49,8 @@ class DeadLetterCopies {
 
   private static final int BATCH = 100;
 
-  private static final String TO_COPY = SqlFile.read(DeadLetterCopies.class, "next-to-copy.sql");
+  private static final String TO_COPY =
+      PayloadPages.limited(SqlFile.read(DeadLetterCopies.class, "next-to-copy.sql"));
 
   private static final String MARK_COPIED = SqlFile.read(DeadLetterCopies.class, "mark-copied.sql");
 
@@ -120,7 +122,10 @@ class DeadLetterCopies {
             .param("after", after)
             .query((row, n) -> toOutgoing(row))
             .list();
-    after = outgoing.size() == BATCH ? outgoing.getLast().id() : 0;
+    long bytes =
+        outgoing.stream().mapToLong(it -> it.payload == null ? 0 : it.payload.length).sum();
+    boolean full = outgoing.size() == BATCH || bytes >= PayloadPages.FULL_BYTES;
+    after = full ? outgoing.getLast().id() : 0;
     if (outgoing.isEmpty()) {
       return false;
     }
@@ -129,7 +134,7 @@ class DeadLetterCopies {
     if (copies.size() < outgoing.size()) {
       pausedUntil = System.nanoTime() + settings.deadLetters().publishBackoff().toNanos();
     }
-    return outgoing.size() == BATCH;
+    return full;
   }
 
   private List<TopicCopy> publish(List<Outgoing> outgoing) {

@@ -4,6 +4,7 @@ import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.store.DatabaseErrors;
+import id.kabar.notification.store.PayloadPages;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.util.Arrays;
@@ -157,7 +158,7 @@ class Erasures {
 
   private <K> List<Stored<K>> page(String sql, Class<K> type, K after) {
     return statements.query(
-        sql,
+        PayloadPages.limited(sql),
         Map.of("after", after),
         (row, _) ->
             new Stored<>(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
+import id.kabar.notification.store.PayloadPages;
 import id.kabar.testservers.TestKafka;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
@@ -84,6 +85,27 @@ class DeadLetterCopiesIT extends RunningService {
       assertThat(deadLettersWithKey("letter-103")).hasSize(1);
     } finally {
       jdbc.sql("delete from dead_letter where reference like 'letter:%'").update();
+    }
+  }
+
+  @Test
+  void largeDeadLettersAreReadAFewAtATimeAndBlockNoLaterOne() throws Exception {
+    limitDeadLetters("4000");
+    jdbc.sql(
+            """
+            insert into dead_letter
+                (reference, cause, detail, state, attempts, first_failed_at, last_failed_at, record_key, payload, headers)
+            select 'large:' || n, 'POISON', 'not JSON', 'OPEN', 1, now(), now(), convert_to('large-' || n, 'UTF8'),
+                   convert_to(repeat('x', case when n = 7 then 1 else 1000000 end), 'UTF8'), '[]'
+            from generate_series(1, 7) n
+            """)
+        .update();
+    try {
+      String all = "select id, payload from dead_letter where reference like 'large:%'";
+      assertThat(jdbc.sql(PayloadPages.limited(all)).query().listOfRows()).hasSize(5);
+      eventually().until(() -> !deadLettersWithKey("large-7").isEmpty());
+    } finally {
+      jdbc.sql("delete from dead_letter where reference like 'large:%'").update();
     }
   }
 
