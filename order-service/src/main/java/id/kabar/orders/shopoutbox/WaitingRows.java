@@ -8,8 +8,10 @@ import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ final class WaitingRows {
   private final Reports reports;
   private final LargeRows largeRows;
   private final boolean oneByOne;
+
+  /** The rows that name no order in their start, such as messages, but may do so after it. */
+  private final Set<Long> unnamed = new HashSet<>();
 
   /**
    * @param oneByOne whether each row gets its own statements, so that a failure affects no other
@@ -99,9 +104,13 @@ final class WaitingRows {
           boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
           Row row =
               row(result, large, () -> start == null || start.length < bytes ? start : payload(id));
-          String orderNumber = large ? orderNumberIn(start, id) : null;
-          if (orderNumber != null) { // it precedes the files, so they need not be loaded for it
-            largeRows.add(row, orderNumber);
+          if (bytes > 0 && start != null && start.length == bytes) {
+            String orderNumber = orderNumberIn(start, id);
+            if (orderNumber == null) {
+              unnamed.add(id);
+            } else if (large) { // it precedes the files, so they need not be loaded for it
+              largeRows.add(row, orderNumber);
+            }
           }
           return row;
         });
@@ -161,7 +170,7 @@ final class WaitingRows {
       return largeRows.orderNumberOf(row);
     }
     String orderNumber =
-        (row.large() && shop.searchesQuickly())
+        (unnamed.contains(row.id()) && shop.searchesQuickly())
             ? orderNumberAfterFiles(row.id())
             : orderNumberIn(row.payload() == null ? null : row.payload().get(), row.id());
     if (row.large()) {

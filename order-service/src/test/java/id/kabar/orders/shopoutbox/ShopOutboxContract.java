@@ -541,10 +541,11 @@ abstract class ShopOutboxContract {
     assertThat(rejectedReports("C")).isEqualTo(1);
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {50_000, 500_000})
   @Tag("slow")
-  void claimFindsTheOrderAfterTheFiles() {
-    String files = "{" + GivenAttachments.field(500_000) + ", ";
+  void claimFindsTheOrderAfterTheFiles(int bytes) {
+    String files = "{" + GivenAttachments.field(bytes) + ", ";
     insert("email", "alone", files + STANDALONE_EMAIL.substring(1));
     insert("payment", "A", files + "\"customerName\": \"René\", " + PAID.substring(1));
     insert("payment", "B", files + "\"data\": {\"orderNumber\": \"X\"}, " + PAID.substring(1));
