@@ -20,9 +20,10 @@ public record Mailbox(String name, String address) {
   private static final String ATOM = "[^\\p{Z}\\p{C}()<>\\[\\]:;@\\\\,.\"]+";
   private static final Pattern DOT_ATOM = Pattern.compile(ATOM + "(\\." + ATOM + ")*");
   private static final Pattern QUOTED = Pattern.compile("\"([^\\p{C}\"\\\\<>@]+)\"");
-  private static final Pattern NAMED = Pattern.compile("([^<>\\p{Cc}]*)<([^<>]+)>");
+  private static final Pattern NAMED =
+      Pattern.compile("([^<>\\p{Cc}]*|\"(?:[^\"\\\\\\p{Cc}]++|\\\\\\P{Cc})*+\" *)<([^<>]+)>");
   private static final Pattern COMMENTED = Pattern.compile("(\\S+) +\\(([^()\\p{Cc}]*)\\)");
-  private static final Pattern NEEDS_QUOTES = Pattern.compile("[()\\[\\]:;@\\\\,.\"]");
+  private static final Pattern NEEDS_QUOTES = Pattern.compile("[()<>\\[\\]:;@\\\\,.\"]");
   private static final int IDNA = IDN.ALLOW_UNASSIGNED | IDN.USE_STD3_ASCII_RULES;
 
   /**
