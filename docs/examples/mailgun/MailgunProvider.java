@@ -1,5 +1,7 @@
 package com.example.mailgun;
 
+import id.kabar.notification.provider.ContentIds;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.ApiResponse;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
@@ -47,12 +49,19 @@ final class MailgunProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsInlineAttachments() {
+    return true;
+  }
+
+  @Override
   public Optional<Duration> maxCallTime() {
     return Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override
-  public String send(UUID key, Email email, Handover handover) {
+  public String send(UUID key, Email original, Handover handover) {
+    // Mailgun takes an inline file's name as its content id, and a name is not a path.
+    Email email = ContentIds.restrict(original, "[^/]+");
     var form = new LinkedMultiValueMap<String, Object>(); // sent as multipart/form-data
     form.add("from", email.from());
     form.add("to", email.to());
@@ -61,7 +70,18 @@ final class MailgunProvider implements HttpEmailProvider {
     form.add("html", email.html());
     form.add("v:" + DeliveryReport.METADATA_KEY, key.toString());
     email.headers().forEach((name, value) -> form.add("h:" + name, value));
-    email.attachments().forEach(file -> form.add("attachment", file));
+    for (Attachment file : email.attachments()) {
+      if (file.contentId() == null) {
+        form.add("attachment", file);
+      } else {
+        form.add("inline", new Attachment(file.contentId(), file.contentType(), file.content()));
+      }
+    }
+    if (email.confidential()) {
+      form.add("o:tracking", "no");
+      form.add("o:tracking-clicks", "no");
+      form.add("o:tracking-opens", "no");
+    }
     if (email.replyTo() != null) {
       form.add("h:Reply-To", email.replyTo());
     }

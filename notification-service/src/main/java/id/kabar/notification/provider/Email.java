@@ -70,6 +70,11 @@ public record Email(
     return new Email(from, to, subject, text, html, replyTo, headers, files, confidential);
   }
 
+  /** Returns this email with another HTML body. */
+  public Email withHtml(String other) {
+    return new Email(from, to, subject, text, other, replyTo, headers, attachments, confidential);
+  }
+
   /** Returns this email, marked as confidential or not. */
   public Email withConfidential(boolean value) {
     return new Email(from, to, subject, text, html, replyTo, headers, attachments, value);

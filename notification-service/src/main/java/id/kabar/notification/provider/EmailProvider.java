@@ -72,7 +72,7 @@ public interface EmailProvider {
 
   /**
    * When a call is interrupted; empty for {@code email.timeout}. Read once at startup. Attachments
-   * extend it.
+   * and large bodies extend it.
    */
   default Optional<Duration> maxCallTime() {
     return Optional.empty();

@@ -1,5 +1,7 @@
 package id.kabar.notification.provider;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,6 +20,12 @@ public final class SelectedProvider {
 
   /** With Base64, this needs an uplink of 1.4 Mbit/s. */
   private static final long UPLOAD_BYTES_PER_SECOND = 128 * 1024;
+
+  /** Each full step of the bodies' size adds a second. */
+  private static final int BODY_STEP_BYTES = 256 * 1024;
+
+  /** Within the margin of every claim, because the size of a rendered body is not known before. */
+  private static final int MAX_BODY_STEPS = 4;
 
   private final String name;
   private final EmailProvider provider;
@@ -65,14 +73,20 @@ public final class SelectedProvider {
     return maxCallTime;
   }
 
-  /** The time limit for sending this email, which attachments extend by 8 s per MB. */
+  /**
+   * The time limit for sending this email, which attachments extend by 8 s per MB, and large bodies
+   * by up to 4 s.
+   */
   public Duration maxCallTime(Email email) {
     return maxCallTime(maxCallTime, email);
   }
 
   /** As above, for a provider that has this limit without attachments. */
   public static Duration maxCallTime(Duration maxCallTime, Email email) {
-    return extend(maxCallTime, Attachment.totalBytes(email.attachments()));
+    int bodyBytes = email.text().getBytes(UTF_8).length + email.html().getBytes(UTF_8).length;
+    int steps = Math.min(MAX_BODY_STEPS, bodyBytes / BODY_STEP_BYTES);
+    return extend(
+        maxCallTime, Attachment.totalBytes(email.attachments()) + steps * UPLOAD_BYTES_PER_SECOND);
   }
 
   /** The time limit for an email with this many bytes of attachments. */
@@ -101,6 +115,11 @@ public final class SelectedProvider {
 
   public boolean supportsBrands() {
     return provider.supportsBrands();
+  }
+
+  /** Whether it can send any message of a shop; the event does not show what a message needs. */
+  public boolean supportsAllMessages() {
+    return supportsBrands() && supportsInlineAttachments();
   }
 
   /** Explains why it gets no email of a brand. */

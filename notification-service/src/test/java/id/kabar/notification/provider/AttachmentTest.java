@@ -50,6 +50,14 @@ class AttachmentTest {
         .hasSeconds(seconds);
   }
 
+  @ParameterizedTest
+  @CsvSource({"a, 100000, 3", "a, 1048576, 7", "茶, 349526, 7", "a, 5000000, 7"})
+  void largeBodiesExtendTheTimeLimitWithinTheMarginOfAClaim(String letter, int count, int seconds) {
+    Email email = GivenMessages.withBodies("", letter.repeat(count));
+
+    assertThat(SelectedProvider.maxCallTime(Duration.ofSeconds(3), email)).hasSeconds(seconds);
+  }
+
   private static Attachment named(String name) {
     return new Attachment(name, "text/plain", new byte[0]);
   }

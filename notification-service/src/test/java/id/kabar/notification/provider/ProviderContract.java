@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpHeaders;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What every HTTP provider must do. Each provider's test extends this with its own protocol. */
@@ -89,6 +90,14 @@ public abstract class ProviderContract {
 
   /** The attachments as the provider reads them from a request. */
   protected abstract List<Attachment> attachmentsOf(LoggedRequest request);
+
+  /** The content ids of the inline attachments, as the provider reads them from a request. */
+  protected abstract List<String> contentIdsOf(LoggedRequest request);
+
+  /** A pattern for the content ids within the provider's documented limits. */
+  protected String allowedContentIds() {
+    return ".+";
+  }
 
   @BeforeAll
   void start() {
@@ -142,6 +151,57 @@ public abstract class ProviderContract {
       assertThat(post(EMAIL.withAttachments(GivenAttachments.DIFFICULT)).getBody())
           .isEqualTo(request.getBody());
     }
+  }
+
+  @Test
+  void sendsAShopsMessageAsWritten() {
+    for (Email email : List.of(GivenMessages.JAPANESE, GivenMessages.LARGE)) {
+      assertThat(valuesOf(post(email)))
+          .contains(email.subject(), email.text(), email.html())
+          .containsAll(email.headers().values());
+    }
+  }
+
+  @Test
+  void sendsALogoInlineBesideAnInvoice() {
+    assertThat(provider.supportsInlineAttachments()).isTrue();
+
+    LoggedRequest request = post(GivenMessages.WITH_LOGO);
+
+    assertThat(contentIdsOf(request)).containsExactly(GivenMessages.LOGO.contentId());
+    assertThat(valuesOf(request)).contains(GivenMessages.WITH_LOGO.html());
+    assertThat(attachmentsOf(request).getLast().content()).isEqualTo(INVOICE.content());
+  }
+
+  @Test
+  void showsAnImageWhoseContentIdIsBeyondTheProvidersLimits() {
+    for (String id : List.of("a".repeat(79), "a".repeat(128), "a;b", "a,b", "images/a.png")) {
+      Email email = GivenMessages.withBodies("text", "<img src=\"cid:" + id + "\">");
+
+      LoggedRequest request = post(email.withAttachments(List.of(GivenMessages.logo(id))));
+
+      String sent = contentIdsOf(request).getFirst();
+      assertThat(sent).matches(allowedContentIds());
+      assertThat(sent.equals(id)).isEqualTo(id.matches(allowedContentIds()));
+      assertThat(valuesOf(request)).contains("<img src=\"cid:" + sent + "\">");
+    }
+  }
+
+  /** The decoded fields of a form, or all strings of a JSON body. */
+  private static List<String> valuesOf(LoggedRequest request) {
+    return request.isMultipart()
+        ? request.getParts().stream().map(part -> part.getBody().asString()).toList()
+        : stringsOf(JsonMapper.shared().readTree(request.getBody())).toList();
+  }
+
+  private static Stream<String> stringsOf(JsonNode node) {
+    return node.isString()
+        ? Stream.of(node.asString())
+        : node.valueStream().flatMap(ProviderContract::stringsOf);
+  }
+
+  protected static List<String> fieldsNamed(String name, LoggedRequest request) {
+    return JsonMapper.shared().readTree(request.getBody()).findValuesAsString(name);
   }
 
   @Test
@@ -356,7 +416,12 @@ public abstract class ProviderContract {
   }
 
   protected static Stream<Email> emailsForVendorLibraries() {
-    return Stream.of(EMAIL, WITH_INVOICE);
+    return Stream.of(
+        EMAIL,
+        WITH_INVOICE,
+        EMAIL.withConfidential(true),
+        GivenMessages.JAPANESE,
+        GivenMessages.JAPANESE.withAttachments(GivenMessages.WITH_LOGO.attachments()));
   }
 
   /** Compares the provider's request with the one that the vendor's library has just made. */

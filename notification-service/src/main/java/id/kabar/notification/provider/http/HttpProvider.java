@@ -51,7 +51,7 @@ final class HttpProvider implements HttpEmailProvider {
       requireAttachmentSupport();
     }
     ApiResponse response =
-        api.submit(messages, headers -> addHeaders(key, headers), email, handover);
+        api.submit(messages, headers -> addHeaders(key, email, headers), email, handover);
     if (!response.isSuccessful()) {
       throw new EmailNotSent(response.failure().withSettings(SETTINGS));
     }
@@ -75,8 +75,11 @@ final class HttpProvider implements HttpEmailProvider {
                     + ") must be a 2xx with the header Accept-Attachments: true"));
   }
 
-  private void addHeaders(UUID key, HttpHeaders headers) {
+  private void addHeaders(UUID key, Email email, HttpHeaders headers) {
     headers.set("Idempotency-Key", key.toString());
+    if (email.confidential()) { // a header, because an endpoint may reject an unknown field
+      headers.set("Kabar-Confidential", "true");
+    }
     authenticate(headers);
   }
 
@@ -94,6 +97,11 @@ final class HttpProvider implements HttpEmailProvider {
 
   @Override
   public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsInlineAttachments() {
     return true;
   }
 

@@ -79,13 +79,20 @@ final class PostmarkProvider implements HttpEmailProvider {
                     .put("Name", name)
                     .put("Value", value));
     request.putObject("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
+    if (email.confidential()) {
+      request.put("TrackLinks", "None").put("TrackOpens", false);
+    }
     for (Attachment file : email.attachments()) {
-      request
-          .withArrayProperty("Attachments")
-          .addObject()
-          .put("Name", file.name())
-          .put("ContentType", file.contentType())
-          .put("Content", file.content());
+      ObjectNode attachment =
+          request
+              .withArrayProperty("Attachments")
+              .addObject()
+              .put("Name", file.name())
+              .put("ContentType", file.contentType())
+              .put("Content", file.content());
+      if (file.contentId() != null) {
+        attachment.put("ContentID", "cid:" + file.contentId());
+      }
     }
     return request;
   }
@@ -97,6 +104,11 @@ final class PostmarkProvider implements HttpEmailProvider {
 
   @Override
   public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsInlineAttachments() {
     return true;
   }
 

@@ -2,6 +2,7 @@ package id.kabar.notification.provider.resend;
 
 import id.kabar.notification.provider.ApiResponse;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -54,7 +55,7 @@ final class ResendProvider implements HttpEmailProvider {
               headers.setBearerAuth(apiKey);
               headers.set("Idempotency-Key", key.toString());
             },
-            request(key, email),
+            request(key, ContentIds.restrict(email, ".{1,127}")),
             handover);
     if (!response.isSuccessful()) {
       throw notSent(response);
@@ -83,6 +84,9 @@ final class ResendProvider implements HttpEmailProvider {
       if (typeMatchesExtension(file)) {
         attachment.put("content_type", file.contentType());
       }
+      if (file.contentId() != null) {
+        attachment.put("content_id", file.contentId());
+      }
       attachment.put("content", file.content());
     }
     return request;
@@ -105,6 +109,11 @@ final class ResendProvider implements HttpEmailProvider {
 
   @Override
   public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsInlineAttachments() {
     return true;
   }
 

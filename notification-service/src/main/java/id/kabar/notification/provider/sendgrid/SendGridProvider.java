@@ -2,6 +2,7 @@ package id.kabar.notification.provider.sendgrid;
 
 import id.kabar.notification.provider.ApiResponse;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -55,7 +56,7 @@ final class SendGridProvider implements HttpEmailProvider {
             api.submit(
                 HttpApi.below(url, "/v3/mail/send"),
                 this::authenticate,
-                request(key, email),
+                request(key, ContentIds.restrict(email, "[^;,]+")),
                 handover))
         .messageIdHeader("X-Message-Id");
   }
@@ -74,6 +75,12 @@ final class SendGridProvider implements HttpEmailProvider {
         .putObject("mail_settings")
         .putObject("bypass_unsubscribe_management")
         .put("enable", true);
+    if (email.confidential()) {
+      ObjectNode tracking = request.putObject("tracking_settings");
+      tracking.putObject("click_tracking").put("enable", false).put("enable_text", false);
+      tracking.putObject("open_tracking").put("enable", false);
+      tracking.putObject("ganalytics").put("enable", false); // adds parameters to links
+    }
     var content = request.putArray("content"); // SendGrid requires this order
     content.addObject().put("type", "text/plain").put("value", email.text());
     content.addObject().put("type", "text/html").put("value", email.html());
@@ -82,13 +89,17 @@ final class SendGridProvider implements HttpEmailProvider {
         .forEach((name, value) -> request.withObjectProperty("headers").put(name, value));
     for (Attachment file : email.attachments()) {
       // SendGrid rejects semicolons in both fields, and copies the name into headers unencoded.
-      request
-          .withArrayProperty("attachments")
-          .addObject()
-          .put("filename", FileNames.ascii(file.name()))
-          .put("type", file.baseType())
-          .put("disposition", "attachment")
-          .put("content", file.content());
+      ObjectNode attachment =
+          request
+              .withArrayProperty("attachments")
+              .addObject()
+              .put("filename", FileNames.ascii(file.name()))
+              .put("type", file.baseType())
+              .put("disposition", file.contentId() == null ? "attachment" : "inline")
+              .put("content", file.content());
+      if (file.contentId() != null) {
+        attachment.put("content_id", file.contentId());
+      }
     }
     return request;
   }
@@ -106,6 +117,11 @@ final class SendGridProvider implements HttpEmailProvider {
 
   @Override
   public boolean supportsAttachments() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsInlineAttachments() {
     return true;
   }
 

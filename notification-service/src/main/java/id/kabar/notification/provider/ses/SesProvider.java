@@ -2,6 +2,7 @@ package id.kabar.notification.provider.ses;
 
 import id.kabar.notification.provider.ApiResponse;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -58,14 +59,38 @@ final class SesProvider implements HttpEmailProvider {
 
   @Override
   public String send(UUID key, Email email, Handover handover) {
-    URI endpoint = HttpApi.below(url, "/v2/email/outbound-emails");
-    byte[] body = HttpApi.jsonBytes(request(key, email));
+    Email accepted = ContentIds.restrict(email, ".{1,78}");
     ApiResponse response =
-        api.submit(endpoint, signer.sign(SdkHttpMethod.POST, endpoint, body), body, handover);
+        email.confidential()
+            ? submitUntracked(key, accepted, handover)
+            : submit(request(key, accepted), handover);
     if (!response.isSuccessful()) {
       throw notSent(response);
     }
     return response.messageId("/MessageId");
+  }
+
+  /**
+   * The override needs a permission of its own. A shop that lacks it still gets its email sent: SES
+   * has certainly not accepted a denied request.
+   */
+  private ApiResponse submitUntracked(UUID key, Email email, Handover handover) {
+    ObjectNode request = request(key, email);
+    request
+        .putObject("ConfigurationOverrides")
+        .putObject("Tracking")
+        .put("OpenTrackingEnabled", "DISABLED")
+        .put("ClickTrackingEnabled", "DISABLED");
+    ApiResponse response = submit(request, handover);
+    return isAccessDenied(response)
+        ? submit(request(key, SesLinks.untracked(email)), handover)
+        : response;
+  }
+
+  private ApiResponse submit(ObjectNode request, Handover handover) {
+    URI endpoint = HttpApi.below(url, "/v2/email/outbound-emails");
+    byte[] body = HttpApi.jsonBytes(request);
+    return api.submit(endpoint, signer.sign(SdkHttpMethod.POST, endpoint, body), body, handover);
   }
 
   private ObjectNode request(UUID key, Email email) {
@@ -95,14 +120,18 @@ final class SesProvider implements HttpEmailProvider {
                     .put("Name", name)
                     .put("Value", value));
     for (Attachment file : email.attachments()) {
-      message
-          .withArrayProperty("Attachments")
-          .addObject()
-          .put("FileName", file.name())
-          .put("ContentType", file.contentType())
-          .put("ContentDisposition", "ATTACHMENT")
-          .put("ContentTransferEncoding", "BASE64") // the default, SEVEN_BIT, changes the bytes
-          .put("RawContent", file.content());
+      ObjectNode attachment =
+          message
+              .withArrayProperty("Attachments")
+              .addObject()
+              .put("FileName", file.name())
+              .put("ContentType", file.contentType())
+              .put("ContentDisposition", file.contentId() == null ? "ATTACHMENT" : "INLINE")
+              .put("ContentTransferEncoding", "BASE64") // the default, SEVEN_BIT, changes the bytes
+              .put("RawContent", file.content());
+      if (file.contentId() != null) {
+        attachment.put("ContentId", file.contentId());
+      }
     }
     request
         .putArray("EmailTags")
@@ -129,6 +158,11 @@ final class SesProvider implements HttpEmailProvider {
   }
 
   @Override
+  public boolean supportsInlineAttachments() {
+    return true;
+  }
+
+  @Override
   public Optional<Duration> maxCallTime() {
     return Optional.of(api.timeoutWithoutKeys());
   }
@@ -137,7 +171,7 @@ final class SesProvider implements HttpEmailProvider {
   public Optional<String> checkLogin() {
     URI endpoint = HttpApi.below(url, "/v2/email/account");
     ApiResponse account = api.get(endpoint, signer.sign(SdkHttpMethod.GET, endpoint, new byte[0]));
-    if (errorName(account).equals("AccessDeniedException")) {
+    if (isAccessDenied(account)) {
       return Optional.of(
           "AWS accepts the credentials; allow ses:GetAccount to check the account's status too");
     }
@@ -170,6 +204,10 @@ final class SesProvider implements HttpEmailProvider {
             .withHint(hint(name, message.toLowerCase(Locale.ROOT)))
             .withSettings(
                 "the AWS credentials, email.ses.region, email.ses.configuration-set, that email.from is verified, and that the account has left the SES sandbox"));
+  }
+
+  private static boolean isAccessDenied(ApiResponse response) {
+    return errorName(response).equals("AccessDeniedException");
   }
 
   /** AWS may put a namespace before the name and a URL after it. */

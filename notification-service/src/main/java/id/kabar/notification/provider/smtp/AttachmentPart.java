@@ -19,7 +19,11 @@ final class AttachmentPart extends MimeBodyPart {
         new DataHandler(new ByteArrayDataSource(file.content(), "application/octet-stream")));
     String type = file.contentType() + "; name=\"" + FileNames.ascii(file.name()) + "\"";
     setHeader("Content-Type", MimeUtility.fold("Content-Type: ".length(), type));
-    setHeader("Content-Disposition", "attachment;\r\n " + FileNames.parameter(file.name()));
+    if (file.contentId() != null) {
+      setContentID("<" + file.contentId() + ">");
+    }
+    String disposition = file.contentId() == null ? "attachment" : "inline";
+    setHeader("Content-Disposition", disposition + ";\r\n " + FileNames.parameter(file.name()));
     setHeader("Content-Transfer-Encoding", "base64");
   }
 

@@ -12,6 +12,7 @@ import jakarta.mail.internet.MimeUtility;
 import java.io.UnsupportedEncodingException;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
@@ -27,7 +28,7 @@ final class MimeEmail extends SMTPMessage {
   private final Mailbox to;
   private final @Nullable Mailbox replyTo;
   private final String id;
-  private final long attachmentBytes;
+  private final long minimumSize;
 
   /**
    * Builds the message.
@@ -51,7 +52,10 @@ final class MimeEmail extends SMTPMessage {
     setTextHeaders(email.headers());
     setTextHeaders(extraHeaders);
     setContent(content(email));
-    attachmentBytes = Attachment.totalBytes(email.attachments());
+    minimumSize =
+        Attachment.totalBytes(email.attachments()) / 57 * 78
+            + email.text().length()
+            + email.html().length();
     saveChanges();
   }
 
@@ -59,9 +63,9 @@ final class MimeEmail extends SMTPMessage {
     return id;
   }
 
-  /** The size of the encoded attachments: a line of 78 bytes for every 57. */
+  /** A byte per character of the bodies, and a line of 78 bytes for every 57 of the attachments. */
   long minimumSize() {
-    return attachmentBytes / 57 * 78;
+    return minimumSize;
   }
 
   String senderAddress() {
@@ -103,19 +107,33 @@ final class MimeEmail extends SMTPMessage {
     return text.replaceAll("\\p{Cc}+", " ");
   }
 
+  /** Inline files are related to the HTML alone (RFC 2387), and the others follow both bodies. */
   private static MimeMultipart content(Email email) throws MessagingException {
-    var alternatives =
-        new MimeMultipart("alternative", part(email.text(), "plain"), part(email.html(), "html"));
-    if (email.attachments().isEmpty()) {
-      return alternatives;
+    List<Attachment> inline =
+        email.attachments().stream().filter(file -> file.contentId() != null).toList();
+    List<Attachment> others =
+        email.attachments().stream().filter(file -> file.contentId() == null).toList();
+    MimeBodyPart html = part(email.html(), "html");
+    if (!inline.isEmpty()) {
+      html = part(withFiles("related; type=\"text/html\"", html, inline));
     }
-    MimeBodyPart body = new MimeBodyPart();
-    body.setContent(alternatives);
-    MimeMultipart mixed = new MimeMultipart("mixed", body);
-    for (Attachment file : email.attachments()) {
-      mixed.addBodyPart(new AttachmentPart(file));
+    var alternatives = new MimeMultipart("alternative", part(email.text(), "plain"), html);
+    return others.isEmpty() ? alternatives : withFiles("mixed", part(alternatives), others);
+  }
+
+  private static MimeMultipart withFiles(String subtype, MimeBodyPart first, List<Attachment> files)
+      throws MessagingException {
+    var parts = new MimeMultipart(subtype, first);
+    for (Attachment file : files) {
+      parts.addBodyPart(new AttachmentPart(file));
     }
-    return mixed;
+    return parts;
+  }
+
+  private static MimeBodyPart part(MimeMultipart content) throws MessagingException {
+    MimeBodyPart part = new MimeBodyPart();
+    part.setContent(content);
+    return part;
   }
 
   private static MimeBodyPart part(String text, String subtype) throws MessagingException {

@@ -188,7 +188,7 @@ final class SmtpConnection extends SMTPTransport {
       throw new EmailNotSent(
           FailureReport.noResponse(
               Stage.PREPARE,
-              "The email is too large for the mail server: its encoded attachments have "
+              "The email is too large for the mail server: it has at least "
                   + email.minimumSize()
                   + " bytes, and the server's limit is "
                   + limit));

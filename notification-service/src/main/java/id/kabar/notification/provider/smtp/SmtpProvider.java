@@ -155,6 +155,11 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
   }
 
   @Override
+  public boolean supportsInlineAttachments() {
+    return true;
+  }
+
+  @Override
   public boolean supportsIdempotencyKeys() {
     return settings.keyHeader() != null;
   }
@@ -204,7 +209,7 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
   }
 
   private MimeEmail compose(UUID key, Email email) {
-    Map<String, String> headers = new TreeMap<>(vendor.metadata(key));
+    Map<String, String> headers = new TreeMap<>(vendor.metadata(key, email.confidential()));
     if (vendor == SmtpVendor.SES && sesConfigurationSet != null) {
       headers.put("X-SES-CONFIGURATION-SET", sesConfigurationSet);
     }
@@ -212,7 +217,8 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
       headers.put(settings.keyHeader(), key.toString());
     }
     try {
-      return new MimeEmail(key, email, headers, clock.instant());
+      Email sent = email.confidential() ? vendor.untracked(email) : email;
+      return new MimeEmail(key, sent, headers, clock.instant());
     } catch (MessagingException | UnsupportedEncodingException | IllegalArgumentException e) {
       throw new EmailNotSent(
           FailureReport.noResponse(Stage.PREPARE, "Failed to build the email: " + e.getMessage()));

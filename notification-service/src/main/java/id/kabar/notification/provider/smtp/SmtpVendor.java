@@ -1,5 +1,7 @@
 package id.kabar.notification.provider.smtp;
 
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.ses.SesLinks;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -7,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An email service that copies a metadata header into its delivery reports. */
+/** An email service that takes metadata and options from the headers of an email. */
 enum SmtpVendor {
   SES("email-smtp(-fips)?\\.[\\w-]+\\.(amazonaws\\.com|api\\.aws)"),
   POSTMARK(".+\\.postmarkapp\\.com"),
@@ -22,7 +24,13 @@ enum SmtpVendor {
    * spam reports: only SendGrid's API has a filter for unsubscribes alone.
    */
   private static final String SENDGRID_BYPASS =
-      "\"filters\":{\"bypass_list_management\":{\"settings\":{\"enable\":1}}}";
+      "\"bypass_list_management\":{\"settings\":{\"enable\":1}}";
+
+  private static final String SENDGRID_UNTRACKED =
+      """
+      ,"clicktrack":{"settings":{"enable":0,"enable_text":false}}\
+      ,"opentrack":{"settings":{"enable":0}},"ganalytics":{"settings":{"enable":0}}\
+      """;
 
   /** As in "Ok: queued as 4F2A1", "OK id=1tA-0003" and "Ok 0100018c2f6e-7d1b-000000". */
   private static final Pattern ID_IN_REPLY =
@@ -42,15 +50,33 @@ enum SmtpVendor {
         .orElse(NONE);
   }
 
-  Map<String, String> metadata(UUID eventId) {
+  /** The event id for delivery reports, and for SendGrid all options. */
+  Map<String, String> metadata(UUID eventId, boolean confidential) {
     String json = "{\"" + KEY + "\":\"" + eventId + "\"}";
     return switch (this) {
       case SES -> Map.of("X-SES-MESSAGE-TAGS", KEY + "=" + eventId);
       case POSTMARK -> Map.of("X-PM-Metadata-" + KEY, eventId.toString());
-      case SENDGRID ->
-          Map.of("X-SMTPAPI", "{\"unique_args\":" + json + "," + SENDGRID_BYPASS + "}");
+      case SENDGRID -> {
+        String filters = SENDGRID_BYPASS + (confidential ? SENDGRID_UNTRACKED : "");
+        yield Map.of("X-SMTPAPI", "{\"unique_args\":" + json + ",\"filters\":{" + filters + "}}");
+      }
       case MAILGUN -> Map.of("X-Mailgun-Variables", json);
       case NONE -> Map.of();
+    };
+  }
+
+  /** Switches tracking off as far as the vendor allows; for SendGrid, {@link #metadata} does. */
+  Email untracked(Email email) {
+    return switch (this) {
+      case SES -> SesLinks.untracked(email);
+      case POSTMARK ->
+          email.withHeader("X-PM-TrackLinks", "None").withHeader("X-PM-TrackOpens", "false");
+      case MAILGUN ->
+          email
+              .withHeader("X-Mailgun-Track", "no")
+              .withHeader("X-Mailgun-Track-Clicks", "no")
+              .withHeader("X-Mailgun-Track-Opens", "no");
+      case SENDGRID, NONE -> email;
     };
   }
 

@@ -48,6 +48,11 @@ class HttpProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<String> contentIdsOf(LoggedRequest request) {
+    return fieldsNamed("contentId", request);
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"id\":\"m-1\"}").withStatus(202).withHeader("Accept-Attachments", "true");
   }
@@ -87,6 +92,13 @@ class HttpProviderTest extends ProviderContract {
     assertThat(FailureClassifier.classify(notSent.report())).isEqualTo(kind);
     assertThat(notSent).hasMessageContaining("HTTP " + status);
     assertThat(server.findAll(postRequestedFor(anyUrl()))).isEmpty();
+  }
+
+  @Test
+  void marksOnlyAConfidentialEmail() {
+    assertThat(post(EMAIL.withConfidential(true)).getHeader("Kabar-Confidential"))
+        .isEqualTo("true");
+    assertThat(post(EMAIL).containsHeader("Kabar-Confidential")).isFalse();
   }
 
   @Test

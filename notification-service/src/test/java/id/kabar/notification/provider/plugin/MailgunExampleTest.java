@@ -58,6 +58,20 @@ class MailgunExampleTest extends ProviderContract {
   }
 
   @Override
+  protected List<String> contentIdsOf(LoggedRequest request) {
+    return request.getParts().stream()
+        .filter(part -> part.getName().equals("inline"))
+        .map(part -> ContentDisposition.parse(part.getHeader("Content-Disposition").firstValue()))
+        .map(ContentDisposition::getFilename)
+        .toList();
+  }
+
+  @Override
+  protected String allowedContentIds() {
+    return "[^/]+";
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"id\":\"<m-1>\",\"message\":\"Queued\"}");
   }
@@ -72,6 +86,16 @@ class MailgunExampleTest extends ProviderContract {
     assertThat(request.getHeader("Content-Type")).startsWith("multipart/form-data");
     assertThat(request.getPart("subject").getBody().asString()).isEqualTo(EMAIL.subject());
     assertThat(request.getPart("v:kabar_event_id").getBody().asString()).isEqualTo(KEY.toString());
+  }
+
+  @Test
+  void switchesTrackingOffOnlyForAConfidentialEmail() {
+    LoggedRequest request = post(EMAIL.withConfidential(true));
+
+    assertThat(List.of("o:tracking", "o:tracking-clicks", "o:tracking-opens"))
+        .extracting(option -> request.getPart(option).getBody().asString())
+        .containsOnly("no");
+    assertThat(post(EMAIL).getBodyAsString()).doesNotContain("o:tracking");
   }
 
   @ParameterizedTest

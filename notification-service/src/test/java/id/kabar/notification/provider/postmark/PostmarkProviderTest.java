@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.http.HttpHeaders;
+import org.springframework.test.util.ReflectionTestUtils;
 
 class PostmarkProviderTest extends ProviderContract {
 
@@ -50,6 +51,13 @@ class PostmarkProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<String> contentIdsOf(LoggedRequest request) {
+    return fieldsNamed("ContentID", request).stream()
+        .map(url -> url.substring("cid:".length()))
+        .toList();
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"ErrorCode\":0,\"Message\":\"OK\",\"MessageID\":\"m-1\"}");
   }
@@ -58,16 +66,24 @@ class PostmarkProviderTest extends ProviderContract {
   @MethodSource("emailsForVendorLibraries")
   void makesTheSameRequestAsPostmarksLibrary(Email email) throws Exception {
     Message message =
-        new Message(EMAIL.from(), EMAIL.to(), EMAIL.subject(), EMAIL.html(), EMAIL.text());
-    message.setReplyTo(EMAIL.replyTo());
-    email
-        .attachments()
-        .forEach(file -> message.addAttachment(file.name(), file.content(), file.contentType()));
+        new Message(email.from(), email.to(), email.subject(), email.html(), email.text());
+    message.setReplyTo(email.replyTo());
+    for (Attachment file : email.attachments()) {
+      message.addAttachment(file.name(), file.content(), file.contentType());
+      if (file.contentId() != null) { // as in the API reference; the library spells it ContentId
+        message.getAttachments().getLast().put("ContentID", "cid:" + file.contentId());
+      }
+    }
+    if (email.confidential()) {
+      // The library's enum lacks this value of the API reference.
+      ReflectionTestUtils.setField(message, "trackLinks", "None");
+      message.setTrackOpens(false);
+    }
     if (email.attachments().isEmpty()) {
       message.setAttachments(null); // the library would send an empty list
     }
     message.setMessageStream("outbound");
-    message.addHeader("Auto-Submitted", "auto-generated");
+    email.headers().forEach(message::addHeader);
     message.addMetadata("kabar_event_id", KEY.toString());
 
     assertThat(library().deliverMessage(message).getMessageId()).isEqualTo("m-1");

@@ -14,6 +14,7 @@ import com.standardwebhooks.Webhook;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.GivenMessages;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
@@ -45,6 +46,16 @@ class ResendProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<String> contentIdsOf(LoggedRequest request) {
+    return fieldsNamed("content_id", request);
+  }
+
+  @Override
+  protected String allowedContentIds() {
+    return ".{1,127}";
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"id\":\"m-1\"}");
   }
@@ -65,6 +76,16 @@ class ResendProviderTest extends ProviderContract {
                      "tags": [{"name": "kabar_event_id", "value": "%s"}]}
                     """
                         .formatted(KEY))));
+  }
+
+  @Test
+  void quotesDisplayNames() {
+    LoggedRequest request = post(GivenMessages.JAPANESE);
+
+    assertThat(fieldsNamed("from", request))
+        .containsExactly("\"株式会社 \\\"緑茶\\\", <東京>\" <shop@toko.example>");
+    assertThat(fieldsNamed("reply_to", request))
+        .containsExactly("\"Help <3, \\\"Tea\\\" \\\\ Co.\" <help@toko.example>");
   }
 
   @Test

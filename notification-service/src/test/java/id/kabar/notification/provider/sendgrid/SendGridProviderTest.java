@@ -14,16 +14,22 @@ import com.sendgrid.helpers.eventwebhook.EventWebhook;
 import com.sendgrid.helpers.eventwebhook.EventWebhookHeader;
 import com.sendgrid.helpers.mail.Mail;
 import com.sendgrid.helpers.mail.objects.Attachments;
+import com.sendgrid.helpers.mail.objects.ClickTrackingSetting;
 import com.sendgrid.helpers.mail.objects.Content;
 import com.sendgrid.helpers.mail.objects.Email;
+import com.sendgrid.helpers.mail.objects.GoogleAnalyticsSetting;
 import com.sendgrid.helpers.mail.objects.MailSettings;
+import com.sendgrid.helpers.mail.objects.OpenTrackingSetting;
 import com.sendgrid.helpers.mail.objects.Setting;
+import com.sendgrid.helpers.mail.objects.TrackingSettings;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeUtility;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -76,6 +82,16 @@ class SendGridProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<String> contentIdsOf(LoggedRequest request) {
+    return fieldsNamed("content_id", request);
+  }
+
+  @Override
+  protected String allowedContentIds() {
+    return "[^;,]+";
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return aResponse().withStatus(202).withHeader("X-Message-Id", "m-1");
   }
@@ -83,22 +99,26 @@ class SendGridProviderTest extends ProviderContract {
   @ParameterizedTest
   @MethodSource("emailsForVendorLibraries")
   void makesTheSameRequestAsSendGridsLibrary(id.kabar.notification.provider.Email email)
-      throws IOException {
+      throws IOException, AddressException {
     Mail mail =
         new Mail(
-            new Email("shop@toko.example", "Café Müller, Inc."),
-            EMAIL.subject(),
-            new Email(EMAIL.to()),
-            new Content("text/plain", EMAIL.text()));
-    mail.addContent(new Content("text/html", EMAIL.html()));
-    mail.setReplyTo(new Email(EMAIL.replyTo()));
-    mail.addHeader("Auto-Submitted", "auto-generated");
+            mailbox(email.from()),
+            email.subject(),
+            new Email(email.to()),
+            new Content("text/plain", email.text()));
+    mail.addContent(new Content("text/html", email.html()));
+    mail.setReplyTo(mailbox(email.replyTo()));
+    email.headers().forEach(mail::addHeader);
+    if (email.confidential()) {
+      mail.setTrackingSettings(withoutTracking());
+    }
     mail.getPersonalization().getFirst().addCustomArg("kabar_event_id", KEY.toString());
     for (Attachment file : email.attachments()) {
       mail.addAttachments(
           new Attachments.Builder(file.name(), new ByteArrayInputStream(file.content()))
               .withType(file.contentType())
-              .withDisposition("attachment")
+              .withDisposition(file.contentId() == null ? "attachment" : "inline")
+              .withContentId(file.contentId())
               .build());
     }
     Setting enabled = new Setting();
@@ -116,6 +136,26 @@ class SendGridProviderTest extends ProviderContract {
     library.api(request);
 
     assertSameRequestAsTheVendorLibrary(email, "Authorization");
+  }
+
+  private static Email mailbox(String text) throws AddressException {
+    var parsed = new InternetAddress(text);
+    return new Email(parsed.getAddress(), parsed.getPersonal());
+  }
+
+  private static TrackingSettings withoutTracking() {
+    var clicks = new ClickTrackingSetting();
+    clicks.setEnable(false);
+    clicks.setEnableText(false);
+    var opens = new OpenTrackingSetting();
+    opens.setEnable(false);
+    var analytics = new GoogleAnalyticsSetting();
+    analytics.setEnable(false);
+    var tracking = new TrackingSettings();
+    tracking.setClickTrackingSetting(clicks);
+    tracking.setOpenTrackingSetting(opens);
+    tracking.setGoogleAnalyticsSetting(analytics);
+    return tracking;
   }
 
   @ParameterizedTest

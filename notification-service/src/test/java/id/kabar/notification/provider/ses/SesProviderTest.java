@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.provider.ApiResponse;
@@ -15,11 +16,14 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.GivenMessages;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.ExternalProgram;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.net.URI;
@@ -50,7 +54,9 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
 import software.amazon.awssdk.services.sesv2.model.AttachmentContentDisposition;
 import software.amazon.awssdk.services.sesv2.model.AttachmentContentTransferEncoding;
+import software.amazon.awssdk.services.sesv2.model.ConfigurationOverrides;
 import software.amazon.awssdk.services.sesv2.model.Content;
+import software.amazon.awssdk.services.sesv2.model.FeatureStatus;
 import software.amazon.awssdk.services.sesv2.model.Message;
 import software.amazon.awssdk.services.sesv2.model.MessageHeader;
 import software.amazon.awssdk.services.sesv2.model.MessageTag;
@@ -81,21 +87,42 @@ class SesProviderTest extends ProviderContract {
   }
 
   @Override
+  protected List<String> contentIdsOf(LoggedRequest request) {
+    return fieldsNamed("ContentId", request);
+  }
+
+  @Override
+  protected String allowedContentIds() {
+    return ".{1,78}";
+  }
+
+  @Override
   protected ResponseDefinitionBuilder accepted() {
     return okJson("{\"MessageId\":\"m-1\"}");
   }
 
   @ParameterizedTest
   @MethodSource("emailsForVendorLibraries")
-  void makesTheSameRequestAsTheAwsSdk(Email email) throws IOException {
-    String from =
-        MimeUtility.encodeWord("Café Müller, Inc.", "UTF-8", "B") + " <shop@toko.example>";
+  void makesTheSameRequestAsTheAwsSdk(Email email) throws IOException, AddressException {
+    String name = new InternetAddress(email.from()).getPersonal();
+    String from = MimeUtility.encodeWord(name, "UTF-8", "B") + " <shop@toko.example>";
     Message message =
         Message.builder()
-            .subject(content(EMAIL.subject()))
-            .body(body -> body.text(content(EMAIL.text())).html(content(EMAIL.html())))
-            .headers(MessageHeader.builder().name("Auto-Submitted").value("auto-generated").build())
-            .applyMutation(builder -> email.attachments().forEach(file -> attach(builder, file)))
+            .subject(content(email.subject()))
+            .body(body -> body.text(content(email.text())).html(content(email.html())))
+            .headers(email.headers().entrySet().stream().map(SesProviderTest::header).toList())
+            .attachments(
+                email.attachments().isEmpty()
+                    ? null
+                    : email.attachments().stream().map(SesProviderTest::attachment).toList())
+            .build();
+    ConfigurationOverrides untracked =
+        ConfigurationOverrides.builder()
+            .tracking(
+                tracking ->
+                    tracking
+                        .clickTrackingEnabled(FeatureStatus.DISABLED)
+                        .openTrackingEnabled(FeatureStatus.DISABLED))
             .build();
     try (SesV2Client sdk =
         SesV2Client.builder()
@@ -109,7 +136,8 @@ class SesProviderTest extends ProviderContract {
                   request
                       .fromEmailAddress(from)
                       .destination(to -> to.toAddresses(EMAIL.to()))
-                      .replyToAddresses(EMAIL.replyTo())
+                      .replyToAddresses(email.replyTo())
+                      .configurationOverrides(email.confidential() ? untracked : null)
                       .content(content -> content.simple(message))
                       .emailTags(
                           MessageTag.builder().name("kabar_event_id").value(KEY.toString()).build())
@@ -120,19 +148,53 @@ class SesProviderTest extends ProviderContract {
     assertSameRequestAsTheVendorLibrary(email, "Host", "Content-Type");
   }
 
-  private static void attach(Message.Builder message, Attachment file) {
-    message.attachments(
-        software.amazon.awssdk.services.sesv2.model.Attachment.builder()
-            .fileName(file.name())
-            .contentType(file.contentType())
-            .contentDisposition(AttachmentContentDisposition.ATTACHMENT)
-            .contentTransferEncoding(AttachmentContentTransferEncoding.BASE64)
-            .rawContent(SdkBytes.fromByteArray(file.content()))
-            .build());
+  private static MessageHeader header(Map.Entry<String, String> header) {
+    return MessageHeader.builder().name(header.getKey()).value(header.getValue()).build();
+  }
+
+  private static software.amazon.awssdk.services.sesv2.model.Attachment attachment(
+      Attachment file) {
+    return software.amazon.awssdk.services.sesv2.model.Attachment.builder()
+        .fileName(file.name())
+        .contentType(file.contentType())
+        .contentId(file.contentId())
+        .contentDisposition(
+            file.contentId() == null
+                ? AttachmentContentDisposition.ATTACHMENT
+                : AttachmentContentDisposition.INLINE)
+        .contentTransferEncoding(AttachmentContentTransferEncoding.BASE64)
+        .rawContent(SdkBytes.fromByteArray(file.content()))
+        .build();
   }
 
   private static Content content(String text) {
     return Content.builder().data(text).charset("UTF-8").build();
+  }
+
+  @Test
+  void marksTheLinksOfAConfidentialEmailIfItMayNotOverrideTracking() {
+    server.stubFor(
+        WireMock.post(WireMock.anyUrl())
+            .withRequestBody(WireMock.containing("ConfigurationOverrides"))
+            .willReturn(
+                jsonResponse("{}", 403).withHeader("x-amzn-ErrorType", "AccessDeniedException")));
+    Email email = GivenMessages.withBodies("text", "<A\nhref=\"https://a.example\"><abbr >");
+
+    assertThat(provider.send(KEY, email.withConfidential(true))).isEqualTo("m-1");
+
+    assertThat(server.findAll(WireMock.postRequestedFor(WireMock.anyUrl())))
+        .extracting(request -> fieldsNamed("Data", request).getLast())
+        .containsExactly(email.html(), "<A ses:no-track\nhref=\"https://a.example\"><abbr >");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 500, InternalFailure", "false, 403, AccessDeniedException"})
+  void repeatsNoOtherRequest(boolean confidential, int status, String error) {
+    respond(jsonResponse("{}", status).withHeader("x-amzn-ErrorType", error));
+
+    assertThatThrownBy(() -> provider.send(KEY, EMAIL.withConfidential(confidential)))
+        .isInstanceOf(EmailNotSent.class);
+    onlyRequest();
   }
 
   @Test

@@ -17,6 +17,7 @@ import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.GivenAttachments;
+import id.kabar.notification.provider.GivenMessages;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.SelectedProvider;
@@ -93,6 +94,16 @@ class SmtpProviderTest {
     assertThat(message).allMatch(line -> line.matches("(?!Bcc:)[\\t -~]{0,998}"));
     GivenAttachments.assertSame(
         GivenSmtp.attachmentsOf(String.join("\r\n", message)), GivenAttachments.DIFFICULT);
+  }
+
+  @Test
+  void countsTheBodiesTowardsTheAnnouncedSize() {
+    server.to("EHLO", "250-hello\r\n250 SIZE 500000");
+
+    assertThat(
+            catchThrowableOfType(
+                EmailNotSent.class, () -> provider().send(key, GivenMessages.LARGE)))
+        .hasMessageContainingAll("too large", "limit is 500000");
   }
 
   @Test
@@ -252,6 +263,66 @@ class SmtpProviderTest {
 
     assertThat(provider.send(key, emailTo(BUDI))).isEqualTo(id.replace("KEY", key.toString()));
     assertThat(server.lines()).contains(header.replace("KEY", key.toString()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SES      | <a ses:no-track href="https://toko.example/reset">
+          POSTMARK | X-PM-TrackLinks: None
+          POSTMARK | X-PM-TrackOpens: false
+          MAILGUN  | X-Mailgun-Track: no
+          MAILGUN  | X-Mailgun-Track-Clicks: no
+          MAILGUN  | X-Mailgun-Track-Opens: no
+          SENDGRID | X-SMTPAPI: {"unique_args":{"kabar_event_id":"KEY"},"filters":{"bypass_list_management":{"settings":{"enable":1}},"clicktrack":{"settings":{"enable":0,"enable_text":false}},"opentrack":{"settings":{"enable":0}},"ganalytics":{"settings":{"enable":0}}}}
+          """)
+  void switchesTrackingOffOnlyForAConfidentialEmail(SmtpVendor vendor, String line) {
+    EmailProvider provider = provider("email.smtp.vendor=" + vendor);
+    Email email = GivenMessages.withBodies("text", "<a href=\"https://toko.example/reset\">");
+    String expected = line.replace("KEY", key.toString());
+
+    provider.send(key, email);
+    assertThat(server.lines()).doesNotContain(expected);
+
+    provider.send(key, email.withConfidential(true));
+    assertThat(server.lines()).contains(expected);
+  }
+
+  @Test
+  void relatesALogoToTheHtmlAndKeepsAnInvoiceOutside() {
+    provider().send(key, GivenMessages.WITH_LOGO);
+
+    List<String> lines = server.lines();
+    assertThat(lines)
+        .filteredOn(line -> line.matches("Content-(Type|ID|Disposition):.*"))
+        .extracting(line -> line.split(";")[0])
+        .containsExactly(
+            "Content-Type: multipart/mixed",
+            "Content-Type: multipart/alternative",
+            "Content-Type: text/plain",
+            "Content-Type: multipart/related",
+            "Content-Type: text/html",
+            "Content-Type: image/png",
+            "Content-ID: <logo@toko.example>",
+            "Content-Disposition: inline",
+            "Content-Type: application/pdf",
+            "Content-Disposition: attachment");
+    assertThat(String.join("", lines)).containsPattern("multipart/related;\\s+type=\"text/html\"");
+  }
+
+  @Test
+  void sendsAShopsMessageInShortAsciiLinesWithItsHeadersUnfolded() {
+    EmailProvider provider = provider();
+
+    provider.send(key, GivenMessages.JAPANESE);
+    provider.send(key, GivenMessages.LARGE);
+
+    assertThat(server.received()).isEqualTo(2);
+    assertThat(server.lines()).allMatch(line -> line.matches("[\\t -~]{0,998}"));
+    GivenMessages.HEADERS.forEach(
+        (name, value) -> assertThat(server.lines()).contains(name + ": " + value));
   }
 
   private EmailProvider provider(String... settings) {
