@@ -3,6 +3,8 @@ package id.kabar.emailstub;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+import wiremock.com.fasterxml.jackson.annotation.JsonInclude;
 
 /** Keeps the bytes of the latest attachments for download, once per content. */
 final class Attachments {
@@ -14,12 +16,17 @@ final class Attachments {
   private int bytesKept;
 
   /** What the inbox shows of an attachment, also after its bytes have been dropped. */
-  record Summary(String name, String contentType, int size, String sha256) {}
+  record Summary(
+      String name,
+      String contentType,
+      int size,
+      String sha256,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String contentId) {}
 
-  Summary add(String name, String contentType, byte[] content) {
+  Summary add(String name, String contentType, byte[] content, @Nullable String contentId) {
     String sha256 = Sha256.of(content).hex();
     keep(sha256, content);
-    return new Summary(name, contentType, content.length, sha256);
+    return new Summary(name, contentType, content.length, sha256, contentId);
   }
 
   synchronized Optional<byte[]> find(String sha256) {

@@ -41,7 +41,10 @@ record Email(
   @JsonIgnoreProperties(ignoreUnknown = true)
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record PostedFile(
-      @Nullable String name, @Nullable String contentType, byte @Nullable [] content) {}
+      @Nullable String name,
+      @Nullable String contentType,
+      byte @Nullable [] content,
+      @Nullable String contentId) {}
 
   /** What a call has as its body; nothing that is wrong about it is quoted. */
   static Email read(byte[] body, Attachments store) {
@@ -67,7 +70,7 @@ record Email(
         if (file == null || file.name == null || file.contentType == null || file.content == null) {
           throw new Rejection("Each attachment needs 'name', 'contentType' and 'content'.");
         }
-        files.add(store.add(file.name, file.contentType, file.content));
+        files.add(store.add(file.name, file.contentType, file.content, file.contentId));
       }
     }
     return new Email(email.from, email.to, email.subject, email.text, email.html, files, null);
@@ -83,7 +86,8 @@ record Email(
   int length() {
     return Stream.concat(
             Stream.of(from, to, subject, text, html),
-            attachments.stream().flatMap(it -> Stream.of(it.name(), it.contentType(), it.sha256())))
+            attachments.stream()
+                .flatMap(it -> Stream.of(it.name(), it.contentType(), it.sha256(), it.contentId())))
         .mapToInt(part -> part == null ? 0 : part.length())
         .sum();
   }

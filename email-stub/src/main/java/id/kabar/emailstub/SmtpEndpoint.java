@@ -130,7 +130,13 @@ final class SmtpEndpoint implements AutoCloseable {
   }
 
   private static boolean isAttachment(Part part) throws MessagingException {
-    return Part.ATTACHMENT.equalsIgnoreCase(part.getDisposition());
+    return Part.ATTACHMENT.equalsIgnoreCase(part.getDisposition())
+        || (Part.INLINE.equalsIgnoreCase(part.getDisposition()) && contentId(part) != null);
+  }
+
+  private static @Nullable String contentId(Part part) throws MessagingException {
+    String[] ids = part.getHeader("Content-ID");
+    return ids == null ? null : ids[0].replaceAll("[<>]", "");
   }
 
   private static @Nullable String text(List<Part> parts, String type)
@@ -154,7 +160,10 @@ final class SmtpEndpoint implements AutoCloseable {
         }
         String name = Objects.toString(part.getFileName(), "");
         try (InputStream content = part.getInputStream()) {
-          files.add(inbox.attachments().add(name, type.toString(), content.readAllBytes()));
+          files.add(
+              inbox
+                  .attachments()
+                  .add(name, type.toString(), content.readAllBytes(), contentId(part)));
         }
       }
     }

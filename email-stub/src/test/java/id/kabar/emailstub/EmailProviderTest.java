@@ -183,6 +183,15 @@ class EmailProviderTest {
   }
 
   @Test
+  void listsTheContentIdOfAnInlineAttachment() throws Exception {
+    String email = Caller.emailWith(new byte[3]);
+
+    caller.send("k", email.replace("\"name\"", "\"contentId\":\"logo\",\"name\""));
+
+    assertThat(caller.inbox().at("/messages/0/attachments/0/contentId").asText()).isEqualTo("logo");
+  }
+
+  @Test
   void rejectsMalformedAndOversizedAttachments() throws Exception {
     String email = Caller.emailWith(new byte[3]);
 

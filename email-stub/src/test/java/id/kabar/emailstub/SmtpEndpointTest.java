@@ -64,6 +64,23 @@ class SmtpEndpointTest {
     }
   }
 
+  @Test
+  void listsAnInlineImageWithItsContentId() throws Exception {
+    int port = free();
+    MimeBodyPart logo = new MimeBodyPart();
+    logo.setText("image");
+    logo.setDisposition("inline");
+    logo.setContentID("<logo@toko.example>");
+    try (Caller caller =
+        Caller.ofNewStub(InstantSource.system(), "--smtp-port", Integer.toString(port))) {
+      send(port, logo);
+
+      var message = caller.inbox().at("/messages/0");
+      assertThat(message.get("text").asText()).isEqualTo("Terima kasih");
+      assertThat(message.at("/attachments/0/contentId").asText()).isEqualTo("logo@toko.example");
+    }
+  }
+
   private static void send(int port, MimeBodyPart... files) throws MessagingException {
     Properties properties = new Properties();
     properties.setProperty("mail.smtp.starttls.required", "true");
