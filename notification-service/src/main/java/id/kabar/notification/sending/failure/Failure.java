@@ -38,6 +38,16 @@ public record Failure(FailureReport report, FailureKind kind, boolean affectsAll
     };
   }
 
+  /** Whether a mail server has rejected one brand's sender or one recipient with a 4xx reply. */
+  boolean isTemporaryAccountFailure() {
+    Integer status = report.status();
+    return kind == FailureKind.ACCOUNT
+        && !affectsAll
+        && report.stage() != Stage.HTTP_REQUEST
+        && status != null
+        && status / 100 == 4;
+  }
+
   /** Whether the provider may have accepted the email despite the failure. */
   boolean mayBeAccepted() {
     return kind == FailureKind.UNKNOWN
@@ -72,6 +82,9 @@ public record Failure(FailureReport report, FailureKind kind, boolean affectsAll
   }
 
   public Cause cause() {
+    if (isTemporaryAccountFailure()) {
+      return Cause.PROVIDER_UNAVAILABLE; // replayed automatically
+    }
     return switch (kind) {
       case RECIPIENT, REJECTED, DEFERRED -> Cause.REJECTED;
       case ACCOUNT -> isWrongEndpoint() ? Cause.REJECTED : Cause.CREDENTIALS_REFUSED;

@@ -63,17 +63,22 @@ public class RetryPolicy {
             provider.name(),
             failure.report().status(),
             failure.mayBeAccepted());
+    Duration deferral = doubled(FIRST_DEFERRAL, email.failures());
     Result result =
         switch (failure.kind()) {
           case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
-          case DEFERRED -> retry(email, attempt, true, doubled(FIRST_DEFERRAL, email.failures()));
+          case DEFERRED -> retry(email, attempt, true, deferral);
           case BUSY -> Retry.notTried(email, backoff);
-          case ACCOUNT -> retry(email, attempt, !failure.affectsAll(), backoff);
+          case ACCOUNT ->
+              retry(
+                  email,
+                  attempt,
+                  !failure.affectsAll(),
+                  failure.isTemporaryAccountFailure() ? deferral : backoff);
           case QUOTA ->
               failure.affectsAll()
                   ? retry(email, attempt, false, Duration.ZERO)
-                  : retry(
-                      email, attempt, failure.alone(), doubled(FIRST_DEFERRAL, email.failures()));
+                  : retry(email, attempt, failure.alone(), deferral);
           case RATE_LIMIT ->
               failure.alone()
                   ? retry(email, attempt, true, growingBackoff(email.failures() + 1))

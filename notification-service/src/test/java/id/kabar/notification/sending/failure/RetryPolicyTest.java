@@ -15,9 +15,13 @@ import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.GivenEmails;
 import id.kabar.notification.store.Cause;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RetryPolicyTest {
@@ -56,6 +60,50 @@ class RetryPolicyTest {
         .isInstanceOfSatisfying(Retry.class, retry -> assertThat(retry.failures()).isOne());
     assertThat(policy.afterFailure(claimed(4, null), SMTP, failure, true, false))
         .isInstanceOf(Failed.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          brand | RECIPIENT   | 450 | 4.1.8 <a@tee.example>: Sender address rejected: Domain not found
+          brand | SENDER      | 451 | 4.1.7 Unverified address: address verification in progress
+          brand | END_OF_DATA | 451 | Sender verify deferred
+          copy  | RECIPIENT   | 454 | 4.7.1 <owner@toko.example>: Relay access denied
+          copy  | RECIPIENT   | 450 | 4.7.25 Client host rejected: cannot find your hostname
+          """)
+  void temporaryRejectionOfOneSenderOrRecipientNeedsNoOperator(
+      String email, Stage stage, int code, String text) {
+    Failure failure = judged(email, FailureReport.smtp(stage, code, text));
+
+    assertThat(((Retry) policy.afterFailure(claimed(0, null), SMTP, failure, true, false)).delay())
+        .hasMinutes(1);
+    assertThat(
+            ((Failed) policy.afterFailure(claimed(4, null), SMTP, failure, true, false))
+                .attempt()
+                .cause())
+        .as("the cause that is replayed automatically")
+        .isEqualTo(Cause.PROVIDER_UNAVAILABLE);
+  }
+
+  @Test
+  void permanentRejectionOfABrandsSenderNeedsAnOperator() {
+    for (FailureReport report :
+        List.of(
+            FailureReport.smtp(Stage.RECIPIENT, 553, "5.1.8 Sender address rejected"),
+            FailureReport.http(403, null, "The from address is not verified"))) {
+      Result last =
+          policy.afterFailure(claimed(4, null), SMTP, judged("brand", report), true, false);
+
+      assertThat(((Failed) last).attempt().cause()).isEqualTo(Cause.CREDENTIALS_REFUSED);
+    }
+  }
+
+  private static Failure judged(String email, FailureReport report) {
+    Call call = Call.start(UUID.randomUUID(), "a@example.com", false, email.equals("copy"));
+    return new FailureDetector(CircuitBreaker.ofDefaults("email"))
+        .onFailure(call.withBrandSender(email.equals("brand")), report, null);
   }
 
   @Test
