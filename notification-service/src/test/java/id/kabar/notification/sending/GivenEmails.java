@@ -1,6 +1,8 @@
 package id.kabar.notification.sending;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Claimed emails and providers for unit tests. */
@@ -43,8 +46,16 @@ public final class GivenEmails {
   }
 
   public static ClaimedEmail secret() {
+    return requested("\"secret\":true");
+  }
+
+  public static ClaimedEmail message() {
+    return requested("\"messageBytes\":1");
+  }
+
+  private static ClaimedEmail requested(String field) {
     UUID id = UUID.randomUUID();
-    byte[] data = ("{\"secret\":true,\"emailId\":\"" + id + "\"}").getBytes(UTF_8);
+    byte[] data = ("{" + field + ",\"emailId\":\"" + id + "\"}").getBytes(UTF_8);
     return new ClaimedEmail(
         new Envelope(id, id, "any", data),
         "claim",
@@ -62,6 +73,17 @@ public final class GivenEmails {
       String provider, int count, Duration ago, boolean keyValid) {
     return new UnknownAttempts(
         OffsetDateTime.now(ZoneOffset.UTC).minus(ago), ago, count, provider, keyValid);
+  }
+
+  /** A provider without idempotency keys that declares these capabilities. */
+  public static SelectedProvider provider(
+      String name, boolean attachments, boolean inline, boolean brands) {
+    EmailProvider provider = mock();
+    when(provider.checkLogin()).thenReturn(Optional.of("accepts the key"));
+    when(provider.supportsAttachments()).thenReturn(attachments);
+    when(provider.supportsInlineAttachments()).thenReturn(inline);
+    when(provider.supportsBrands()).thenReturn(brands);
+    return provider(name, provider);
   }
 
   /** Only the one named {@code http} supports idempotency keys. */

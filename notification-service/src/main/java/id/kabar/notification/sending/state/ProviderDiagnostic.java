@@ -1,12 +1,14 @@
 package id.kabar.notification.sending.state;
 
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Reports provider logins and the sending state to {@code kabar doctor}. */
@@ -32,6 +34,7 @@ class ProviderDiagnostic implements Diagnostic {
   public List<Finding> run() {
     List<Finding> findings = new ArrayList<>();
     LoginCheck.runAll(providers).forEach(check -> findings.add(login(check)));
+    providers.all().forEach(provider -> limitsForMessages(provider).ifPresent(findings::add));
     findings.add(state(sending.refresh()));
     if (settings.redirectTo() != null) {
       findings.add(
@@ -54,6 +57,27 @@ class ProviderDiagnostic implements Diagnostic {
                   + Objects.requireNonNullElse(check.settings(), "the provider's settings")
                   + ".");
     };
+  }
+
+  /** Not a warning, because the shop may send no messages. */
+  private Optional<Finding> limitsForMessages(SelectedProvider provider) {
+    List<String> limits = new ArrayList<>();
+    if (!provider.supportsBrands()) {
+      limits.add("its own sender name or Reply-To (EmailProvider.supportsBrands)");
+    }
+    if (!provider.supportsInlineAttachments()) {
+      limits.add("a cid: image (EmailProvider.supportsInlineAttachments)");
+    }
+    String result =
+        provider.equals(providers.primary())
+            ? "such messages would become dead letters"
+            : "in an outage, all messages would wait for " + providers.primary().name();
+    return limits.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.ok(
+                "%s cannot send a shop's own message with %s; %s"
+                    .formatted(provider.name(), String.join(" or ", limits), result)));
   }
 
   private static Finding state(SendingStatus status) {

@@ -1,0 +1,51 @@
+package id.kabar.notification.sending.state;
+
+import static id.kabar.notification.sending.GivenEmails.provider;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.settings.GivenSettings;
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProviderDiagnosticTest {
+
+  @Test
+  void namesWhatAProviderOrFallbackLacksForMessagesWithoutAWarning() {
+    List<Finding> findings =
+        run(provider("old", true, false, false), provider("second", true, false, true));
+
+    assertThat(findings).extracting(Finding::severity).containsOnly(Severity.OK);
+    assertThat(findings)
+        .extracting(Finding::message)
+        .filteredOn(message -> message.contains("message"))
+        .satisfiesExactly(
+            primary ->
+                assertThat(primary)
+                    .contains("old", "supportsBrands", "supportsInlineAttachments", "dead letters"),
+            fallback ->
+                assertThat(fallback)
+                    .contains("second", "supportsInlineAttachments", "wait")
+                    .doesNotContain("supportsBrands"));
+  }
+
+  @Test
+  void namesNoProviderThatCanSendEveryMessage() {
+    assertThat(run(provider("new", true, true, true)))
+        .noneMatch(finding -> finding.message().contains("message"));
+  }
+
+  private static List<Finding> run(SelectedProvider... all) {
+    EmailProviders providers = mock();
+    when(providers.primary()).thenReturn(all[0]);
+    when(providers.all()).thenReturn(List.of(all));
+    SendingState sending = mock();
+    when(sending.refresh()).thenReturn(SendingStatus.ACTIVE);
+    return new ProviderDiagnostic(providers, sending, GivenSettings.email()).run();
+  }
+}
