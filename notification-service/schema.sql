@@ -1406,6 +1406,8 @@ CREATE INDEX inbox_of_job ON public.inbox USING btree (job_id) WHERE (job_id IS 
 
 CREATE INDEX inbox_of_order ON public.inbox USING btree (order_id, arrived);
 
+CREATE INDEX inbox_ordinary_due ON public.inbox USING btree (due_at) WHERE ((NOT large) AND (public.is_secret_email(payload) IS NOT TRUE));
+
 CREATE INDEX inbox_secret_due ON public.inbox USING btree (due_at, large) WHERE public.is_secret_email(payload);
 
 CREATE INDEX processed_event_by_type_and_time ON public.processed_event USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), COALESCE(received_at, created_at)) WHERE (owner IS NULL);

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param unknown earlier attempts that may have been accepted; null if there is none
  * @param probe whether it tests if the provider has recovered
  * @param shopCopy whether it is the shop's copy of a customer's email
- * @param attachmentBytes an upper bound of its attachments' size; null if it has none
+ * @param attachmentBytes an upper bound of the size of its attachments and its message; null if it
+ *     has neither
  * @param claimedAt by {@link System#nanoTime()}
  */
 public record ClaimedEmail(

@@ -9,6 +9,7 @@ import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,14 +70,13 @@ public class Claims {
     }
   }
 
-  private record Fallback(String provider, boolean withAttachments, boolean withBrands) {}
-
   /**
    * A row of the claim statement.
    *
    * @param email null if it was not claimed
    */
-  private record Inspected(@Nullable ClaimedEmail email, String status, boolean replayed) {}
+  private record Inspected(
+      @Nullable ClaimedEmail email, String status, boolean replayed, boolean secret) {}
 
   private final QueueStatements statements;
   private final Results results;
@@ -84,6 +85,9 @@ public class Claims {
   private final LedgerCheckpoints checkpoints;
   private final Duration lifetime;
   private final Map<String, Object> rules;
+
+  /** By lane, whether a secret email is next: this instance did not claim one last. */
+  private final Map<Lane, Boolean> secretsTurn = new ConcurrentHashMap<>();
 
   Claims(
       QueueStatements statements,
@@ -123,7 +127,10 @@ public class Claims {
     return statements.query(ANY_DUE, Map.of(), (row, _) -> row.getBoolean(1)).getFirst();
   }
 
-  /** Claims the emails that have been due longest; none while sending is suspended. */
+  /**
+   * Claims the emails that have been due longest, secret ones and others in turn; none while
+   * sending is suspended.
+   */
   public List<ClaimedEmail> claim(ClaimRequest request) {
     return claimDue(request, Mode.ACTIVE, null, ANY_TIME);
   }
@@ -153,14 +160,10 @@ public class Claims {
 
   /**
    * Claims emails that no other provider may have accepted, unless an operator paused sending.
-   *
-   * @param withAttachments false leaves the emails with attachments to the primary provider
-   * @param withBrands the same for the emails of a brand
+   * Those that the fallback may be unable to send are left to the primary provider.
    */
-  public List<ClaimedEmail> claimForFallback(
-      ClaimRequest request, String provider, boolean withAttachments, boolean withBrands) {
-    return claimDue(
-        request, Mode.FALLBACK, new Fallback(provider, withAttachments, withBrands), ANY_TIME);
+  public List<ClaimedEmail> claimForFallback(ClaimRequest request, SelectedProvider fallback) {
+    return claimDue(request, Mode.FALLBACK, fallback, ANY_TIME);
   }
 
   /**
@@ -193,16 +196,20 @@ public class Claims {
   }
 
   private List<ClaimedEmail> claimDue(
-      ClaimRequest request, Mode mode, @Nullable Fallback fallback, OffsetDateTime dueFrom) {
+      ClaimRequest request,
+      Mode mode,
+      @Nullable SelectedProvider fallback,
+      OffsetDateTime dueFrom) {
     String token = INSTANCE + UUID.randomUUID();
     Map<String, Object> parameters = new HashMap<>(rules);
     parameters.put("claim", token);
     parameters.put("lifetime", request.lifetime().toString());
     parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
     parameters.put("mode", mode.name());
-    parameters.put("fallback", fallback == null ? "" : fallback.provider());
-    parameters.put("withoutAttachments", fallback != null && !fallback.withAttachments());
-    parameters.put("withoutBrands", fallback != null && !fallback.withBrands());
+    parameters.put("fallback", fallback == null ? "" : fallback.identity());
+    parameters.put("withoutAttachments", fallback != null && !fallback.supportsAttachments());
+    parameters.put("withoutBrands", fallback != null && !fallback.supportsBrands());
+    parameters.put("withoutMessages", fallback != null && !fallback.supportsAllMessages());
     parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
     parameters.put("dueFrom", dueFrom);
     parameters.put("seen", checkpoints.requiredPosition());
@@ -212,6 +219,7 @@ public class Claims {
     for (int run = 0; run < MAX_STATEMENTS && claimed.size() < request.limit(); run++) {
       parameters.put("limit", request.limit() - claimed.size());
       parameters.put("window", window);
+      parameters.put("secretsTurn", secretsTurn.getOrDefault(request.lane(), true));
       List<Inspected> rows =
           statements.query(
               request.lane() == Lane.LARGE ? CLAIM_LARGE : CLAIM_SMALL,
@@ -222,7 +230,11 @@ public class Claims {
                           ? email(row, token, mode, request.lane(), now)
                           : null,
                       row.getString("status"),
-                      row.getBoolean("reported")));
+                      row.getBoolean("reported"),
+                      row.getBoolean("secret")));
+      rows.stream()
+          .filter(row -> row.email() != null)
+          .forEach(row -> secretsTurn.put(request.lane(), !row.secret()));
       claimed.addAll(sendable(rows));
       if (rows.stream().anyMatch(row -> row.status().equals("EXPIRED"))) {
         expired.closeBatch(); // at once, because later emails of their orders wait

@@ -8,6 +8,6 @@ public enum Lane {
   SMALL,
   LARGE;
 
-  /** With more bytes of fixed and request attachments together, an email is large. */
+  /** With more bytes of attachments and message together, an email is large. */
   static final long MAX_SMALL_BYTES = 200 * 1024;
 }

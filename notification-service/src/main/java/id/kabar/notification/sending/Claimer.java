@@ -136,11 +136,7 @@ class Claimer {
             limit ->
                 dispatch(
                     lane,
-                    claims.claimForFallback(
-                        request(lane, limit),
-                        fallback.provider().identity(),
-                        fallback.provider().supportsAttachments(),
-                        fallback.provider().supportsBrands()),
+                    claims.claimForFallback(request(lane, limit), fallback.provider()),
                     limit));
   }
 

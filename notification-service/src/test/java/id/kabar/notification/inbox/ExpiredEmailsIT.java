@@ -3,7 +3,6 @@ package id.kabar.notification.inbox;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.refundAfter;
-import static id.kabar.notification.store.GivenStore.upTo;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An expired email is finished wherever it waits, and a secret one goes first. */
+/** An expired email is finished wherever it waits. */
 @Tag("sql")
 class ExpiredEmailsIT {
 
@@ -95,28 +94,6 @@ class ExpiredEmailsIT {
     store.enqueue(other);
 
     store.claimOnly(other);
-  }
-
-  @Test
-  void secretGoesFirstButNotEveryTimeIfItKeepsFailing() {
-    NewEmail earlier = receipt();
-    store.enqueue(earlier);
-    store.enqueue(receipt());
-    store.enqueue(email);
-
-    for (int attempt = 1; attempt <= 5; attempt++) {
-      List<ClaimedEmail> claimed = store.claims.claim(upTo(1));
-      assertThat(claimed).extracting(ClaimedEmail::eventId).containsExactly(id(email));
-      store.retry(claimed.getFirst(), Cause.PROVIDER_UNAVAILABLE);
-    }
-
-    assertThat(store.claims.claim(upTo(1)))
-        .extracting(ClaimedEmail::eventId)
-        .containsExactly(id(earlier));
-    store.run("update processed_event set last_failed_at = now() - interval '26 s'");
-    assertThat(store.claims.claim(upTo(1)))
-        .extracting(ClaimedEmail::eventId)
-        .containsExactly(id(email));
   }
 
   private void expire() {

@@ -1,5 +1,6 @@
 package id.kabar.notification.inbox;
 
+import static id.kabar.notification.sending.GivenEmails.provider;
 import static id.kabar.notification.store.GivenStore.LIFETIME;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
@@ -45,6 +46,8 @@ class LanesIT {
           {}                                                         | 300000 | LARGE | 300000
           {"attachmentBytes": 150000}                                | 150000 | LARGE | 300000
           {"data":{"attachmentBytes":1},"attachmentBytes":300000}    |        | LARGE | 300000
+          {"messageBytes": 100000}                                   |        | SMALL | 100000
+          {"messageBytes": 150000, "attachmentBytes": 150000}        |        | LARGE | 300000
           é \\u0000 "attachmentBytes": x                             |        | SMALL |
           """)
   void allAttachmentsTogetherDecideTheLane(String payload, Long fixed, Lane lane, Long bytes) {
@@ -91,7 +94,7 @@ class LanesIT {
     enqueue("{\"attachmentBytes\":1}", withFile);
     store.enqueue(without);
 
-    assertThat(store.claims.claimForFallback(upTo(10), "custom", false, true))
+    assertThat(store.claims.claimForFallback(upTo(10), provider("custom", false, false, true)))
         .extracting(ClaimedEmail::eventId)
         .containsExactly(id(without));
     store.claimOnly(withFile);
@@ -107,10 +110,19 @@ class LanesIT {
     enqueue("{\"brand\":null,\"data\":{\"brand\":\"visa\"}}", paidByCard);
     enqueue("{\"brand\":", malformed);
 
-    assertThat(store.claims.claimForFallback(upTo(10), "custom", true, false))
+    assertThat(store.claims.claimForFallback(upTo(10), provider("custom", true, true, false)))
         .extracting(ClaimedEmail::eventId)
         .containsExactlyInAnyOrder(id(paidByCard), id(malformed), id(ofPlugin));
     store.claimOnly(branded);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, 1", "false, true, 0", "true, false, 0"})
+  void fallbackClaimsAMessageOnlyIfItCanSendAny(boolean inline, boolean brands, int claimed) {
+    enqueue("{\"messageBytes\":1}", receipt());
+
+    assertThat(store.claims.claimForFallback(upTo(10), provider("custom", true, inline, brands)))
+        .hasSize(claimed);
   }
 
   private static void enqueue(String payload, NewEmail... emails) {

@@ -118,6 +118,24 @@ class QueuePlansIT {
   }
 
   @Test
+  void claimFindsAReceiptWithoutReadingAFloodOfSecrets() {
+    planOnEmptyTables(() -> store.claims.claim(upTo(2)));
+    store.run(
+        """
+        insert into inbox (event_id, order_id, since, due_at, type, payload, headers)
+        select gen_random_uuid(), gen_random_uuid(), now(), now() - n * interval '1 ms', 'type', convert_to(?, 'UTF8'), '[]'
+        from generate_series(1, 20000) n
+        """,
+        SecretTurnsIT.SECRET);
+    store.enqueue(GivenStore.receipt(), GivenStore.receipt(), GivenStore.receipt());
+
+    // A claim inspects as many emails of each kind as it may claim.
+    assertReadsAtMost(
+        4 * MAX_BUFFERS_PER_EMAIL, () -> assertThat(store.claims.claim(upTo(2))).hasSize(2));
+    assertThat(store.texts("select event_id from processed_event where type <> 'type'")).hasSize(3);
+  }
+
+  @Test
   void pollOfTheLargeLaneReadsNothingOfASmallBacklog() {
     var request = new ClaimRequest(Lane.LARGE, 1, GivenStore.LIFETIME, null, Map.of());
     Runnable poll = () -> assertThat(store.claims.claim(request)).isEmpty();

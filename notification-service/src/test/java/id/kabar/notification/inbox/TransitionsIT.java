@@ -1,5 +1,6 @@
 package id.kabar.notification.inbox;
 
+import static id.kabar.notification.sending.GivenEmails.provider;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.refundAfter;
@@ -163,7 +164,7 @@ class TransitionsIT {
     NewEmail unsent = receipt();
     store.enqueue(unsent);
 
-    assertThat(store.claims.claimForFallback(upTo(1), "ses", true, true))
+    assertThat(store.claims.claimForFallback(upTo(1), provider("ses", true, true, true)))
         .extracting(ClaimedEmail::eventId)
         .containsExactly(id(unsent));
   }

@@ -31,6 +31,7 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.GivenPolicies;
 import id.kabar.notification.sending.state.GivenRoutes;
@@ -52,6 +53,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.DataAccessResourceFailureException;
 
 /** When an email is sent, and when it counts as "may be sent" without idempotency keys. */
@@ -330,6 +333,17 @@ class EmailSenderTest {
         .thenReturn(Optional.of(GivenEmails.provider("new", withAttachments)));
     assertThat(given.duringOutage(providers).choose(withFile(null)).provider().name())
         .isEqualTo("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, second", "false, true, ses", "true, false, ses"})
+  void fallbackGetsAMessageOnlyIfItCanSendAny(boolean inline, boolean brands, String chosen) {
+    SelectedProvider fallback = GivenEmails.provider("second", true, inline, brands);
+    when(providers.primary()).thenReturn(GivenEmails.provider("ses", withAttachments));
+    when(providers.fallback()).thenReturn(Optional.of(fallback));
+
+    assertThat(given.duringOutage(providers).choose(GivenEmails.message()).provider().name())
+        .isEqualTo(chosen);
   }
 
   private void givenFixedAttachment() {

@@ -123,6 +123,10 @@ public class Routes {
             != null) {
       return primary;
     }
+    if (!fallback.provider().supportsAllMessages()
+        && StoredEvent.of(email.envelope().data()).isMessage()) {
+      return primary;
+    }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.
     boolean unavailable =
         sending.needsFallback()
