@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static id.kabar.notification.content.KnownFields.joined;
 
+import id.kabar.notification.content.templates.Doubtful;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,13 @@ final class DataVariables {
     variables.put("paymentMethod", paymentMethod(data.path("paymentMethod")));
     variables.put("invoiceUrl", new EventData(data).url("invoiceUrl"));
     variables.put("addressLines", address);
-    variables.put("hasAddress", !address.isEmpty());
+    variables.put(
+        "hasAddress",
+        PostalAddress.lacksStreet(data.path("deliveryAddress"))
+            ? new Doubtful(
+                !address.isEmpty(),
+                "data.deliveryAddress has no known street field; send it as a list of lines")
+            : !address.isEmpty());
     variables.put("instructionLines", instructions);
     variables.put("hasInstructions", !instructions.isEmpty());
   }
@@ -88,7 +95,7 @@ final class DataVariables {
     return StringUtils.capitalize(code.replace('_', ' '));
   }
 
-  private static Object plain(JsonNode value) {
+  static Object plain(JsonNode value) {
     return switch (value.getNodeType()) {
       case OBJECT -> {
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -1,6 +1,7 @@
 package id.kabar.notification.content;
 
 import static id.kabar.notification.content.KnownFields.joined;
+import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,10 +29,35 @@ final class PostalAddress {
       countries(
           "AT BE BG CH CY CZ DE DK FI FR GR HR HU IL IS LI LU MA MC MT NL NO NZ PL PT RS SE SG SI SK");
 
+  /** In their own script, an address starts with the postcode and ends with the recipient. */
+  private static final Set<String> LARGEST_FIRST = countries("CN HK JP KR MO TW");
+
+  private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}");
+  private static final Pattern EAST_ASIAN =
+      Pattern.compile("[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}]");
+
+  private static final String STREET =
+      "line1 address1 addressline1 streetline1 street1 street streetname streetaddress address addresslines lines"
+          + " streetaddress1 streetandnumber addressline pobox";
+
   private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");
 
   /** By two- and three-letter code and by English name, in lower case. */
   private static final Map<String, String> CODES = codes();
+
+  /** Likewise by a name in the country's own language. Loaded when the first one occurs. */
+  private static final class NativeNames {
+    static final Map<String, String> CODES =
+        Stream.of(Locale.getAvailableLocales())
+            .filter(
+                it ->
+                    it.getCountry().equals("JP") || POSTCODE_BEFORE_CITY.contains(it.getCountry()))
+            .collect(
+                toUnmodifiableMap(
+                    it -> it.getDisplayCountry(it).toLowerCase(Locale.ROOT),
+                    Locale::getCountry,
+                    (first, _) -> first));
+  }
 
   /** A country that the shop gave as a code. The email shows its name in its own language. */
   record Country(String code) {
@@ -47,41 +73,74 @@ final class PostalAddress {
     if (address.isArray()) {
       return address.valueStream().flatMap(each -> lines(each).stream()).toList();
     }
-    return address.isObject()
-        ? lines(
-            new KnownFields(address, "name", "address"), new KnownFields(address.path("country")))
-        : List.copyOf(KnownFields.lines(address));
+    return address.isObject() ? ofObject(address) : List.copyOf(KnownFields.lines(address));
   }
 
-  private static List<Object> lines(KnownFields fields, KnownFields countryObject) {
+  /** Whether an object has content, but no street under a known name. */
+  static boolean lacksStreet(JsonNode address) {
+    if (address.isArray()) {
+      return address.valueStream().anyMatch(JsonNode::isObject)
+          && address.valueStream().allMatch(PostalAddress::lacksStreet);
+    }
+    return address.valueStream().anyMatch(it -> it.isObject() || !KnownFields.lines(it).isEmpty())
+        && fieldsOf(address).linesOf(STREET).isEmpty();
+  }
+
+  private static KnownFields fieldsOf(JsonNode address) {
+    return new KnownFields(address, "name", "address");
+  }
+
+  private static List<Object> ofObject(JsonNode address) {
+    KnownFields fields = fieldsOf(address);
+    var countryObject = new KnownFields(address.path("country"));
     String country =
-        firstOf(countryObject.text("name code"), fields.text("country countryname countrycode"));
+        firstOf(
+            countryObject.text("name code country"),
+            fields.text("country countryname countrycode addresscountry"));
     String place =
-        CODES.getOrDefault(
-            firstOf(countryObject.text("code"), fields.text("countrycode"), country)
-                .toLowerCase(Locale.ROOT),
-            "");
-    String person =
-        joined(" ", fields.text("firstname givenname"), fields.text("lastname familyname surname"));
-    List<Object> lines = new ArrayList<>();
-    lines.add(firstOf(person, fields.text("fullname recipientname recipient name")));
-    lines.add(fields.text("company companyname organization"));
-    lines.addAll(street(fields, NUMBER_BEFORE_STREET.contains(place)));
-    lines.addAll(fields.linesOf("line2 address2 addressline2 streetline2 street2 apartment"));
-    lines.addAll(fields.linesOf("line3 address3 addressline3"));
-    lines.add(
-        joined(
-            ", ",
-            fields.text("subdistrict kelurahan"),
-            fields.text("district suburb dependentlocality kecamatan")));
-    String city = fields.text("city locality town adminarea2 kota");
+        Stream.of(
+                countryObject.text("code iso"),
+                fields.text("countrycode countryiso2 countryiso countryid"),
+                country)
+            .map(PostalAddress::code)
+            .reduce("", PostalAddress::firstOf);
+    String city = fields.text("city locality town adminarea2 kota addresslocality");
     String region = region(fields, place);
     String postcode = fields.text("postalcode postcode zip zipcode kodepos");
+    String first = fields.text("firstname givenname");
+    String last = fields.text("lastname familyname surname");
+    String name = fields.text("fullname recipientname recipient name");
+    String company = fields.text("company companyname organization");
+    String subdistrict = fields.text("subdistrict kelurahan");
+    String district =
+        fields.text("district suburb dependentlocality kecamatan cityarea sublocality");
+    List<String> street = street(fields, NUMBER_BEFORE_STREET.contains(place));
+    List<Object> lines = new ArrayList<>();
+    if ((place.isEmpty() || LARGEST_FIRST.contains(place))
+        && EAST_ASIAN.matcher(region + city + street).find()) {
+      lines.add(place.equals("JP") ? postcode.replaceFirst("^(?=\\d)", "〒") : postcode);
+      lines.add(
+          joined(
+              HANGUL.matcher(region + city + street).find() ? " " : "",
+              region.replaceFirst("^[A-Z]{2}\\d+$", ""), // WooCommerce's code, such as JP13
+              city,
+              district,
+              subdistrict,
+              String.join(" ", street)));
+      lines.addAll(afterStreet(fields));
+      lines.addAll(List.of(company, firstOf(joined(" ", last, first), name)));
+    } else {
+      lines.addAll(List.of(firstOf(joined(" ", first, last), name), company));
+      lines.addAll(street);
+      lines.addAll(afterStreet(fields));
+      lines.add(joined(", ", subdistrict, district));
+      lines.add(
+          POSTCODE_BEFORE_CITY.contains(place)
+              ? joined(", ", joined(" ", postcode, city), region)
+              : joined(" ", joined(", ", city, region), postcode));
+    }
     lines.add(
-        POSTCODE_BEFORE_CITY.contains(place)
-            ? joined(", ", joined(" ", postcode, city), region)
-            : joined(" ", joined(", ", city, region), postcode));
-    lines.add(!place.isEmpty() && country.matches("[A-Za-z]{2,3}") ? new Country(place) : country);
+        !place.isEmpty() && country.matches("([A-Za-z]{2,3})?") ? new Country(place) : country);
     lines.removeIf(""::equals);
     return lines;
   }
@@ -90,7 +149,8 @@ final class PostalAddress {
   private static String region(KnownFields fields, String country) {
     String region =
         fields.text(
-            "state province region stateorprovince administrativearea adminarea1 county provinsi");
+            "state province region stateorprovince administrativearea adminarea1 county provinsi prefecture countryarea"
+                + " statename provincename stateorregion addressregion administrativedistrictlevel1 statecode provincecode regioncode");
     Matcher code = REGION_CODE.matcher(region);
     return WITHOUT_REGION.contains(code.matches() ? code.group(1) : country)
         ? ""
@@ -98,14 +158,32 @@ final class PostalAddress {
   }
 
   private static List<String> street(KnownFields fields, boolean numberFirst) {
-    List<String> lines =
-        fields.linesOf(
-            "line1 address1 addressline1 streetline1 street1 street streetname streetaddress address addresslines lines");
-    String number = fields.text("housenumber housenumberorname streetnumber");
+    List<String> lines = fields.linesOf(STREET);
+    String number = fields.text("housenumber housenumberorname streetnumber streetnr");
     String street = String.join(" ", lines);
     return number.isEmpty()
         ? lines
         : List.of(numberFirst ? joined(" ", number, street) : joined(" ", street, number));
+  }
+
+  private static List<String> afterStreet(KnownFields fields) {
+    return Stream.of(
+            "line2 address2 addressline2 streetline2 street2 streetaddress2 additionaladdressline1 additionalstreetinfo streetadditional",
+            "building",
+            "apartment flat suite unit",
+            "line3 address3 addressline3 additionaladdressline2 additionaladdressinfo")
+        .map(fields::linesOf)
+        .distinct()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns the ISO code for a code or a name, or an empty string. */
+  private static String code(String country) {
+    String name = country.toLowerCase(Locale.ROOT);
+    return CODES.containsKey(name) || name.length() < 2
+        ? CODES.getOrDefault(name, "")
+        : NativeNames.CODES.getOrDefault(name, "");
   }
 
   private static String firstOf(String... texts) {

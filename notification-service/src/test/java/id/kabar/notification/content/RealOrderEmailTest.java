@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,7 +146,9 @@ class RealOrderEmailTest {
     assertThat(CONTENT.email("refund", "{}").text()).contains("Ceramic mug\n  1 x Rp 40.000");
   }
 
-  /** The field names of Stripe, WooCommerce, Shopify, PayPal, Vendure, Adyen and Midtrans. */
+  /**
+   * The field names of Stripe, WooCommerce, Shopify, PayPal, Vendure, Adyen, Midtrans and others.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -165,6 +168,16 @@ class RealOrderEmailTest {
           {'city': 'Bangkok', 'state': 'TH-10', 'country': 'TH'} | Bangkok/Thailand
           {'city': 'Port', 'state': 'North', 'country': 'ZZ'} | Port, North/ZZ
           {'city': 'Ulm', 'state': 'DE-BW', 'country': 'Deutschland'} | Ulm/Deutschland
+          {'streetAddress1': '1 Way', 'streetAddress2': 'B', 'cityArea': 'Soho', 'city': 'Austin', 'countryArea': 'TX', 'country': {'code': 'US'}} | 1 Way/B/Soho/Austin, TX/United States
+          {'street': 'Weg 1', 'additionalAddressLine1': 'Haus B', 'additionalAddressLine2': '3. OG', 'zipcode': '28195', 'city': 'Bremen', 'countryId': '018f', 'country': {'iso': 'DE'}} | Weg 1/Haus B/3. OG/28195 Bremen/Germany
+          {'street': ['Weg 1', 'B'], 'postcode': '28195', 'city': 'Bremen', 'country_id': 'DE'} | Weg 1/B/28195 Bremen/Germany
+          {'streetName': 'Way', 'streetNumber': '1', 'additionalStreetInfo': 'Rear', 'building': 'Tower', 'apartment': '247', 'country': 'US'} | 1 Way/Rear/Tower/247/United States
+          {'streetAndNumber': 'Laan 5', 'streetAdditional': 'B', 'country_id': 57} | Laan 5/B
+          {'street': 'Weg 1', 'zip': '28195', 'city': 'Bremen', 'country': 'Deutschland'} | Weg 1/28195 Bremen/Deutschland
+          {'first_name': '太郎', 'last_name': '山田', 'address1': '神宮前1-2-3', 'address2': '青山ビル5F', 'city': '渋谷区', 'province': '東京都', 'zip': '150-0001', 'country': 'JP'} | 〒150-0001/東京都渋谷区神宮前1-2-3/青山ビル5F/山田 太郎/Japan
+          {'address_1': '神宮前1-2-3', 'city': '渋谷区', 'state': 'JP13', 'postcode': '150-0001', 'country': '日本'} | 〒150-0001/渋谷区神宮前1-2-3/日本
+          {'line1': '세종대로 110', 'city': '중구', 'state': '서울', 'zip': '04524'} | 04524/서울 중구 세종대로 110
+          {'line1': '1-2-3 Jingumae', 'city': 'Shibuya', 'state': 'Tokyo', 'zip': '150-0001', 'country': 'JP'} | 1-2-3 Jingumae/Shibuya, Tokyo 150-0001/Japan
           {'lat': 1.5, 'lng': 2.5} |
           'Weg 1\\nBerlin' | Weg 1/Berlin
           """)
@@ -199,6 +212,28 @@ class RealOrderEmailTest {
 
     assertThat(email.text()).contains("Payment method: " + printed + "\n");
     assertThat(email.text() + email.html()).doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          shipment | {'strasse': 'Weg 1', 'city': 'Ulm'} | 1
+          shipment | {'shipping': {'line1': 'Weg 1'}}    | 1
+          shipment | {'road': 'Weg', 'houseNumber': 1}   | 1
+          shipment | {'line1': 'Weg 1'}                  | 0
+          shipment | {'line1': '', 'city': ''}           | 0
+          shipment | ['Ulm']                             | 0
+          refund   | {'strasse': 'Weg 1', 'city': 'Ulm'} | 0
+          """)
+  void warnsOfAPrintedAddressWithoutAStreet(String kind, String address, int count) {
+    var warnings = new RenderWarnings();
+
+    warnings.during(() -> CONTENT.email(kind, "{'data': {'deliveryAddress': " + address + "}}"));
+
+    assertThat(warnings.list()).hasSize(count).allMatch(it -> it.contains("no known street"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.samskivert.mustache.Template;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ final class Values extends BasicCollector implements Mustache.Formatter {
 
   @Override
   public @Nullable Iterator<?> toIterator(Object value) {
+    if (value instanceof Doubtful(boolean condition, String warning)) {
+      RenderWarnings.add(warning);
+      return (condition ? List.of(true) : List.of()).iterator();
+    }
     boolean empty =
         value.equals("")
             || value instanceof Falsy
