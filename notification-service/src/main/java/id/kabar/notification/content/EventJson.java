@@ -1,12 +1,14 @@
 package id.kabar.notification.content;
 
 import id.kabar.notification.event.UnreadableRecord;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,6 +53,15 @@ final class EventJson {
               + (at == null ? "" : ": line " + at.getLineNr() + ", column " + at.getColumnNr()));
     } catch (NumberFormatException e) {
       throw new UnreadableRecord("a number is out of range");
+    }
+  }
+
+  /** Parses JSON that a field has as its text. */
+  static Optional<JsonNode> parseText(String text) {
+    try {
+      return Optional.of(JSON.readTree(text));
+    } catch (JacksonException | NumberFormatException e) {
+      return Optional.empty();
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a request's data as its kind's {@code example.json} and {@code required.txt} describe it.
@@ -22,6 +23,12 @@ final class ExpectedData {
 
   /** As MySQL, PostgreSQL, WooCommerce and forms write it. */
   private static final Pattern FALSE = Pattern.compile("(?i)\\s*(0(\\.0+)?|f|false|n|no|off)\\s*");
+
+  /** JSON, also inside a JSON string, or the result of PHP's {@code serialize}. */
+  private static final Pattern ENCODED = Pattern.compile("(?s)\\s*(\"?[\\[{].*|a:\\d+:\\{.*|null)");
+
+  private static final String REQUEST_AGAIN =
+      "; correct the data and request the email again with a new key";
 
   private ExpectedData() {}
 
@@ -35,7 +42,7 @@ final class ExpectedData {
         template.example() == null
             ? TemplateCatalog.ANY
             : RequestExample.of(template.example()).shape();
-    Object read = read(data, shape);
+    Object read = read(data, shape, "data");
     List<String> problems = new ArrayList<>();
     for (String field : template.required()) {
       List<String> path = List.of(field.split("\\.", -1));
@@ -44,26 +51,45 @@ final class ExpectedData {
     if (!problems.isEmpty()) {
       throw RenderFailed.permanently(
           FailureReason.TEMPLATE_FAILED,
-          "The required field "
-              + String.join(", and ", problems)
-              + "; correct the data and request the email again with a new key");
+          "The required field " + String.join(", and ", problems) + REQUEST_AGAIN);
     }
     warnOfMisspelledLinks(data, shape);
     return read;
   }
 
-  private static Object read(Object value, Object shape) {
+  private static Object read(Object value, Object shape, String field) {
+    if (isContainer(shape) && value instanceof String text && !text.isBlank()) {
+      return decode(text, shape, field);
+    }
     return switch (shape) {
       case Boolean _ when FALSE.matcher(value.toString()).matches() -> new Falsy(value.toString());
-      case List<?> list when value instanceof List<?> given -> elements(given, list.getFirst());
+      case List<?> list when value instanceof List<?> given ->
+          elements(given, list.getFirst(), field);
       case List<?> list when value instanceof Map<?, ?> given ->
           isKeyedList(given, list.getFirst())
-              ? elements(given.values(), list.getFirst())
-              : read(given, list.getFirst());
+              ? elements(given.values(), list.getFirst(), field)
+              : read(given, list.getFirst(), field);
       case Map<?, ?> fields when value instanceof Map<?, ?> given && !given.isEmpty() ->
-          object(given, fields);
+          object(given, fields, field);
       default -> value;
     };
+  }
+
+  /** Reads a list or an object that was encoded twice. */
+  private static Object decode(String text, Object shape, String field) {
+    boolean encoded = ENCODED.matcher(text).matches();
+    Optional<JsonNode> json = encoded ? EventJson.parseText(text) : Optional.empty();
+    if (json.isPresent()) {
+      return read(DataVariables.plain(json.get()), shape, field);
+    }
+    if (shape instanceof List<?> list && isContainer(list.getFirst())) {
+      String problem = field + " is text, but example.json has a list";
+      if (encoded) {
+        throw RenderFailed.permanently(FailureReason.TEMPLATE_FAILED, problem + REQUEST_AGAIN);
+      }
+      RenderWarnings.add(problem);
+    }
+    return text;
   }
 
   /** PHP encodes a list as an object once its keys have gaps or are ids. */
@@ -74,21 +100,24 @@ final class ExpectedData {
             && given.values().stream().allMatch(Map.class::isInstance));
   }
 
-  private static List<Object> elements(Collection<?> given, Object shape) {
+  private static List<Object> elements(Collection<?> given, Object shape, String field) {
     return given.stream()
         .map(
             each ->
                 isEmpty(each) && shape instanceof Map<?, ?> fields
-                    ? object(Map.of(), fields)
-                    : read(each, shape))
+                    ? object(Map.of(), fields, field)
+                    : read(each, shape, field))
         .toList();
   }
 
-  private static Object object(Map<?, ?> given, Map<?, ?> fields) {
+  private static Object object(Map<?, ?> given, Map<?, ?> fields, String field) {
     Map<Object, Object> object = new LinkedHashMap<>(given);
     fields.forEach(
         (name, shape) ->
-            object.compute(name, (_, value) -> value == null ? Falsy.ABSENT : read(value, shape)));
+            object.compute(
+                name,
+                (_, value) ->
+                    value == null ? Falsy.ABSENT : read(value, shape, field + "." + name)));
     return object;
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Data and templates that differ from what their kind expects. */
 class TemplateMistakesTest {
@@ -118,6 +119,31 @@ class TemplateMistakesTest {
             (lines, text) ->
                 assertThat(kind.email("{\"lines\": " + lines.replace('\'', '"') + "}").text())
                     .isEqualTo(text));
+  }
+
+  @Test
+  void listThatWasEncodedTwiceHasItsLinesOrNamesItsField() throws IOException {
+    var kind = kind("{{#data.lines}}{{name}}{{#gift}}!{{/gift}};{{/data.lines}}{{data.code}}");
+    String list = "[{\"name\": \"a\", \"gift\": 0}, {\"name\": \"b\"}]";
+
+    for (Object lines :
+        List.of(
+            list,
+            JsonMapper.shared().writeValueAsString(list),
+            "{\"0\": {\"name\": \"a\"}, \"2\": {\"name\": \"b\"}}",
+            List.of("{\"name\": \"a\"}", "{\"name\": \"b\"}"))) {
+      assertThat(kind.email(Map.of("lines", lines, "code", "[1]")).text()).isEqualTo("a;b;[1]");
+    }
+    assertThat(kind.email(Map.of("lines", "[]", "code", 1)).text()).isEqualTo("1");
+    for (String broken : List.of("[{\"name\": \"hidden", "a:1:{i:0;s:6:\"hidden\";}")) {
+      assertThatExceptionOfType(RenderFailed.class)
+          .isThrownBy(() -> kind.email(Map.of("lines", broken)))
+          .withMessageContainingAll("data.lines", "new key")
+          .withMessageNotContaining("hidden")
+          .matches(RenderFailed::isPermanent);
+    }
+    kind.email(Map.of("lines", "none", "code", 1));
+    assertThat(kind.warnings).contains("data.lines is text, but example.json has a list");
   }
 
   @Test
