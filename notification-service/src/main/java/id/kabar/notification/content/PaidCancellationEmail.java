@@ -1,5 +1,7 @@
 package id.kabar.notification.content;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.springframework.stereotype.Component;
 
 /** Confirms that a paid order was cancelled. A refund has its own email. */
@@ -14,5 +16,12 @@ class PaidCancellationEmail extends CancellationEmail {
   @Override
   public String eventType() {
     return "id.kabar.PaidOrderCancelled.v1";
+  }
+
+  @Override
+  public Map<String, Object> variables(EventData event) {
+    Map<String, Object> variables = new HashMap<>(super.variables(event));
+    variables.put("nothingToRefund", event.raw("refundableAmount").longValue(-1) == 0);
+    return variables;
   }
 }

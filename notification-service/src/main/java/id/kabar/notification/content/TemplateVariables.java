@@ -27,6 +27,7 @@ final class TemplateVariables {
     variables.put("toCustomer", event.hasOrder() && !(requested && forOther));
     variables.put("shop", branding.variables());
     variables.put("copy", event.has(EmailKinds.COPY_OF));
+    variables.put("nothingToRefund", false); // any kind may use the sentences that test it
     variables.putAll(requested ? fromData(kind, event) : kind.variables(event));
     return variables;
   }

@@ -102,6 +102,10 @@ class RealOrderEmailTest {
           confirmation      | 'orderedAt': '2026-11-19T01:00:00Z'                  | 19 November | 30 November
           cancellation      | 'cancelledAt': '2026-11-19T01:00:00Z'                | 19 November | 30 November
           paid-cancellation | 'cancelledAt': '2026-11-19T01:00:00Z'                | 19 November | No payment
+          paid-cancellation | 'refundableAmount': 0                                | cancelled.  | refund
+          paid-cancellation | 'refundableAmount': 0                                | cancelled.  | payment
+          paid-cancellation | 'refundableAmount': 1                                | Any refund  | No payment
+          paid-cancellation | 'refundableAmount': null                             | Any refund  | No payment
           refund            | 'amount': 6000, 'revisedAmount': 6000                | in full     | part of
           refund            | 'amount': 4490, 'revisedAmount': 6000                | part of     | in full
           refund            | 'amount': 100, 'revisedAmount': 6000                 | €60.00      | in full

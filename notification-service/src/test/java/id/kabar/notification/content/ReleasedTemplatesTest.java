@@ -115,10 +115,11 @@ class ReleasedTemplatesTest {
       for (String locale : List.of("en", "id", "de")) {
         for (String order : ORDERS) {
           Email email = content.email(kind, "{'customerLocale': '" + locale + "', " + order + "}");
-          // The one intended difference: the released discount has another minus sign than other
-          // amounts.
-          parts.addAll(
-              List.of(email.subject(), email.text(), email.html().replace("&minus;", "-")));
+          // The intended differences: the released discount has another minus sign than other
+          // amounts, and its Indonesian has one word for quantity and amount.
+          Stream.of(email.subject(), email.text(), email.html())
+              .map(part -> part.replace("&minus;", "-").replace("Kuantitas:", "Jumlah:"))
+              .forEach(parts::add);
         }
       }
     }
