@@ -3,6 +3,8 @@ package id.kabar.notification.content;
 import com.samskivert.mustache.MustacheException;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
+import id.kabar.notification.content.templates.Links;
+import id.kabar.notification.content.templates.NumberOrder;
 import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.store.FailureReason;
@@ -72,19 +74,34 @@ class EmailRenderer {
       EmailKind kind, EventData event, Templates.Selection selection, Map<String, Object> context) {
     EmailTemplate template = selection.template();
     String folder = template.language().toLanguageTag() + "/" + kind.name() + "/";
+    boolean rightToLeft = Boolean.TRUE.equals(context.get("rightToLeft"));
+    String subject = execute(template.subject(), context, folder + "subject.txt");
+    String text = execute(template.text(), context, folder + template.textFile());
+    String html = execute(template.html(), context, folder + "body.html");
+    requireSchemes(html, folder);
     var email =
         new Email(
             selection.branding().from(),
             event.address("customerEmail"),
-            subject(execute(template.subject(), context, folder + "subject.txt")),
-            execute(template.text(), context, folder + template.textFile()),
-            execute(template.html(), context, folder + "body.html"),
+            subject(NumberOrder.inText(subject, rightToLeft)),
+            NumberOrder.inText(text, rightToLeft),
+            NumberOrder.inHtml(html, rightToLeft),
             selection.branding().replyTo(),
             HEADERS,
             selection.attachments());
     return event.has(EmailKinds.COPY_OF)
         ? ShopCopy.of(email, event.address(EmailKinds.COPY_TO), template.labels())
         : email;
+  }
+
+  private static void requireSchemes(String html, String folder) {
+    if (Links.lacksScheme(html)) {
+      throw RenderFailed.permanently(
+          FailureReason.TEMPLATE_FAILED,
+          "Template "
+              + folder
+              + "body.html has a link whose scheme is not http or https. A request with corrected data needs a new key");
+    }
   }
 
   private static Map<String, Object> context(
@@ -105,12 +122,12 @@ class EmailRenderer {
   /** Formats follow the language of the template and the region of the customer or the shop. */
   private static Locale formatLocale(
       @Nullable Locale requested, Locale template, Branding branding) {
+    boolean shopsLanguage = branding.language().getLanguage().equals(template.getLanguage());
     if (requested != null && requested.getLanguage().equals(template.getLanguage())) {
-      return requested;
+      boolean onlyLanguage = requested.equals(Locale.of(requested.getLanguage()));
+      return onlyLanguage && shopsLanguage ? branding.language() : requested;
     }
-    return branding.language().getLanguage().equals(template.getLanguage())
-        ? branding.language()
-        : template;
+    return shopsLanguage ? branding.language() : template;
   }
 
   /** Amounts then match dates and quantities. Templates from before the list keep their digits. */

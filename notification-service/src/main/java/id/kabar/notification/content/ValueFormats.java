@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +37,10 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
   private static final Locale INDONESIAN = Locale.of("id", "ID");
 
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG);
-  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("HH:mm zzz", Locale.ROOT);
-  private static final DateTimeFormatter DATE_TIME =
-      new DateTimeFormatterBuilder()
-          .append(DATE)
-          .appendLiteral(", ")
-          .append(TIME)
-          .toFormatter(Locale.ROOT);
+  private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("zzz", Locale.ROOT);
+
+  /** These languages have a 24-hour clock with a colon in every region. */
+  private static final Set<String> FIXED_CLOCK = Set.of("en", "id");
 
   private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
   private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,18}(\\.\\d{1,18})?");
@@ -89,8 +85,7 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
     return switch (value) {
       case Money money -> new Formatted(money, money.format(amounts(money.currency())));
       case Quantity quantity -> new Formatted(quantity, quantity.format(amounts(ofOrder)));
-      case Instant time ->
-          new Formatted(time, DATE_TIME.withLocale(dates).format(time.atZone(zone)));
+      case Instant time -> new Formatted(time, withZone(Format.DATETIME, time.atZone(zone)));
       case PostalAddress.Country country -> country.nameIn(dates);
       case List<?> list -> list.stream().map(each -> format(each, ofOrder)).toList();
       case Map<?, ?> map -> {
@@ -156,22 +151,36 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
   }
 
   private String time(Format format, String field, String text) {
-    DateTimeFormatter formatter;
     Temporal time = parse(text);
-    if (time instanceof ZonedDateTime) {
-      formatter = format == Format.DATE ? DATE : format == Format.TIME ? TIME : DATE_TIME;
-    } else if (time instanceof LocalDate && format != Format.TIME) {
-      formatter = DATE;
-    } else if (time instanceof LocalTime && format == Format.TIME) {
-      formatter = CLOCK;
-    } else {
+    if (time instanceof ZonedDateTime && format != Format.DATE) {
+      return withZone(format, time);
+    }
+    if (time == null || (time instanceof LocalTime) != (format == Format.TIME)) {
       throw new NotFormattable(
           field,
           format == Format.TIME
               ? "is not a time in ISO 8601, such as 17:00 or 2026-12-07T10:00:00Z"
               : "is not a date in ISO 8601, such as 2026-12-07 or 2026-12-07T10:00:00Z");
     }
-    return formatter.withLocale(dates).format(time);
+    return format == Format.TIME ? clock(format, time) : DATE.withLocale(dates).format(time);
+  }
+
+  private String withZone(Format format, Temporal time) {
+    return clock(format, time) + " " + ZONE.withLocale(dates).format(time);
+  }
+
+  /** Returns the time of day, after the date if the format has one. */
+  private String clock(Format format, Temporal time) {
+    FormatStyle date = format == Format.TIME ? null : FormatStyle.LONG;
+    var pattern = new DateTimeFormatterBuilder();
+    if (!FIXED_CLOCK.contains(dates.getLanguage())) {
+      pattern.appendLocalized(date, FormatStyle.SHORT);
+    } else if (date == null) {
+      pattern.appendPattern("HH:mm");
+    } else {
+      pattern.append(DATE).appendPattern(", HH:mm");
+    }
+    return pattern.toFormatter(dates).format(time).replace('\u202f', ' '); // as in Money
   }
 
   /** A time without an offset is in the shop's zone. Returns null for any other text. */

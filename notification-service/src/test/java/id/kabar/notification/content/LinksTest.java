@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import id.kabar.notification.provider.Email;
 import java.io.IOException;
@@ -58,6 +59,11 @@ class LinksTest {
       https://s.example/?next={{url}}       | https://s.example/a%20b  | -                     | https://s.example/?next=https%3A%2F%2Fs.example%2Fa%2520b
       https://{{x}}/a                       | -                        | s.example:8443        | https://s.example:8443/a
       https://{{x}}.s.example/a             | -                        | other.example/        | https://other.example%2F.s.example/a
+      {{x}}://{{url}}/a                     | s.example                | https                 | https://s.example/a
+      {{x}}://{{url}}/a                     | s.example:8080           | http:                 | http://s.example:8080/a
+      {{x}}//{{url}}/a                      | s.example                | https:                | https://s.example/a
+      {{none}}://{{domain}}/a               | -                        | s.example             | https://s.example/a
+      http{{none}}://{{domain}}/a           | -                        | s.example             | http://s.example/a
       https://shop{{x}}.s.example/a         | -                        | 2                     | https://shop2.s.example/a
       """;
 
@@ -167,6 +173,17 @@ class LinksTest {
         .containsExactly("%2F%2Fother.example", "/%2F%2Fother.example", "https:///");
     assertThat(kind.warnings)
         .containsExactly("data.url is missing or empty", "data.host is missing or empty");
+  }
+
+  @Test
+  void linkWithAnotherSchemeIsADeadLetter() throws IOException {
+    var kind =
+        new GivenKind(folder, "body.html", "<a href='{{data.scheme}}://{{data.host}}/a'>Open</a>");
+
+    assertThatExceptionOfType(RenderFailed.class)
+        .isThrownBy(() -> kind.email(Map.of("scheme", "javascript", "host", "s.example")))
+        .withMessageContainingAll("en/note/body.html", "http or https")
+        .matches(RenderFailed::isPermanent);
   }
 
   @Test

@@ -20,6 +20,9 @@ public final class Links {
   private static final Pattern SCHEME = Pattern.compile("(?i)https?:/{2,}");
   private static final Pattern ORIGIN = Pattern.compile("(?i)(https?:)?//[^/?#]+");
 
+  private static final Pattern WITHOUT_SCHEME =
+      Pattern.compile("(?i)<a\\s[^<>]*\\bhref\\s*=\\s*[\"']?://");
+
   private static final Pattern LINK_NAME = Pattern.compile("(?i).*(url|link)");
   private static final Pattern PATH_NAME =
       Pattern.compile("(?i).*(path|pathname|route|uri|url|link)");
@@ -57,6 +60,20 @@ public final class Links {
   /** Whether a field is named as a link, such as {@code payUrl}. */
   public static boolean isLinkName(String field) {
     return LINK_NAME.matcher(field).matches();
+  }
+
+  /** Whether the scheme of a link was dropped, because it is not HTTP or HTTPS. */
+  public static boolean lacksScheme(String html) {
+    return WITHOUT_SCHEME.matcher(html).find();
+  }
+
+  /** Returns what a value adds as the scheme of the text after it, or an empty string. */
+  static String scheme(String value, String next) {
+    if (!next.startsWith("://")) {
+      return next.startsWith("//") && value.matches("(?i)https?:") ? value : "";
+    }
+    String name = value.isBlank() ? "https" : value.strip().replaceFirst(":/*$", "");
+    return name.matches("(?i)https?") ? name : "";
   }
 
   /** Returns the link that running text ends in, or an empty string. */

@@ -95,6 +95,11 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
     if (value.isBlank() && field.ofData()) {
       RenderWarnings.add(field.name() + " is missing or empty");
     }
+    String scheme = Links.scheme(value, place.next());
+    if (!scheme.isEmpty() && !place.word().matches(".*[\\w" + VALUE + "]")) {
+      out.write(scheme + place.joint());
+      return;
+    }
     String attribute = place.attribute();
     out.write(attribute == null ? inText(before, value) : inAttribute(attribute, before, value));
   }
