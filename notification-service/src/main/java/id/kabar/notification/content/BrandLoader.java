@@ -68,7 +68,7 @@ final class BrandLoader {
       Brands brands, BrandFolder folder, @Nullable Brand before, boolean shopUnchanged) {
     Branding branding;
     try {
-      branding = folder.settings(defaults::ofBrand);
+      branding = folder.settings(defaults::ofBrand, Branding::language);
     } catch (InvalidTemplate e) {
       if (before == null) {
         throw e;

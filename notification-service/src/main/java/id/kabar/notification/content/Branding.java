@@ -1,6 +1,8 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.content.templates.InvalidTemplate;
 import id.kabar.notification.content.templates.Links;
+import id.kabar.notification.content.templates.Property;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
 import java.time.DateTimeException;
@@ -27,6 +29,7 @@ import org.springframework.util.Assert;
 class Branding {
 
   private static final Pattern COLOR = Pattern.compile("#?((?:\\p{XDigit}{3}){1,2})");
+  private static final Pattern SVG = Pattern.compile("(?i)[^?#]*\\.svgz?([?#].*)?");
 
   /** Above this relative luminance (WCAG 2), black text has more contrast than white. */
   private static final double LIGHT = 0.179;
@@ -52,15 +55,14 @@ class Branding {
     }
 
     /** Also reads the name of its setting or environment variable. */
-    static Key named(String text) {
+    static Key of(Property line) {
+      String text = line.key();
       String name = CopyRecipients.fold(text).replace(".", "").replaceFirst("^(email)?(shop)?", "");
       return Stream.of(values())
           .filter(key -> CopyRecipients.fold(key.name()).equals(name))
           .findFirst()
           .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "unknown setting " + text + "; use one of " + List.of(values())));
+              () -> line.invalid("unknown setting " + text + "; use one of " + List.of(values())));
     }
 
     @Override
@@ -69,18 +71,30 @@ class Branding {
     }
   }
 
-  /** Values as they were written, in a brand's file or in the settings. */
-  private record Given(Map<Key, String> values, boolean inFile) {
+  /** Values as they were written, in the lines of a brand's file or in the settings. */
+  private record Given(Map<Key, String> values, Map<Key, Property> lines) {
 
     <T> Optional<T> read(Key key, Function<String, T> parser) {
       try {
         return Optional.ofNullable(values.get(key)).map(parser);
       } catch (IllegalArgumentException | DateTimeException e) {
-        throw inFile
-            ? new IllegalArgumentException(key + " is invalid; use " + key.expected, e)
+        Property line = lines.get(key);
+        throw line != null
+            ? line.invalid(key + " is invalid; use " + key.expected)
             : new InvalidConfigurationPropertyValueException(
                 key.prefix + key, values.get(key), "Use " + key.expected + ".");
       }
+    }
+
+    List<String> warnings() {
+      boolean svg = SVG.matcher(values.getOrDefault(Key.LOGO_URL, "")).matches();
+      String logo = svg ? "Gmail shows no SVG logo; use a PNG or JPEG" : null;
+      if (lines.isEmpty()) {
+        return svg ? List.of(Key.LOGO_URL.prefix + Key.LOGO_URL + ": " + logo) : List.of();
+      }
+      return lines.entrySet().stream()
+          .flatMap(it -> it.getValue().warning(it.getKey() == Key.LOGO_URL ? logo : null).stream())
+          .toList();
     }
   }
 
@@ -91,10 +105,11 @@ class Branding {
   private final ZoneId timeZone;
   private final List<String> legalLines;
   private final Map<String, Object> variables;
+  private final List<String> warnings;
 
   @Autowired
   Branding(ContentSettings settings, EmailSettings email) {
-    this(given(settings, email.from()), email.language(), email.languages(), email.timeZone());
+    this(given(settings, email.from()), email.language(), email.locales(), email.timeZone());
   }
 
   private Branding(Given given, Locale defaultLanguage, List<Locale> listed, ZoneId defaultZone) {
@@ -108,6 +123,7 @@ class Branding {
     Optional<Mailbox> support = given.read(Key.SUPPORT_EMAIL, Mailbox::parse);
     Optional<Locale> own = given.read(Key.LANGUAGE, Branding::locale);
     String color = given.read(Key.COLOR, Branding::color).orElse(color(ContentSettings.COLOR));
+    this.warnings = given.warnings();
     this.from = sender.quoted();
     this.replyTo =
         given
@@ -147,21 +163,23 @@ class Branding {
     values.put(Key.SUPPORT_EMAIL, settings.shop().supportEmail());
     values.put(Key.LEGAL_FOOTER, settings.shop().legalFooter());
     values.values().removeIf(Objects::isNull);
-    return new Given(values, false);
+    return new Given(values, Map.of());
   }
 
   /**
    * Reads another brand's file. It inherits only the languages and the time zone, because any other
    * value would identify this brand.
    *
-   * @throws IllegalArgumentException if a value is missing, unknown or invalid
+   * @throws IllegalArgumentException if the sender is missing
+   * @throws InvalidTemplate if a line is unknown or invalid
    */
-  Branding ofBrand(Map<String, String> properties) {
+  Branding ofBrand(List<Property> file) {
+    Map<Key, Property> lines = new EnumMap<>(Key.class);
+    file.forEach(line -> lines.put(Key.of(line), line));
     Map<Key, String> values = new EnumMap<>(Key.class);
-    properties.forEach(
-        (name, value) -> values.put(Key.named(name), value.replaceFirst("^'([^']*)'$", "$1")));
+    lines.forEach((key, line) -> values.put(key, line.value().replaceFirst("^'([^']*)'$", "$1")));
     values.values().removeIf(String::isBlank);
-    return new Branding(new Given(values, true), language, languages, timeZone);
+    return new Branding(new Given(values, lines), language, languages, timeZone);
   }
 
   String from() {
@@ -195,6 +213,11 @@ class Branding {
 
   Map<String, Object> variables() {
     return variables;
+  }
+
+  /** Mistakes that do not keep it from loading. */
+  List<String> warnings() {
+    return warnings;
   }
 
   private static Locale locale(String value) {

@@ -235,6 +235,7 @@ class EmailController {
       }
       Locale requested = EmailRenderer.locale(data);
       Templates.Selection selection = templates.select(brand, kind, requested);
+      selection.branding().warnings().forEach(RenderWarnings::add);
       selection.template().warnings().forEach(RenderWarnings::add);
       Email email = renderer.render(kind, data, selection);
       return new Example(brand, kind.name(), email, requested, selection.template().language());

@@ -356,7 +356,9 @@ public class Templates implements Diagnostic {
         .forEach(problems::add);
     for (List<String> warnings :
         List.of(
-            brand.catalog().warnings(), brand.attachments().warnings(brand.catalog().kinds()))) {
+            brand.branding().warnings(),
+            brand.catalog().warnings(),
+            brand.attachments().warnings(brand.catalog().kinds()))) {
       warnings.forEach(warning -> problems.add(new Problem(false, warning, "Fix or remove it.")));
     }
     Stream.concat(

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.StringUtils;
 
 /**
  * The email provider and the sender.
@@ -57,18 +58,24 @@ public record EmailSettings(
     @DefaultValue Webhooks webhooks,
     @Nullable String templates,
     @DefaultValue("en-GB") Locale language,
-    @DefaultValue List<Locale> languages,
+    @DefaultValue List<String> languages,
     @DefaultValue("UTC") ZoneId timeZone) {
 
   public EmailSettings {
     from = validSender(from);
     redirectTo = redirectTo == null || redirectTo.isBlank() ? null : validRedirect(redirectTo);
+  }
+
+  /** The listed languages and the default one. As a locale, {@code de fr} would be de_FR. */
+  public List<Locale> locales() {
     // Without a list, a new translation must not replace the shop's own English templates.
-    languages =
-        languages.isEmpty()
-            ? List.of(Locale.of("id"))
-            : Stream.concat(languages.stream().filter(Objects::nonNull), Stream.of(language))
-                .toList();
+    return languages.isEmpty()
+        ? List.of(Locale.of("id"))
+        : Stream.concat(
+                Stream.of(StringUtils.tokenizeToStringArray(String.join(",", languages), ",; \t"))
+                    .map(tag -> Objects.requireNonNull(StringUtils.parseLocale(tag))),
+                Stream.of(language))
+            .toList();
   }
 
   private static String validRedirect(String address) {

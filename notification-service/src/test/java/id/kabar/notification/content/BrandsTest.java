@@ -11,6 +11,7 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.store.FailureReason;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.FileSystemUtils;
 
 /** Brand folders beside the default brand of the settings. */
@@ -120,20 +123,20 @@ class BrandsTest {
     for (var mistake :
         Map.of(
                 "name=Tee",
-                "from is missing",
+                ": from is missing",
                 "from=Tee",
-                "from is invalid",
+                ", line 1: from is invalid",
                 FROM + "colour=fff",
-                "unknown setting colour",
+                ", line 2: unknown setting colour",
                 FROM + "color=red",
-                "color is invalid",
+                ", line 2: color is invalid",
                 FROM + "language=German",
-                "language is invalid",
+                ", line 2: language is invalid",
                 FROM + "time-zone=Berlin",
-                "time-zone is invalid")
+                ", line 2: time-zone is invalid")
             .entrySet()) {
       write(SETTINGS, mistake.getKey());
-      assertWaits(content, "brand.properties: " + mistake.getValue());
+      assertWaits(content, "brand.properties" + mistake.getValue());
     }
     assertThat(load().email("receipt", "{}").from()).startsWith("Toko");
 
@@ -147,6 +150,44 @@ class BrandsTest {
     assertWaits(content, "create ");
     assertThatThrownBy(() -> content.email("receipt", "{'brand': 7}"))
         .hasMessageContaining("the brand 7");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "name=Teehaus # main shop, comment",
+    "logo-url=https://tee.example/logo.SVG?v=2, SVG",
+    "from=tee@tee.example, from is repeated"
+  })
+  void mistakeThatStillLoadsIsReportedWithItsFileAndLine(String line, String warning)
+      throws IOException {
+    write(SETTINGS, FROM + "color = #7c2d12\nlegal-footer=Shop #1\n" + line);
+    GivenContent content = load();
+
+    assertThat(content.templates.run())
+        .hasSize(2)
+        .last()
+        .asString()
+        .containsSubsequence("brand.properties, line 4: ", warning);
+    assertThat(content.templates.usableKinds("tee")).contains("receipt");
+  }
+
+  @Test
+  void svgLogoOfTheDefaultBrandIsReported() {
+    var content = new GivenContent("shop.logo-url", "https://toko.example/logo.svg");
+
+    assertThat(content.templates.run().toString()).contains("email.shop.logo-url: ", "SVG");
+  }
+
+  @Test
+  void fileMayBeInWindows1252IfItsLanguageUsesThat() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    write(SETTINGS, "");
+
+    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Müller €\nlanguage=de", windows);
+    assertThat(load().email("receipt", TEE).text()).contains("bei Müller €.");
+
+    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Ma³y\nlanguage=pl", windows);
+    assertWaits(load(), "line 2: unknown character encoding");
   }
 
   @Test

@@ -7,6 +7,7 @@ import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The built-in translations, and a shop's own sentences. */
 class LanguagesTest {
@@ -35,7 +37,132 @@ class LanguagesTest {
   @ParameterizedTest
   @MethodSource("languages")
   void translationHasTheKeysAndPlaceholdersOfEnglish(String language) throws IOException {
-    assertThat(placeholders(language)).isEqualTo(placeholders("en"));
+    Map<String, List<String>> expected = new HashMap<>(placeholders("en"));
+    if (language.equals("pl")) { // a name would need the vocative
+      expected.put("customer.greeting", List.of());
+    }
+
+    assertThat(placeholders(language)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  void quantityAndAmountAreDifferentWords(String language) throws IOException {
+    assertThat(Files.readAllLines(BUILT_IN.resolve(language + ".properties")))
+        .filteredOn(line -> line.matches("(quantity|amount)=.*"))
+        .map(line -> line.split("=", 2)[1])
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          es-MX | es    | $1,234.00    | 1 de diciembre de 2026, 11:05 p.m. UTC
+          es-MX | es-ES | 1.234,00 MXN | 1 de diciembre de 2026, 23:05 UTC
+          en-GB | en    | MX$1,234.00  | 1 December 2026, 23:05 UTC
+          de    | en    | MX$1,234.00  | December 1, 2026, 23:05 UTC
+          de    | id    | MX$1.234,00  | 1 Desember 2026, 23:05 UTC
+          de    | ja    | MX$1,234.00  | 2026年12月1日 23:05 UTC
+          de    | ar    | 1,234.00 MX$ | 1 ديسمبر 2026، 11:05 م UTC
+          de    | fr    | 1 234,00 $MX | 1 décembre 2026 23:05 UTC
+          de    | de    | 1.234,00 MX$ | 1. Dezember 2026, 23:05 UTC
+          """)
+  void formatsFollowTheLanguageAndElseTheShopsRegion(
+      String shop, String customer, String amount, String time) {
+    String order =
+        "{'customerLocale': '%s', 'totalAmount': 123400, 'currency': 'MXN', 'paidAt': '2026-12-01T23:05:00Z'}";
+
+    Email email =
+        load("language", shop, "languages", customer).email("receipt", order.formatted(customer));
+
+    assertThat(email.text()).contains(amount, time + "\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"de fr", "de; fr", "it,de_AT  fr"})
+  void languagesMayBeSeparatedAsPeopleTypeThem(String languages) {
+    GivenContent content = load("languages", languages);
+
+    assertThat(subject(content, "de")).startsWith("Zahlung");
+    assertThat(subject(content, "fr")).startsWith("Paiement");
+  }
+
+  @Test
+  void shopsOwnSentenceIgnoresWhatIsLeftToRefund() throws IOException {
+    write("en/labels.properties", "paidCancellation.message=A refund follows.");
+    write("en/cancellation/body.txt", "{{label.paidCancellation.preheader}}");
+    GivenContent content = load();
+
+    assertThat(content.email("paid-cancellation", "{'refundableAmount': 0}").text())
+        .contains("A refund follows.");
+    assertThat(content.email("cancellation", "{}").text()).startsWith("Any refund");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          We will ship it soon.                              | has no =
+          shipping follows soon.                             | has no =
+          Note: we ship soon.                                | Note, which no template uses
+          shiping=Postage                                    | shiping, which no template uses
+          total=Sum                                          | total is repeated
+          receipt.title=See <a href="https://s.example">this | HTML
+          tax=VAT&nbsp;19                                    | HTML
+          receipt.title={n, plural, one {# item} other {#}}  | placeholder
+          receipt.title=Order %s                             | placeholder
+          tax=VAT {{taxAmount}}                              | only a key with a dot
+          tax=VAT # since 2026                               | comment
+          receipt.title=Sorry :-{                            | ends in {
+          """)
+  void mistakeThatStillLoadsIsReportedWithItsFileAndLine(String line, String warning)
+      throws IOException {
+    write("en/labels.properties", "total=All \\\r\n  in all\r\n# a \\\r\n" + line + "\r\n");
+    GivenContent content = load();
+
+    assertThat(content.templates.run())
+        .filteredOn(it -> it.toString().contains("WARN"))
+        .singleElement()
+        .asString()
+        .containsSubsequence("en/labels.properties, line 4: ", warning);
+    assertThat(content.templates.select(null, new ReceiptEmail(), null).template().warnings())
+        .as("for the preview")
+        .singleElement()
+        .asString()
+        .contains("line 4: ", warning);
+  }
+
+  @Test
+  void sentenceThatEndsInABraceIsMailedAsTyped() throws IOException {
+    write("en/labels.properties", "receipt.message=Sorry :-{\nreceipt.subject=Oh {");
+
+    Email email = load().email("receipt", "{}");
+
+    assertThat(email.subject()).isEqualTo("Oh {");
+    assertThat(email.text()).contains("Sorry :-{\n\nOrder: INV");
+    assertThat(email.html()).contains("Sorry :-{</p>");
+  }
+
+  @Test
+  void correctSentencesHaveNoWarning() throws IOException {
+    for (String language : languages()) {
+      write(
+          language + "/labels.properties",
+          Files.readString(BUILT_IN.resolve(language + ".properties")));
+    }
+    write(
+        "en_GB/labels.properties",
+        """
+        own : Order #1, 5 % off, 100%sure, R&D <help@s.example>
+        receipt.message=Order #{{orderNumber}} \\
+          {{label.own}}
+        """);
+
+    assertThat(load().templates.run()).hasSize(1);
   }
 
   @Test

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -29,9 +29,10 @@ public record BrandFolder(Path path) {
    * Reads its settings.
    *
    * @param parser throws {@link IllegalArgumentException} for an invalid one
+   * @param language of the parsed settings; it decides whether the file may be in Windows-1252
    * @throws InvalidTemplate if the file is missing or invalid
    */
-  public <T> T settings(Function<Map<String, String>, T> parser) {
+  public <T> T settings(Function<List<Property>, T> parser, Function<T, Locale> language) {
     if (!TemplateCatalog.isKindName(name())) {
       throw new InvalidTemplate(
           path + " is not used: the name of a brand has only a-z, 0-9, - and _");
@@ -43,9 +44,10 @@ public record BrandFolder(Path path) {
               .filter(each -> SETTINGS.equalsIgnoreCase(String.valueOf(each.getFileName())))
               .findFirst()
               .orElse(file);
-      var content =
-          new TemplateFile(file.toString(), "", ByteBuffer.wrap(Files.readAllBytes(file)), null);
-      return parser.apply(content.properties());
+      ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+      T draft = parser.apply(Property.in(new TemplateFile(file.toString(), "en", bytes, null)));
+      String own = language.apply(draft).getLanguage();
+      return parser.apply(Property.in(new TemplateFile(file.toString(), own, bytes, null)));
     } catch (NoSuchFileException e) {
       throw new InvalidTemplate(file + " is missing");
     } catch (IOException e) {

@@ -36,6 +36,10 @@ final class LabelFragments {
 
   private LabelFragments() {}
 
+  static boolean isTerm(String key) {
+    return key.equals(AT_SHOP) || FRAGMENTS.stream().anyMatch(each -> each.term().equals(key));
+  }
+
   /** Returns the labels of one file in both forms. */
   static Map<String, String> complete(Map<String, String> given) {
     Map<String, String> all = new HashMap<>(given);

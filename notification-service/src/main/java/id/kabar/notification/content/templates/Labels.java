@@ -1,11 +1,9 @@
 package id.kabar.notification.content.templates;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -35,7 +33,6 @@ final class Labels {
 
   private final Map<String, String> terms = new HashMap<>();
   private final Map<String, Sentence> sentences = new HashMap<>();
-  private final Set<String> used = new HashSet<>();
 
   // Every kind includes the same partials. Some are compiled only when an email is rendered.
   private final Map<TemplateFile, TemplateFile> expanded = new ConcurrentHashMap<>();
@@ -101,9 +98,9 @@ final class Labels {
     return Map.copyOf(terms);
   }
 
-  /** Whether a template that was compiled with these labels has this sentence. */
-  boolean isUsed(String key) {
-    return used.contains(PREFIX + key);
+  /** Finds the use of a key in a template. */
+  static Pattern useOf(String key) {
+    return Pattern.compile(Pattern.quote(PREFIX + key) + "\\s*[^\\w.\\s-]");
   }
 
   /** Returns the template with its sentences written out. */
@@ -120,7 +117,6 @@ final class Labels {
   }
 
   Optional<TemplateFile> partial(String name) {
-    used.add(name);
     return Optional.ofNullable(sentences.get(name))
         .map(sentence -> partials.computeIfAbsent(name, _ -> sentence.asPartial()));
   }
@@ -134,7 +130,15 @@ final class Labels {
         rewrite(
             template,
             words -> words,
-            tag -> Optional.ofNullable(sentences.get(tag.name())).map(source)));
+            tag ->
+                Optional.ofNullable(sentences.get(tag.name()))
+                    .map(source)
+                    .map(Labels::withSafeEnd)));
+  }
+
+  /** Other delimiters keep a final brace from merging with a tag after the sentence. */
+  private static String withSafeEnd(String source) {
+    return source.replaceFirst("\\{\\z", "{{=| |=}}{|={{ }}=|");
   }
 
   private static String rewrite(

@@ -39,6 +39,7 @@ final class TemplateCompiler {
     this.sentences = translations.labels(language);
     this.language = language;
     this.folderKind = folderKind;
+    warnings.addAll(translations.mistakes(language));
   }
 
   /**

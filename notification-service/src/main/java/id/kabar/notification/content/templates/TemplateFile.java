@@ -3,13 +3,10 @@ package id.kabar.notification.content.templates;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -64,19 +61,9 @@ record TemplateFile(String location, String language, ByteBuffer bytes, @Nullabl
     }
   }
 
-  /** Reads a properties file. Quotes around a value are dropped. */
   Map<String, String> properties() {
-    var properties = new Properties();
-    try {
-      properties.load(new StringReader(text()));
-    } catch (IOException | IllegalArgumentException e) {
-      throw new InvalidTemplate(location + ": " + e.getMessage());
-    }
     Map<String, String> values = new TreeMap<>();
-    properties.forEach(
-        (key, value) ->
-            values.put(
-                key.toString(), value.toString().strip().replaceFirst("^\"([^\"]*)\"$", "$1")));
+    Property.in(this).forEach(each -> values.put(each.key(), each.value()));
     return values;
   }
 

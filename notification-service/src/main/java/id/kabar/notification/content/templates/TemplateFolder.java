@@ -349,6 +349,20 @@ public final class TemplateFolder {
     return List.copyOf(folders.values());
   }
 
+  /** Whether any readable file, or one that it overrides, contains the pattern. */
+  boolean contains(Pattern pattern) {
+    for (TemplateFile file : files.values()) {
+      try {
+        if (pattern.matcher(file.text()).find()) {
+          return true;
+        }
+      } catch (InvalidTemplate e) {
+        // reported by the templates that use the file
+      }
+    }
+    return base != null && base.contains(pattern);
+  }
+
   /** Returns the content of each file by its path. */
   public Map<String, String> sources() {
     Map<String, String> sources = new TreeMap<>();

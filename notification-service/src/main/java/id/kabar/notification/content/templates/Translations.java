@@ -23,7 +23,7 @@ final class Translations {
   private final TemplateFolder builtIn;
   private final Set<String> builtInKeys;
   private final Set<Locale> languages = new HashSet<>(Set.of(Locale.ENGLISH));
-  private final Map<TemplateFile, Set<String>> ownKeys = new LinkedHashMap<>();
+  private final Map<TemplateFile, List<String>> mistakes = new LinkedHashMap<>();
   private final Map<Locale, Labels> labels = new HashMap<>();
   private final List<String> warnings = new ArrayList<>();
 
@@ -61,7 +61,7 @@ final class Translations {
     Set<String> missing = new TreeSet<>(builtInKeys);
     for (TemplateFile file : files) {
       Map<String, String> own = file.properties();
-      ownKeys.put(file, own.keySet());
+      mistakes.computeIfAbsent(file, _ -> LabelMistakes.in(file, this::isUsed));
       missing.removeAll(LabelFragments.complete(own).keySet());
       if (own.keySet().stream().filter(Labels::isSentence).anyMatch(builtInKeys::contains)) {
         languages.add(language);
@@ -73,6 +73,13 @@ final class Translations {
               + " lacks these keys, which stay in English: "
               + String.join(", ", missing));
     }
+  }
+
+  private boolean isUsed(String key) {
+    return builtInKeys.contains(key)
+        || LabelFragments.isTerm(key)
+        || shop.contains(Labels.useOf(key))
+        || jars.in(Set.of()).contains(Labels.useOf(key));
   }
 
   /** The built-in templates in these languages. */
@@ -91,16 +98,16 @@ final class Translations {
                     .toList()));
   }
 
-  /** Call this after all templates are compiled, which shows the unused sentences. */
+  /** Describes the mistakes in the shop's labels for one language. */
+  List<String> mistakes(Locale language) {
+    return shop.labels(language).stream()
+        .flatMap(file -> mistakes.getOrDefault(file, List.of()).stream())
+        .toList();
+  }
+
   List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
-    ownKeys.forEach(
-        (file, keys) ->
-            keys.stream()
-                .filter(key -> Labels.isSentence(key) && !builtInKeys.contains(key))
-                .filter(key -> labels.values().stream().noneMatch(each -> each.isUsed(key)))
-                .forEach(
-                    key -> all.add(file.location() + " has " + key + ", which no template uses")));
+    mistakes.values().forEach(all::addAll);
     return all;
   }
 }
