@@ -2,7 +2,9 @@ package id.kabar.systemtests;
 
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.MySqlServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -27,6 +29,26 @@ record ExampleDatabase(Database owner, Database reader) {
     owner.execute(Files.readString(Script.CHECKOUT.resolve("examples/sql/postgresql.sql")));
     owner.execute("grant select, update, delete on kabar_outbox to " + reader.user());
     return new ExampleDatabase(owner, reader);
+  }
+
+  /** The owner's name and password are {@code name}. */
+  static ExampleDatabase on(MySqlServer server, String name) throws IOException {
+    Database owner = server.createDatabase(name);
+    owner.execute(Files.readString(Script.CHECKOUT.resolve("examples/sql/mysql.sql")));
+    return new ExampleDatabase(
+        owner, server.createUser(name, name + "_kabar", "select, update, delete on kabar_outbox"));
+  }
+
+  /** Returns the owner's connection as a URL, which frameworks read. */
+  String url() {
+    URI jdbc = URI.create(owner.jdbcUrl().substring("jdbc:".length()));
+    return "%s://%s:%s@127.0.0.1:%s%s"
+        .formatted(
+            jdbc.getScheme().replace("mariadb", "mysql"),
+            owner.user(),
+            owner.password(),
+            jdbc.getPort(),
+            jdbc.getPath());
   }
 
   /** Runs SQL as the shop. */

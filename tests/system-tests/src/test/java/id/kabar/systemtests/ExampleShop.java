@@ -1,5 +1,6 @@
 package id.kabar.systemtests;
 
+import id.kabar.systemtests.OrderEmail.Kind;
 import java.util.List;
 import java.util.Map;
 
@@ -28,6 +29,11 @@ interface ExampleShop {
 
   /** Returns one email for each committed payment, refund and shipment. */
   List<OrderEmail> committed();
+
+  /** Returns the kinds of email that every run must cause. */
+  default List<Kind> kinds() {
+    return List.of(Kind.RECEIPT, Kind.REFUND, Kind.SHIPMENT);
+  }
 
   /** Returns the number of transactions that were rolled back after they had written a report. */
   int rollbacks();

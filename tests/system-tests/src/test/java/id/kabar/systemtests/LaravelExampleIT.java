@@ -84,7 +84,13 @@ class LaravelExampleIT {
     Run run =
         Script.run(
             Map.of(),
-            List.of(phpcs, "--standard=PSR12", "examples/laravel", LaravelShop.SOURCES.toString()));
+            List.of(
+                phpcs,
+                "--standard=PSR12",
+                "--ignore=*.blade.php",
+                "examples/laravel",
+                "examples/symfony-mailer",
+                LaravelShop.SOURCES.toString()));
 
     assertThat(run.code()).as(run.output()).isZero();
   }

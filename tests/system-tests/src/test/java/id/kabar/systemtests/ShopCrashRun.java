@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.ServerProcess;
-import id.kabar.systemtests.OrderEmail.Kind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -152,9 +151,7 @@ final class ShopCrashRun {
                 orderServiceKills,
                 emails.stream().collect(groupingBy(OrderEmail::kind, counting()))));
     assertThat(emails).containsExactlyInAnyOrderElementsOf(shop.committed());
-    assertThat(emails)
-        .extracting(OrderEmail::kind)
-        .contains(Kind.RECEIPT, Kind.REFUND, Kind.SHIPMENT);
+    assertThat(emails).extracting(OrderEmail::kind).containsAll(shop.kinds());
     assertThat(shop.progress()).as("orders").isGreaterThanOrEqualTo(orders);
     assertThat(shop.rollbacks()).as("rollbacks").isPositive();
     assertThat(shopKills).as("kills of the shop").isPositive();

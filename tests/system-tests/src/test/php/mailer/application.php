@@ -1,0 +1,51 @@
+<?php
+
+// phpcs:disable PSR1.Classes.ClassDeclaration.MultipleClasses -- the classes of a small Laravel application
+
+declare(strict_types=1);
+
+namespace Kabar\SystemTests;
+
+use Illuminate\Foundation\Auth\User as Authenticatable;
+use Illuminate\Mail\Mailable;
+use Illuminate\Mail\Mailables\Attachment;
+use Illuminate\Mail\Mailables\Content;
+use Illuminate\Mail\Mailables\Envelope;
+use Illuminate\Mail\Mailables\Headers;
+use Illuminate\Notifications\Notifiable;
+
+final class User extends Authenticatable
+{
+    use Notifiable;
+
+    public $timestamps = false;
+    protected $guarded = [];
+}
+
+final class Receipt extends Mailable
+{
+    public function __construct(public string $number, public int $total = 12, private readonly ?string $key = null)
+    {
+    }
+
+    public function envelope(): Envelope
+    {
+        return new Envelope(subject: "Your order $this->number");
+    }
+
+    public function content(): Content
+    {
+        return new Content(markdown: 'receipt', with: ['logo' => Example::LOGO]);
+    }
+
+    /** @return list<Attachment> */
+    public function attachments(): array
+    {
+        return [Attachment::fromData(fn (): string => Example::PDF, 'invoice.pdf')->withMime('application/pdf')];
+    }
+
+    public function headers(): Headers
+    {
+        return new Headers(text: array_filter(['X-Kabar-Key' => $this->key, 'X-Kabar-Reference' => $this->number]));
+    }
+}

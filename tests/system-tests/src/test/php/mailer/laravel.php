@@ -1,0 +1,55 @@
+<?php
+
+// Boots a Laravel application on DATABASE_URL, with the transport registered as its README says.
+
+declare(strict_types=1);
+
+use Illuminate\Config\Repository;
+use Illuminate\Foundation\Application;
+use Illuminate\Http\Request;
+use Illuminate\Support\Facades\Facade;
+use Illuminate\Support\Facades\Route;
+use Illuminate\Support\ServiceProvider;
+use Kabar\SystemTests\Example;
+use Kabar\SystemTests\User;
+use Monolog\Handler\TestHandler;
+
+require_once 'Illuminate/autoload.php';
+require_once __DIR__ . '/Example.php';
+require_once Example::FOLDER . '/KabarTransport.php';
+require_once __DIR__ . '/application.php';
+
+$app = new Application(getenv('SHOP_FOLDER'));
+// Blade reads the application's namespace here.
+file_put_contents($app->basePath('composer.json'), json_encode(['autoload' => ['psr-4' => ['App\\' => 'app/']]]));
+$app->instance('env', 'production');
+$app->instance('request', Request::create('https://shop.example'));
+$app->instance('config', new Repository([
+    'app' => ['name' => 'Toko Sari', 'key' => str_repeat('k', 32), 'url' => 'https://shop.example', 'locale' => 'en'],
+    'auth' => [
+        'defaults' => ['passwords' => 'users'],
+        'providers' => ['users' => ['driver' => 'eloquent', 'model' => User::class]],
+        'passwords' => ['users' => ['provider' => 'users', 'table' => 'password_reset_tokens', 'expire' => 60]],
+    ],
+    'database' => ['default' => 'shop', 'connections' => ['shop' => ['url' => getenv('DATABASE_URL'), 'prefix' => '']]],
+    'hashing' => ['driver' => 'bcrypt', 'bcrypt' => ['rounds' => 4]],
+    'logging' => [
+        'default' => 'memory',
+        'channels' => ['memory' => ['driver' => 'monolog', 'handler' => TestHandler::class]],
+    ],
+    'mail' => [
+        'default' => 'kabar',
+        'from' => ['address' => 'shop@shop.example', 'name' => 'Toko Sari'],
+        'mailers' => ['smtp' => ['transport' => 'array']],
+    ],
+    'view' => ['paths' => [__DIR__ . '/views'], 'compiled' => getenv('SHOP_FOLDER')],
+]));
+Facade::setFacadeApplication($app);
+foreach (ServiceProvider::defaultProviders()->toArray() as $provider) {
+    $app->register($provider);
+}
+$app->boot();
+Route::get('/reset/{token}', ['as' => 'password.reset', fn (): string => 'the form']);
+eval(Example::readmeBlock('php'));
+
+return $app;

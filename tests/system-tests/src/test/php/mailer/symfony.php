@@ -1,0 +1,71 @@
+<?php
+
+// Boots a Symfony application on DATABASE_URL, with the services of the transport's README, and returns its container.
+
+declare(strict_types=1);
+
+use Doctrine\DBAL\Connection;
+use Doctrine\DBAL\DriverManager;
+use Doctrine\DBAL\Tools\DsnParser;
+use Kabar\SystemTests\Example;
+use Psr\Log\LoggerInterface;
+use Psr\Log\NullLogger;
+use Symfony\Bundle\FrameworkBundle\FrameworkBundle;
+use Symfony\Bundle\TwigBundle\TwigBundle;
+use Symfony\Component\Config\Loader\LoaderInterface;
+use Symfony\Component\DependencyInjection\ContainerBuilder;
+use Symfony\Component\HttpKernel\Kernel;
+
+require_once 'Composer/InstalledVersions.php';
+require_once 'Doctrine/DBAL/autoload.php';
+require_once 'Symfony/Bundle/FrameworkBundle/autoload.php';
+require_once 'Symfony/Bundle/TwigBundle/autoload.php';
+require_once 'Symfony/Component/Mailer/autoload.php';
+require_once 'Symfony/Component/Yaml/autoload.php';
+require_once __DIR__ . '/Example.php';
+require_once Example::FOLDER . '/KabarTransport.php';
+
+$_ENV['FALLBACK_MAILER_DSN'] = 'null://null';
+
+$kernel = new class ('prod', false) extends Kernel {
+    public function registerBundles(): iterable
+    {
+        return [new FrameworkBundle(), new TwigBundle()];
+    }
+
+    public function getProjectDir(): string
+    {
+        return getenv('SHOP_FOLDER');
+    }
+
+    protected function getContainerClass(): string
+    {
+        return 'ShopContainer';
+    }
+
+    public function registerContainerConfiguration(LoaderInterface $loader): void
+    {
+        file_put_contents($services = "{$this->getProjectDir()}/services.yaml", Example::readmeBlock('yaml'));
+        $loader->load($services);
+        $loader->load(function (ContainerBuilder $container): void {
+            $container->loadFromExtension('framework', [
+                'secret' => 'secret',
+                'http_method_override' => false,
+                'php_errors' => ['log' => false],
+                'mailer' => ['dsn' => 'kabar://default'],
+            ]);
+            $container->loadFromExtension('twig', ['default_path' => __DIR__ . '/views']);
+            $container->register('logger', NullLogger::class);
+            $container->setAlias(LoggerInterface::class, 'logger');
+            // As DoctrineBundle does, which Debian does not have
+            $drivers = ['mysql' => 'pdo_mysql', 'postgresql' => 'pdo_pgsql'];
+            $url = (new DsnParser($drivers))->parse(getenv('DATABASE_URL'));
+            $container->register('doctrine.dbal.default_connection', Connection::class)
+                ->setFactory([DriverManager::class, 'getConnection'])->addArgument($url)->setPublic(true);
+            $container->setAlias('app.mailer', 'mailer')->setPublic(true);
+        });
+    }
+};
+$kernel->boot();
+
+return $kernel->getContainer();
