@@ -116,9 +116,10 @@ public record Sources(
       left join orders o on o.id = e.order_id
       """;
 
+  /** Position 100 holds the content of a message, which is not a file. */
   private static final String ATTACHMENTS =
       """
-      select event_id as "eventId", sha256 from attachment where sha256 is not null
+      select event_id as "eventId", sha256 from attachment where sha256 is not null and position < 100
       """;
 
   private static final String ERASED_EMAILS =
