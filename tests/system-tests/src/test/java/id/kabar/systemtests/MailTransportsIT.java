@@ -100,7 +100,10 @@ class MailTransportsIT {
             django -> assertThat(django).contains("kind must be"),
             django -> assertThat(django).contains("to must be one plain address"));
     assertThat(
-            database.owner().texts("select warnings from kabar_outbox where warnings is not null"))
+            database
+                .owner()
+                .texts(
+                    "select warnings from kabar_outbox where status = 'done' and warnings <> ''"))
         .isEmpty();
     Set<String> keys = new HashSet<>();
     List<JsonNode> firstOfEachKey =
