@@ -57,9 +57,10 @@ class EmailBackend(BaseEmailBackend):
             if not fallback:
                 raise UnsupportedEmailError(f"{reason} Set KABAR_FALLBACK_BACKEND.") from None
             logger.warning("%s Using the fallback backend.", reason)
-            unchanged = copy.copy(message)
+            other = copy.copy(message)
+            other.extra_headers = {k: v for k, v in message.extra_headers.items() if k.lower()[:8] != "x-kabar-"}
             transaction.on_commit(
-                lambda: get_connection(fallback).send_messages([unchanged]),
+                lambda: get_connection(fallback).send_messages([other]),
                 using=database,
                 robust=connections[database].in_atomic_block,  # the caller of a commit must not see it as failed
             )
@@ -151,6 +152,8 @@ def _file(attachment: Message | tuple[str | None, Any, str | None]) -> dict[str,
 def _mailbox(value: object) -> tuple[str, str]:
     """Returns the display name and the address. Kabar reports an address that is invalid."""
     name, address = parseaddr(_text(value))
+    if "@" not in address and (named := re.fullmatch(r"([^<>\r\n]*)<([^<>]+)>", _text(value).strip())):
+        name, address = named[1].strip(), named[2]  # a name that lacks its quotes, such as Ani [VIP]
     return _text(email.policy.default.header_factory("Comments", name)), address or _text(value)
 
 

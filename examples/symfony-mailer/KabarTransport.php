@@ -9,6 +9,7 @@ use Illuminate\Database\DatabaseManager as Laravel;
 use LengthException;
 use Psr\EventDispatcher\EventDispatcherInterface;
 use Psr\Log\LoggerInterface;
+use ReflectionMethod;
 use SensitiveParameter;
 use Symfony\Component\Mailer\Exception\TransportException;
 use Symfony\Component\Mailer\SentMessage;
@@ -18,6 +19,7 @@ use Symfony\Component\Mailer\Transport\TransportFactoryInterface;
 use Symfony\Component\Mailer\Transport\TransportInterface;
 use Symfony\Component\Mime\Email;
 use Symfony\Component\Mime\Header\UnstructuredHeader;
+use Symfony\Component\Mime\Message;
 use Symfony\Component\Mime\Part\TextPart;
 use Symfony\Component\Mime\RawMessage;
 use Throwable;
@@ -91,13 +93,17 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
     {
         $fallback = $this->fallback ?? throw new TransportException("$reason Configure a fallback mailer.");
         $this->getLogger()->warning("$reason Using the fallback mailer.");
+        $email = $message->getOriginalMessage(); // a clone of the application's
+        foreach ($email instanceof Message ? preg_grep('/^x-kabar-/', $email->getHeaders()->getNames()) : [] as $name) {
+            $email->getHeaders()->remove($name);
+        }
         $database = $this->database;
         $inTransaction = $database instanceof Doctrine
             ? $database->isTransactionActive()
             : $database->transactionLevel() > 0;
-        $send = function () use ($fallback, $message, $inTransaction): void {
+        $send = function () use ($fallback, $email, $message, $inTransaction): void {
             try {
-                $fallback->send($message->getOriginalMessage(), $message->getEnvelope());
+                $fallback->send($email, $message->getEnvelope());
             } catch (Throwable $failure) {
                 if (!$inTransaction) {
                     throw $failure;
@@ -125,7 +131,8 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
     /** @return array<string, mixed> what the rows of all recipients share */
     private function fields(RawMessage $email): array
     {
-        if (!$email instanceof Email || !($email->getAttachments() || self::hasText($email))) {
+        // Email overrides this method to build a body. A body that was set takes the place of its fields.
+        if (!$email instanceof Email || (new ReflectionMethod(Message::class, 'getBody'))->invoke($email)) {
             throw new UnexpectedValueException('it is raw, signed or encrypted MIME');
         }
         $fields = self::withoutBlanks([
@@ -180,6 +187,7 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
             if ($own && !array_diff($own, array_keys($ids))) {
                 continue; // the same image, embedded again
             }
+            serialize($part); // stores a stream's content in the part, because the fallback cannot read it again
             $content = $part->getBody();
             if ($content === '') {
                 $this->getLogger()->warning('Omitted an empty attachment, which Kabar does not accept.');
@@ -196,11 +204,6 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
         }
         self::limit(count($files), self::MAX_FILES, 'files');
         return [strtr($html, $ids), $files];
-    }
-
-    private static function hasText(Email $email): bool
-    {
-        return $email->getTextBody() !== null || $email->getHtmlBody() !== null;
     }
 
     private static function header(Email $email, string $name): string

@@ -137,6 +137,19 @@ class BackendTest(unittest.TestCase):
         kind, address = self.rows()
         self.assertEqual((kind["kind"], kind["brand"], address["to"]), ("Order Receipt", "toko-sari", two))
 
+    def test_malformed_display_name_costs_no_email(self) -> None:
+        for name in ("Ani [VIP]", self.to, 'Ani 5"'):
+            self.email(to=[f"{name} <{self.to}>"]).send()
+
+        self.assertEqual([row["to"] for row in self.rows()], [self.to] * 3)
+
+    def test_fallback_gets_none_of_kabars_headers(self) -> None:
+        mail.outbox = []
+        with self.assertLogs("kabar_mail", "WARNING"):
+            self.email(body="x" * MIB, headers={"x-kabar-customer": self.to, "References": "<a@b>"}).send()
+
+        self.assertEqual(mail.outbox[0].extra_headers, {"References": "<a@b>"})
+
     def test_text_becomes_valid_unicode(self) -> None:
         for body in ("ご注文 🌸", "ご注文".encode("iso-2022-jp"), "Caf\udce9", ""):
             message = self.email(body=body)

@@ -77,14 +77,31 @@ final class SymfonyTest extends TestCase
     public function testMimeMessageGoesToTheFallback(): void
     {
         $fallback = $this->createMock(TransportInterface::class);
-        $fallback->expects($this->exactly(2))->method('send');
+        $fallback->expects($this->exactly(3))->method('send');
         $transport = new KabarTransport($this->database, 'secret', $fallback, new NullLogger());
         $body = (new Email())->text('Signed')->getBody();
 
         $transport->send(new Message($this->email->getHeaders(), $body));
         $transport->send(new Email($this->email->getHeaders(), $body));
+        $transport->send((new Email($this->email->getHeaders()))->text('Not encrypted yet')->setBody($body));
 
         $this->assertSame([], $this->rows());
+    }
+
+    public function testFallbackGetsTheWholeStreamAndNoneOfKabarsHeaders(): void
+    {
+        $sent = null;
+        $fallback = $this->createStub(TransportInterface::class);
+        $fallback->method('send')->willReturnCallback(function (Email $email) use (&$sent): void {
+            $sent = $email;
+        });
+        $this->email->text('Hello')->attach(popen('head -c 6000000 /dev/zero', 'r'), 'large.bin');
+        $this->email->getHeaders()->addTextHeader('X-Kabar-Customer', 'sari@shop.example');
+
+        (new KabarTransport($this->database, 'secret', $fallback, new NullLogger()))->send($this->email);
+
+        $this->assertSame(6_000_000, strlen($sent->getAttachments()[0]->getBody()));
+        $this->assertFalse($sent->getHeaders()->has('X-Kabar-Customer'));
     }
 
     private function send(): void
