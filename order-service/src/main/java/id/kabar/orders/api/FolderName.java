@@ -18,6 +18,10 @@ public record FolderName(@JsonValue String value) {
     return TypedText.trimmed(typed).isEmpty() ? null : read(typed);
   }
 
+  public static @Nullable String textOf(@Nullable FolderName name) {
+    return name == null ? null : name.value;
+  }
+
   /**
    * Ignores case and surrounding spaces.
    *

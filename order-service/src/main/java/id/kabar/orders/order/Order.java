@@ -190,7 +190,11 @@ public class Order implements Persistable<UUID> {
         ? Optional.empty()
         : Optional.of(
             new PaidOrderCancelled(
-                eventId, snapshot(), now, advance(eventId, now), request.cancelledAt()));
+                eventId,
+                snapshot(),
+                now,
+                advance(eventId, now),
+                request.cancelledAt()));
   }
 
   Instant recordCancellation(Cancellation request, Clock clock) {
@@ -252,9 +256,8 @@ public class Order implements Persistable<UUID> {
       throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
     }
     long limit = changes().refundLimit();
-    long refundable = limit - refundedAmount;
-    if (request.amount() > refundable) {
-      throw new RefundTooLarge(request.amount(), refundable, limit);
+    if (request.amount() > refundable()) {
+      throw new RefundTooLarge(request.amount(), refundable(), limit);
     }
     refundedAmount += request.amount();
     // An item that was added and removed again leaves the limit raised, but not the total.
@@ -275,6 +278,10 @@ public class Order implements Persistable<UUID> {
         isErased() ? null : request.reason(),
         request.refundedAt(),
         isErased() ? null : request.details());
+  }
+
+  private long refundable() {
+    return changes().refundLimit() - refundedAmount;
   }
 
   /** Ships all or part of the order. */
@@ -344,12 +351,12 @@ public class Order implements Persistable<UUID> {
     Mismatch.requireNone(subject, "Order " + id + " already has this orderNumber", differences);
   }
 
-  /** Rejects a report that names another customer, as one from another store would. */
-  void requireCustomer(@Nullable EmailAddress address) {
+  /** Rejects a report that names another customer or brand, as one from another store would. */
+  void requireCustomerAndBrand(@Nullable EmailAddress address, @Nullable String givenBrand) {
+    List<Difference> differences = new ArrayList<>(compareCustomer(address));
+    differences.addAll(compareBrand(givenBrand));
     Mismatch.requireNone(
-        Mismatch.Subject.CUSTOMER,
-        "The report does not belong to order " + id,
-        compareCustomer(address));
+        Mismatch.Subject.CUSTOMER, "The report does not belong to order " + id, differences);
   }
 
   /** Returns the difference if both the order and a report have a brand. */
@@ -357,10 +364,10 @@ public class Order implements Persistable<UUID> {
     return given == null || brand == null ? List.of() : Difference.ofBrand(given, brand);
   }
 
-  /** An order from before the shop had brands takes the first one that is reported. */
-  void takeBrand(NewOrder request) {
-    if (brand == null) {
-      brand = request.brand();
+  /** An unpaid order takes the first brand that is reported. A paid one keeps its sender. */
+  void takeBrand(@Nullable String given) {
+    if (brand == null && status != OrderStatus.PAID) {
+      brand = given;
     }
   }
 
@@ -388,7 +395,7 @@ public class Order implements Persistable<UUID> {
   }
 
   private void takeNameLocaleAndBrand(NewOrder request) {
-    takeBrand(request);
+    takeBrand(request.brand());
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }

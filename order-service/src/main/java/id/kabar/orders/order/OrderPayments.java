@@ -74,7 +74,7 @@ public class OrderPayments {
   /** Applies the revision of a request that causes no event. */
   private Recorded<Order> revise(Recorded<Order> repeated, NewOrder request) {
     Order order = repeated.value();
-    order.takeBrand(request);
+    order.takeBrand(request.brand());
     if (order.status() == OrderStatus.PAID) {
       order
           .changes()
@@ -206,8 +206,13 @@ public class OrderPayments {
   }
 
   /** Cancels a pending order, and rejects any other. */
-  public Recorded<Order> cancel(UUID id, Cancellation request, @Nullable NewAttachments files) {
+  public Recorded<Order> cancel(
+      UUID id, @Nullable String brand, Cancellation request, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
+    order.requireCustomerAndBrand(null, brand);
+    if (order.status() == OrderStatus.PENDING) { // any other is rejected, without a change
+      order.takeBrand(brand);
+    }
     return request.revision() != null
             && order.changes().isOutdatedCancellation(request.revision(), order.status())
         ? outdated(repeatedCancellation(order, files))
@@ -228,6 +233,7 @@ public class OrderPayments {
     if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
       return outdated(repeatedCancellation(order, files));
     }
+    order.takeBrand(selector.brand());
     return order.status() == OrderStatus.PAID
         ? save(order, order.cancelPaid(request, silent, clock), files)
         : cancelUnpaid(order, request, silent, files);

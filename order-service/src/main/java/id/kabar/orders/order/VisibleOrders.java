@@ -43,7 +43,7 @@ public class VisibleOrders {
   /** Locks the selected order. */
   public Order lock(OrderSelector selector) {
     Order order = lock(selector.id(), selector.number());
-    order.requireCustomer(selector.customer());
+    order.requireCustomerAndBrand(selector.customer(), selector.brand());
     return order;
   }
 

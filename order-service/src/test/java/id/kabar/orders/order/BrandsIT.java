@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
@@ -55,12 +57,42 @@ class BrandsIT {
   }
 
   @Test
-  void paidOrderWithoutABrandTakesThatOfARepeatedReport() {
+  void paidOrderNeverChangesItsBrand() {
     String id = order("/payments", "'brand': null").text("id");
 
     assertThat(order("/payments", "'brand': 'tee'").status()).isEqualTo(200);
+    assertThat(followUps("tee")).extracting(Response::status).containsOnly(201);
+    assertThat(shop.get("/orders/" + id).json().hasNonNull("brand")).isFalse();
+    assertThat(shop.inOutbox(id, "brand")).hasSize(4).containsOnlyNulls();
+  }
+
+  @Test
+  void laterReportIsRejectedOnlyForAnotherBrand() {
+    String id = order("/payments", "'brand': 'tee'").text("id");
+
+    assertThat(followUps("kopi"))
+        .allMatch(it -> it.status() == 409 && it.body().contains("brand is kopi, but tee"));
+    assertThat(followUps("Tee")).extracting(Response::status).containsOnly(201);
+    assertThat(shop.inOutbox(id, "brand")).containsExactly("tee", "tee", "tee", "tee");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "/cancellations | 'orderNumber': '#'",
+        "/orders/#/cancel | 'revision': 1",
+        "/orders/#/shipments | 'reference': 's'"
+      })
+  void unpaidOrderWithoutABrandTakesThatOfALaterReport(String route, String fields) {
+    String id = order("/orders", "'payLater': true").text("id");
+    String body = "{'brand': '%s', " + fields.replace("#", number) + "}";
+
+    assertThat(shop.report(route.replace("#", id), body, "tee").status()).isIn(200, 201);
+
     assertThat(shop.get("/orders/" + id).text("brand")).isEqualTo("tee");
-    assertThat(shop.inOutbox(id, "eventId")).hasSize(1);
+    assertThat(shop.report(route.replace("#", id), body, "kopi").body()).contains("brand is kopi");
   }
 
   @Test
@@ -86,6 +118,14 @@ class BrandsIT {
         number,
         number,
         fields);
+  }
+
+  private List<Response> followUps(String brand) {
+    String body = "{'orderNumber': '%s', 'brand': '%s'%s}";
+    return List.of(
+        shop.report("/shipments", body, number, brand, ", 'reference': 's'"),
+        shop.report("/refunds", body, number, brand, ", 'reference': 'r', 'amount': 1"),
+        shop.report("/cancellations", body, number, brand, ""));
   }
 
   private Response email(String fields) {

@@ -9,6 +9,7 @@ import id.kabar.orders.report.Outcome.Accepted;
 import id.kabar.orders.report.Outcome.Early;
 import id.kabar.orders.report.Outcome.Rejected;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,20 @@ class ReportsIT {
       assertThat(shop.database().columnsWith(json(personal))).isEmpty();
     }
     assertThat(error(apply(6, "correction", correction("new")))).contains("was erased");
+  }
+
+  @Test
+  void laterRowsMayNameTheOrdersBrand() {
+    apply(1, "payment", ORDER.replace("}", ", 'brand': 'tee'}"));
+
+    Map.of("shipment", SHIPMENT, "refund", REFUND, "cancellation", "{'orderNumber': '#'}")
+        .forEach(
+            (type, body) -> {
+              assertThat(error(apply(2, type, body.replace("}", ", 'brand': 'kopi'}"))))
+                  .contains("brand is kopi, but tee");
+              assertThat(apply(2, type, body.replace("}", ", 'brand': 'tee'}")))
+                  .isEqualTo(ACCEPTED);
+            });
   }
 
   @Test

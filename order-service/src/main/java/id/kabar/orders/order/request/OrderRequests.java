@@ -2,6 +2,7 @@ package id.kabar.orders.order.request;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.ParcelEvent;
@@ -85,7 +86,11 @@ public class OrderRequests {
     caller.requireWholeShop();
     recovery.noteReport();
     return payments.cancelOnce(
-        new OrderSelector(null, request.orderNumber(), request.customerEmail()),
+        new OrderSelector(
+            null,
+            request.orderNumber(),
+            request.customerEmail(),
+            FolderName.textOf(request.brand())),
         new Cancellation(request.revision(), RowOrigin.timeOf(request.cancelledAt())),
         Boolean.FALSE.equals(request.notifies()),
         request.attachments());
@@ -93,13 +98,17 @@ public class OrderRequests {
 
   public Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
     caller.requireWholeShop();
-    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    var selector =
+        new OrderSelector(
+            id, request.orderNumber(), request.customerEmail(), FolderName.textOf(request.brand()));
     return followUps.refund(selector, request.toNewRefund(), request.attachments());
   }
 
   public Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
     caller.requireWholeShop();
-    var selector = new OrderSelector(id, request.orderNumber(), request.customerEmail());
+    var selector =
+        new OrderSelector(
+            id, request.orderNumber(), request.customerEmail(), FolderName.textOf(request.brand()));
     return followUps.ship(selector, request.parcel(), request.attachments());
   }
 

@@ -93,6 +93,8 @@ public record PlaceOrder(
     @Nullable NewAttachments attachments)
     implements CrossChecked {
 
+  public static final String SAME_BRAND = "Must be the order's brand, if it has one";
+
   public static final String REVISION =
       "A number that never falls, such as the order's modification time. It lets the order change, and identifies outdated reports";
 
@@ -106,7 +108,7 @@ public record PlaceOrder(
         requireNonNull(currency).code(),
         receipt(new Fields()),
         revision,
-        brand == null ? null : brand.value());
+        FolderName.textOf(brand));
   }
 
   boolean isPaidLater() {

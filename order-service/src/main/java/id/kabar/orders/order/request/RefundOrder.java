@@ -3,6 +3,7 @@ package id.kabar.orders.order.request;
 import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.EmailAddress;
@@ -52,6 +53,8 @@ public record RefundOrder(
     @Size(max = Receipt.MAX_ITEMS) @Nullable List<@Valid Item> items,
     @Schema(description = "Free-form JSON for templates, at most 32 KiB and 10 levels") @Cosmetic
         @Nullable JsonNode data,
+    @Schema(type = "string", description = PlaceOrder.SAME_BRAND, maxLength = 64)
+        @Nullable FolderName brand,
     @Nullable NewAttachments attachments)
     implements CrossChecked {
 

@@ -1,6 +1,7 @@
 package id.kabar.orders.order.request;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.EmailAddress;
@@ -20,4 +21,6 @@ public record ReportCancellation(
         @Nullable Boolean notifies,
     @Schema(type = "string", description = "Must be the order's address, or one that was corrected")
         @Nullable EmailAddress customerEmail,
+    @Schema(type = "string", description = PlaceOrder.SAME_BRAND, maxLength = 64)
+        @Nullable FolderName brand,
     @Nullable NewAttachments attachments) {}

@@ -43,7 +43,7 @@ class FollowUpController {
   @ApiResponse(
       responseCode = "409",
       description =
-          "The order is not paid or has another customer, the reference was used with other values, or refunds would exceed the payment")
+          "The order is not paid or has another customer or brand, the reference was used with other values, or refunds would exceed the payment")
   @interface IdempotentResponses {}
 
   private final OrderRequests requests;

@@ -1,5 +1,6 @@
 package id.kabar.orders.order.web;
 
+import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.order.Cancellation;
@@ -140,7 +141,9 @@ class OrderController {
       description = "Sends an email only if orders.events.cancellations is true.")
   @ApiResponse(responseCode = "200", description = "The CANCELLED order")
   @ApiResponse(responseCode = "404", description = "Order not found")
-  @ApiResponse(responseCode = "409", description = "The order is already cancelled, or paid")
+  @ApiResponse(
+      responseCode = "409",
+      description = "The order is already cancelled or paid, or has another brand")
   @PostMapping("/orders/{id}/cancel")
   OrderView cancel(
       @PathVariable UUID id,
@@ -151,7 +154,8 @@ class OrderController {
         caller.isShop()
             ? new Cancellation(cancellation.revision(), cancellation.cancelledAt())
             : Cancellation.NOW;
-    return view(payments.cancel(id, request, cancellation.attachments()), warnings);
+    String brand = caller.isShop() ? FolderName.textOf(cancellation.brand()) : null;
+    return view(payments.cancel(id, brand, request, cancellation.attachments()), warnings);
   }
 
   @Operation(
@@ -161,7 +165,7 @@ class OrderController {
   @ApiResponse(responseCode = "201", description = "This request recorded the cancellation")
   @ApiResponse(responseCode = "200", description = "It was already recorded, or is outdated")
   @ApiResponse(responseCode = "404", description = "Order not found")
-  @ApiResponse(responseCode = "409", description = "The order has another customer")
+  @ApiResponse(responseCode = "409", description = "The order has another customer or brand")
   @PostMapping(path = "/cancellations", consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<OrderView> reportCancellation(
       @RequestBody(required = true) @ValidBody ReportCancellation request,
