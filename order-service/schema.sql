@@ -208,7 +208,8 @@ CREATE TABLE public.paid_cancellation (
     previous_event_id uuid,
     previous_event_at timestamp with time zone,
     created_at timestamp with time zone NOT NULL,
-    cancelled_at timestamp with time zone
+    cancelled_at timestamp with time zone,
+    refundable_amount bigint
 );
 
 -- The refunds of an order.

@@ -194,7 +194,8 @@ public class Order implements Persistable<UUID> {
                 snapshot(),
                 now,
                 advance(eventId, now),
-                request.cancelledAt()));
+                request.cancelledAt(),
+                refundable()));
   }
 
   Instant recordCancellation(Cancellation request, Clock clock) {

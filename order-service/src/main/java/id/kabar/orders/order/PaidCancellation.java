@@ -12,17 +12,19 @@ import org.jspecify.annotations.Nullable;
 class PaidCancellation extends FollowUp {
 
   private @Nullable Instant cancelledAt;
+  private @Nullable Long refundableAmount;
 
   protected PaidCancellation() {}
 
   PaidCancellation(PaidOrderCancelled event) {
     super(event, event.type());
     this.cancelledAt = event.cancelledAt();
+    this.refundableAmount = event.refundableAmount();
   }
 
   @Override
   PaidOrderCancelled toEvent(Order order) {
     return new PaidOrderCancelled(
-        eventId, order.snapshot(), createdAt, positionIn(order), cancelledAt);
+        eventId, order.snapshot(), createdAt, positionIn(order), cancelledAt, refundableAmount);
   }
 }

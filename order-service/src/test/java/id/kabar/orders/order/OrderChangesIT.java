@@ -113,6 +113,19 @@ class OrderChangesIT {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "pay:10 refund:10 cancel, 0",
+    "pay:0 cancel, 0",
+    "pay:10 refund:4 cancel cancel, 6",
+    "pay:10@1 place:15@2 refund:10 cancel@3, 5"
+  })
+  void cancellationStatesWhatIsLeftToRefund(String reports, String left) {
+    reportAll(reports);
+
+    assertThat(shop.inOutbox(id(), "refundableAmount")).containsOnlyOnce(left).endsWith(left);
+  }
+
+  @ParameterizedTest
   @CsvSource({"3, 15", "10,"})
   void refundIsMeasuredAgainstTheRaisedTotalUnlessTheEditWasUndone(int total, String revised) {
     reportAll("pay:10@1 place:15@2 place:" + total + "@3 refund:10");
