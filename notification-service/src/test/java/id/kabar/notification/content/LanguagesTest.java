@@ -73,10 +73,10 @@ class LanguagesTest {
   void formatsFollowTheLanguageAndElseTheShopsRegion(
       String shop, String customer, String amount, String time) {
     String order =
-        "{'customerLocale': '%s', 'totalAmount': 123400, 'currency': 'MXN', 'paidAt': '2026-12-01T23:05:00Z'}";
+        "{'customerLocale': '%s', 'totalAmount': 123400, 'currency': 'MXN', 'paidAt': '2026-12-01T23:05:00Z'}"
+            .formatted(customer);
 
-    Email email =
-        load("language", shop, "languages", customer).email("receipt", order.formatted(customer));
+    Email email = load("language", shop, "languages", customer).email("receipt", order);
 
     assertThat(email.text()).contains(amount, time + "\n");
   }

@@ -69,7 +69,8 @@ public final class NumberOrder {
     String previous = "";
     for (TextNode node : body.nodeStream(TextNode.class).toList()) {
       Range range = node.sourceRange();
-      Element around = node.parent() instanceof Element parent ? parent.closest("[dir]") : null;
+      Element parent = node.parent();
+      Element around = parent == null ? null : parent.closest("[dir]");
       String source = range.isTracked() ? html.substring(range.startPos(), range.endPos()) : "";
       String text = MARKUP.matcher(source).replaceAll(it -> "~".repeat(it.group().length()));
       if ((around == null ? rightToLeft : !around.is("[dir=ltr]"))
