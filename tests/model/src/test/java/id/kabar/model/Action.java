@@ -125,6 +125,17 @@ enum Action {
   REQUEST_SECRET(Theme.REQUESTS, 2),
   REQUEST_SECRET_BY_ROW(Theme.REQUESTS, 2),
   REQUEST_SECRET_BY_INVALID_ROW(Theme.REQUESTS, 1),
+  /**
+   * Here and below, the target 2 selects the table. A message for an order uses the order's
+   * entrance.
+   */
+  MESSAGE_PRIVATE(Theme.REQUESTS, 3),
+  MESSAGE_SECRET(Theme.REQUESTS, 1),
+  MESSAGE_WITH_REFERENCE(Theme.REQUESTS, 2),
+  MESSAGE_TO_STAFF(Theme.REQUESTS, 2),
+  MESSAGE_FOR_ORDER(Theme.REQUESTS, 2),
+  /** The same key with other content. */
+  MESSAGE_REWRITTEN(Theme.REQUESTS, 2),
   /** Of a brand that has no folder before {@link #ADD_BRAND}. */
   PAY_FOR_NEW_BRAND(Theme.REQUESTS, 2),
   ADD_BRAND(Theme.REQUESTS, 1),

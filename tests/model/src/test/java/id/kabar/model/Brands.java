@@ -51,7 +51,8 @@ final class Brands {
 
   void checkSender(SimulatedProvider.Message message, Report report) {
     Guarantee.RIGHT_SENDER.require(
-        message.from().equals(senderOf(report.customer.brand)), message::toString);
+        message.content().from().equals(senderOf(report.customer.brand)),
+        () -> report + " came from " + message.content().from());
   }
 
   /** Once every brand exists, only the misspelt kind may wait for a folder. */

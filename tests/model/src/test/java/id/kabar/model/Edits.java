@@ -64,7 +64,11 @@ final class Edits {
         report.type != Report.Type.PAYMENT
             || report.totals.stream()
                 .anyMatch(
-                    total -> message.text().contains("Total: €" + BigDecimal.valueOf(total, 2))),
-        () -> report + " reported " + report.totals + ": " + message.text());
+                    total ->
+                        message
+                            .content()
+                            .text()
+                            .contains("Total: €" + BigDecimal.valueOf(total, 2))),
+        () -> report + " reported " + report.totals + ": " + message.content().text());
   }
 }

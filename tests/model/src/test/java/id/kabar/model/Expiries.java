@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.model.SimulatedProvider.Message;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,7 +44,7 @@ final class Expiries {
   }
 
   /** Also the name of its file. */
-  private static String tokenOf(Report report) {
+  static String tokenOf(Report report) {
     return report.customer.marker() + "file";
   }
 
@@ -78,10 +77,7 @@ final class Expiries {
     boolean deleted = isExpired(report, world.time.instant().minusSeconds(60));
     List<String> tables =
         Stream.of(world.shopDatabase, world.orders, world.notifications)
-            .flatMap(
-                database ->
-                    Stream.of(token, HexFormat.of().formatHex(token.getBytes(UTF_8)))
-                        .flatMap(text -> database.tablesWith(text).stream()))
+            .flatMap(database -> database.tablesWith(token).stream())
             .toList();
     Guarantee.SECRET_IS_KEPT.require(
         deleted

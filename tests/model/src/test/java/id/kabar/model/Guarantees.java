@@ -13,6 +13,7 @@ final class Guarantees {
   final Accounts accounts;
   final Expiries expiries;
   final Brands brands;
+  final Messages messages;
 
   private final World world;
   private final Shop shop;
@@ -28,6 +29,7 @@ final class Guarantees {
     accounts = new Accounts(world, shop, ledger, views);
     expiries = new Expiries(world, shop, views, duplicates);
     brands = new Brands(world, views);
+    messages = new Messages(world, shop, views, ledger);
     privacy = new Privacy(world, shop);
   }
 
@@ -40,10 +42,12 @@ final class Guarantees {
       brands.checkSender(message, report);
       duplicates.check(message, report);
       expiries.check(message, report);
+      messages.check(message, report);
       Edits.checkTotal(message, report);
     }
     checked = accepted.size();
     ledger.check();
+    messages.checkKafka();
   }
 
   void checkAfterRecovery() {

@@ -29,8 +29,9 @@ final class Privacy {
             ? List.of(report.text("to"))
             : addressesFor(report, message.at());
     Guarantee.RIGHT_RECIPIENT.require(
-        right.contains(message.to()) || report.email.equals(customer.redirects.get(message.to())),
-        () -> report.email + " went to " + message.to() + " instead of " + right);
+        right.contains(message.content().to())
+            || report.email.equals(customer.redirects.get(message.content().to())),
+        () -> report.email + " went to " + message.content().to() + " instead of " + right);
   }
 
   /**

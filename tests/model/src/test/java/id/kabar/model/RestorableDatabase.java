@@ -58,11 +58,12 @@ final class RestorableDatabase implements AutoCloseable {
     return new Backup(superuser.queryForObject("select pg_temp.back_up()", String.class), server);
   }
 
-  /** The names of the tables in which this text occurs. */
+  /** The names of the tables in which this text occurs, also as bytes. */
   List<String> tablesWith(String text) {
     return superuser.queryForList(
-        "select key from jsonb_each_text(pg_temp.back_up()) where strpos(value, ?) > 0",
+        "select key from jsonb_each_text(pg_temp.back_up()) where strpos(value, ?) > 0 or strpos(value, encode(convert_to(?, 'UTF8'), 'hex')) > 0",
         String.class,
+        text,
         text);
   }
 

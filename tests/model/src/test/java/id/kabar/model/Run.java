@@ -180,6 +180,14 @@ final class Run {
       case REQUEST_SECRET_BY_ROW -> entrances.report(guarantees.expiries.secret(true, step));
       case REQUEST_SECRET_BY_INVALID_ROW ->
           entrances.insertInvalid(guarantees.expiries.secret(true, step));
+      case MESSAGE_PRIVATE -> reportForNewCustomer(step, guarantees.messages::write);
+      case MESSAGE_SECRET ->
+          entrances.report(
+              Messages.withContent(guarantees.expiries.secret(step.target() == 2, step)));
+      case MESSAGE_WITH_REFERENCE -> reportForNewCustomer(step, guarantees.messages::withReference);
+      case MESSAGE_TO_STAFF -> reportForNewCustomer(step, guarantees.messages::toStaff);
+      case MESSAGE_FOR_ORDER -> report(step, Customer::hasOrder, guarantees.messages::write);
+      case MESSAGE_REWRITTEN -> guarantees.messages.rewrite(step, entrances::report);
       case REPEAT_REPORTS ->
           pick(
                   step,
@@ -266,7 +274,10 @@ final class Run {
       case SEND_AGAIN_ELSEWHERE -> support.sendAgainElsewhere(step);
       case CONFIRM_ARRIVAL -> support.confirmArrival(step);
       case SEARCH -> pick(step, this::canBeFound).ifPresent(support::search);
-      case COMPARE_VIEWS -> guarantees.views.check();
+      case COMPARE_VIEWS -> {
+        guarantees.views.check();
+        guarantees.messages.checkViews();
+      }
 
       case REPLAY -> operator.replay();
       case FORCE_REPLAY -> operator.forceReplay();
@@ -298,6 +309,10 @@ final class Run {
 
   private void report(Step step, Predicate<Customer> suitable, Function<Customer, Report> commit) {
     pick(step, suitable).map(commit).ifPresent(entrances::report);
+  }
+
+  private void reportForNewCustomer(Step step, Function<Customer, Report> commit) {
+    entrances.report(commit.apply(shop.newCustomer(step.target() == 2)));
   }
 
   private void pay() {

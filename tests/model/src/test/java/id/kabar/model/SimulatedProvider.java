@@ -25,8 +25,7 @@ final class SimulatedProvider implements EmailProvider {
     LOST
   }
 
-  record Message(
-      String id, UUID key, EmailName email, String from, String to, String text, Instant at) {}
+  record Message(String id, UUID key, EmailName email, Email content, Instant at) {}
 
   private final Clock clock;
   private final List<Message> accepted = new ArrayList<>();
@@ -113,9 +112,7 @@ final class SimulatedProvider implements EmailProvider {
             "message-" + accepted.size(),
             key,
             EmailName.parse(email.subject()),
-            email.from(),
-            email.to(),
-            email.text(),
+            email,
             clock.instant());
     accepted.add(message);
     return message;

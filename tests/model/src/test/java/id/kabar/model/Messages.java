@@ -1,0 +1,153 @@
+package id.kabar.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.model.Report.State;
+import id.kabar.model.SimulatedProvider.Message;
+import id.kabar.notification.provider.Email;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.springframework.http.HttpMethod;
+import tools.jackson.databind.JsonNode;
+
+/** Requests emails that the shop has written itself, and checks where their content goes. */
+final class Messages {
+
+  /** Shared, so that the erasure of one customer can affect the messages about another. */
+  private static final String STAFF = "staff@example.com";
+
+  private final World world;
+  private final Shop shop;
+  private final Views views;
+  private final Ledger ledger;
+
+  Messages(World world, Shop shop, Views views, Ledger ledger) {
+    this.world = world;
+    this.shop = shop;
+    this.views = views;
+    this.ledger = ledger;
+  }
+
+  /**
+   * It is private unless the customer has an order. Its kind has templates, which must not apply.
+   */
+  Report write(Customer customer) {
+    return withContent(shop.request(customer, "note"));
+  }
+
+  static Report withContent(Report request) {
+    request.body.remove("data");
+    request.body.put("message", contentOf(request, "first"));
+    return request;
+  }
+
+  /** The label is the number of another order, whose corrections and erasure must not apply. */
+  Report withReference(Customer customer) {
+    Report report = write(customer);
+    report.body.put("reference", shop.customers().getFirst().number);
+    return report;
+  }
+
+  Report toStaff(Customer customer) {
+    Report report = withReference(customer);
+    report.body.putAll(Map.of("to", STAFF, "customerEmail", customer.address()));
+    return report;
+  }
+
+  /** Repeats the key of a message that Kabar has, with other content. */
+  void rewrite(Step step, Consumer<Report> entrance) {
+    step.pick(all().reversed().stream().filter(each -> each.state == State.RECORDED).toList())
+        .ifPresent(
+            report -> {
+              Object first = report.body.put("message", contentOf(report, "second"));
+              entrance.accept(report);
+              report.body.put("message", first);
+            });
+  }
+
+  private static Map<String, String> contentOf(Report report, String version) {
+    String text = tokenOf(report) + " " + version + " {{data.name}}";
+    return Map.of(
+        "subject", report.email + "/" + text, "text", text, "html", "<p>" + text + "</p>");
+  }
+
+  /** It starts with the token of a secret, and with the customer's marker. */
+  private static String tokenOf(Report report) {
+    return Expiries.tokenOf(report) + "-content";
+  }
+
+  private static boolean isPrivate(Report report) {
+    return !report.body.containsKey("reference") && !report.body.containsKey("orderNumber");
+  }
+
+  private List<Report> all() {
+    return shop.reports().stream().filter(each -> each.body.containsKey("message")).toList();
+  }
+
+  void check(Message message, Report report) {
+    if (!report.body.containsKey("message")) {
+      return;
+    }
+    Email email = message.content();
+    Guarantee.MESSAGE_ARRIVES_AS_WRITTEN.require(
+        Map.of("subject", email.subject(), "text", email.text(), "html", email.html())
+                .equals(report.body.get("message"))
+            && email.attachments().stream()
+                .map(file -> new String(file.content(), UTF_8))
+                .toList()
+                .equals(List.of(report.customer.marker())),
+        () ->
+            report
+                + " arrived as "
+                + List.of(email.subject(), email.text(), email.html(), email.attachments()));
+    Guarantee.MESSAGE_STAYS_PRIVATE.require(
+        !isPrivate(report) || email.to().equals(report.text("to")),
+        () -> report + " went to " + email.to());
+  }
+
+  void checkKafka() {
+    for (Report report : all()) {
+      Guarantee.MESSAGE_STAYS_PRIVATE.require(
+          world.kafka.since(Instant.EPOCH).stream()
+              .noneMatch(each -> new String(each.value(), UTF_8).contains(tokenOf(report))),
+          () -> report + " is in Kafka");
+    }
+  }
+
+  /** Neither the content nor the file's name of a private message is shown to an operator. */
+  void checkViews() {
+    if (all().stream().noneMatch(Messages::isPrivate)) {
+      return;
+    }
+    List<String> paths = new ArrayList<>(List.of("/emails?limit=100", "/dead-letters?limit=500"));
+    for (JsonNode letter : world.notificationService.get(paths.getLast()).required("letters")) {
+      paths.add("/dead-letters/" + letter.required("id").asLong() + "?full=true");
+    }
+    for (JsonNode email : views.list("")) {
+      Report report = shop.reportOf(ledger.nameOf(Views.idOf(email)));
+      if (all().contains(report) && isPrivate(report)) {
+        String page = "/orders/" + email.required("orderId").asString();
+        paths.addAll(
+            List.of(page + "?full=true", page + "/emails/" + Views.idOf(email) + "/preview"));
+      }
+    }
+    for (String path : paths) {
+      String shown =
+          new String(
+              world
+                  .notificationService
+                  .exchange(HttpMethod.GET, URI.create(path), new byte[0])
+                  .getContentAsByteArray(),
+              UTF_8);
+      for (Report report : all()) {
+        Guarantee.MESSAGE_STAYS_PRIVATE.require(
+            !isPrivate(report) || !shown.contains(Expiries.tokenOf(report)),
+            () -> path + " shows " + report + ": " + shown);
+      }
+    }
+  }
+}
