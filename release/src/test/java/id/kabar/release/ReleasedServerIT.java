@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.LongScenario;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,34 +22,33 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The current release upgrades a server folder and restores a backup that 0.3.0 wrote. The README
- * beside those fixtures lists their emails.
+ * The current release upgrades a server folder and restores a backup that a released version wrote.
+ * The README beside those fixtures lists their emails.
  */
 @Tag("slow")
 @ResourceLock("the ports in the fixtures")
 class ReleasedServerIT {
 
-  private static final Path FIXTURE =
-      Path.of("src/test/resources/released/5c86e2f").toAbsolutePath();
+  /** A version that has fixtures. */
+  private record Released(String version, String commit) {
+    Path fixture() {
+      return Path.of("src/test/resources/released", commit).toAbsolutePath();
+    }
+  }
+
+  private static final Released LATEST = new Released("0.4.0", "20ffe7b");
+  private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
 
-  /** The server folder as 0.3.0 left it, and the dumps of its backup. */
-  @TempDir private static Path original;
+  /** The server folder as the released version left it, and the dumps of its backup. */
+  @TempDir private Path original;
 
   @BeforeAll
-  static void unpack() throws IOException {
+  static void unpack(@TempDir Path installation) throws IOException {
     UnpackedRelease.requireDocker();
-    release = UnpackedRelease.in(original.resolve("release"));
-    release.sh(
-        original,
-        """
-        mkdir server
-        tar xpzf '%1$s-server.tar.gz' -C server
-        "$JAVA_HOME/bin/jar" xf '%1$s-backup.zip' orders.dump notifications.dump
-        """
-            .formatted(FIXTURE));
+    release = UnpackedRelease.in(installation.resolve("release"));
   }
 
   @AfterEach
@@ -58,9 +58,21 @@ class ReleasedServerIT {
 
   @Test
   void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
+    assertUpgrades(LATEST);
+  }
+
+  @Test
+  @LongScenario(coveredBy = {"ReleasedServerIT", "UpgradeIT"})
+  void upgradeOfAnOlderVersionKeepsTheData() throws IOException {
+    assertUpgrades(OLDEST);
+  }
+
+  private void assertUpgrades(Released released) throws IOException {
+    unpackFixtures(released);
     givenReleasedServer();
 
-    assertThat(sh("kabar upgrade --no-pull")).contains("/opt/kabar-0.3.0/", "before-upgrade.zip");
+    assertThat(sh("kabar upgrade --no-pull"))
+        .contains("/opt/kabar-" + released.version() + "/", "before-upgrade.zip");
 
     assertRunsThisReleaseWithTheOwnersFiles();
     resumeAndRepeatPayments();
@@ -71,16 +83,33 @@ class ReleasedServerIT {
 
   @Test
   void checkRestoresTheBackupWithoutSettingUpAServer() {
-    assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(FIXTURE)))
-        .contains("(Kabar 0.3.0) restores. Orders: 4.");
+    for (Released released : List.of(OLDEST, LATEST)) {
+      assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
+          .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
+    }
     assertThat(folder).isEmptyDirectory();
   }
 
   @Test
   void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
-    assertThat(sh("kabar restore --yes '%s-backup.zip'".formatted(FIXTURE)))
+    assertRestores(LATEST);
+  }
+
+  @Test
+  @LongScenario(coveredBy = {"ReleasedServerIT", "UpgradeIT"})
+  void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent() throws IOException {
+    assertRestores(OLDEST);
+  }
+
+  private void assertRestores(Released released) throws IOException {
+    unpackFixtures(released);
+
+    assertThat(sh("kabar restore --yes '%s-backup.zip'".formatted(released.fixture())))
         .contains(
-            "(Kabar 0.3.0)", "Sending is paused", "has every event of the backup", "cannot check");
+            "(Kabar " + released.version() + ")",
+            "Sending is paused",
+            "has every event of the backup",
+            "cannot check");
 
     assertRunsThisReleaseWithTheOwnersFiles();
     resumeAndRepeatPayments();
@@ -91,8 +120,19 @@ class ReleasedServerIT {
     replayAndAssertEachUnsentEmailArrivedOnce();
   }
 
+  private void unpackFixtures(Released released) {
+    release.sh(
+        original,
+        """
+        mkdir server
+        tar xpzf '%1$s-server.tar.gz' -C server
+        "$JAVA_HOME/bin/jar" xf '%1$s-backup.zip' orders.dump notifications.dump
+        """
+            .formatted(released.fixture()));
+  }
+
   /**
-   * The folder's own Compose files create the databases, so no image of 0.3.0 is needed. Kafka's
+   * The folder's own Compose files create the databases, so no released image is needed. Kafka's
    * volume is new, which is declared as in a move to new servers.
    */
   private void givenReleasedServer() {
