@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Services of the last released version are replaced by today's, one instance after the other, and
@@ -91,6 +94,65 @@ class RollingUpgradeIT {
               .forEach(service -> replace(stack, service, released));
           bringNotificationsBack(stack);
         });
+  }
+
+  /** The released version knows no messages, and finds templates of their kind. */
+  @Test
+  void releasedVersionSendsNoMessageAndItsSuccessorSendsEachOnce(@TempDir Path templates)
+      throws IOException {
+    Path note = Files.createDirectories(templates.resolve("en/note"));
+    Files.writeString(note.resolve("subject.txt"), "From the template");
+    Files.writeString(note.resolve("body.txt"), "It needs no data.");
+    LocalStack stack =
+        LocalStack.onFreePorts(Path.of("target", "upgrade-messages"))
+            .withOneRelay()
+            .with(NOTIFICATION_SERVICE, 1)
+            .with(NOTIFICATION_SERVICE, released)
+            .with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
+    var message = Map.of("subject", "Written by the shop", "text", "Hello");
+    stack.wipe();
+    stack.start();
+    try (Kabar kabar = new Kabar(stack)) {
+      requestNote(kabar, "template", Map.of());
+      requestNote(kabar, "private", Map.of("message", message));
+      requestNote(kabar, "labelled", Map.of("message", message, "reference", "1042"));
+      ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
+      Kabar.patiently("a dead letter for each message")
+          .until(
+              () -> notifications.get("/dead-letters?state=OPEN").required("letters").size() == 2);
+      kabar.awaitConsumed();
+
+      // A secret message is retried instead, until it expires.
+      String failedLookups = "notification_unaddressed_total";
+      double before = kabar.metric(Kabar.NOTIFICATION, failedLookups);
+      requestNote(kabar, "secret", Map.of("message", message, "secret", true));
+      Kabar.patiently("an attempt at the secret message")
+          .until(() -> kabar.metric(Kabar.NOTIFICATION, failedLookups) > before);
+      assertThat(kabar.provider().latest(10))
+          .map(
+              email ->
+                  email.required("to").asString() + ": " + email.required("subject").asString())
+          .containsExactly("template@example.com: From the template");
+
+      stack.with(NOTIFICATION_SERVICE, Checkout.find().sources());
+      kabar.stop(Kabar.NOTIFICATION);
+      kabar.start(Kabar.NOTIFICATION);
+      kabar.replayAll();
+
+      for (String name : List.of("private", "labelled", "secret")) {
+        JsonNode email = kabar.awaitMessages(name + "@example.com", 1).getFirst();
+        assertThat(email.required("subject").asString()).isEqualTo("Written by the shop");
+        assertThat(email.required("text").asString()).isEqualTo("Hello");
+      }
+      kabar.awaitConsumed();
+      assertThat(kabar.provider().acceptedInAll()).isEqualTo(4);
+    }
+  }
+
+  private static void requestNote(Kabar kabar, String name, Map<String, Object> fields) {
+    var request = new HashMap<>(fields);
+    request.putAll(Map.of("kind", "note", "key", name, "to", name + "@example.com"));
+    kabar.shop().orders().call("POST", "/emails", request).expect(201);
   }
 
   private LocalStack releasedStack(String name) {
