@@ -3,6 +3,7 @@ package id.kabar.systemtests;
 import static id.kabar.systemtests.Kabar.NOTIFICATION;
 import static id.kabar.systemtests.Kabar.ORDER_SERVICE;
 import static id.kabar.systemtests.Kabar.patiently;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.LocalStack;
@@ -213,6 +214,99 @@ class RequestedEmailsIT {
                 kabar.databases().columnsWith(token).isEmpty()
                     && kabar.databases().shopColumnsWith(token).isEmpty());
     assertThat(new Logs(stack.home()).linesWith(token)).isEmpty();
+  }
+
+  @Test
+  void messagesArriveAsTheyWereWritten() throws Exception {
+    String customer = "yuki@" + Shop.CUSTOMERS;
+    byte[] logo = Files.readAllBytes(Script.CHECKOUT.resolve("docs/images/receipt.png"));
+    String html =
+        "<img src=\"cid:logo@shop\"><p>{{ご注文}} <a href=\"https://shop.example/a?b=1\">確認</a>";
+    Map<String, Object> message =
+        Map.of(
+            "subject", "ご注文ありがとうございます（注文番号 1042）",
+            "html", html,
+            "fromName", "山田茶舗, Inc.",
+            "replyTo", "サポート <help@toko.example>",
+            "headers", Map.of("List-Unsubscribe", "<https://shop.example/u/1>", "X-Spy", "1"));
+    List<Map<String, String>> files =
+        List.of(
+            Map.of("name", "logo.png", "contentId", "logo@shop", "content", base64(logo)),
+            Map.of("name", "請求書.pdf", "content", base64("%PDF-1.7".getBytes(UTF_8))));
+    ShopDatabase.Row row =
+        ShopDatabase.Row.of(
+            "email",
+            Map.of(
+                "key",
+                "r-1042",
+                "to",
+                customer,
+                "reference",
+                "1042",
+                "message",
+                message,
+                "attachments",
+                files));
+    ShopDatabase.of(stack).commit(row);
+    ShopDatabase.of(stack).commit(row);
+
+    JsonNode email = awaitExactly(1, customer).getFirst();
+    assertThat(email.path("Subject").asString()).isEqualTo(message.get("subject"));
+    assertThat(email.path("HTML").asString()).isEqualTo(html);
+    assertThat(email.path("Text").asString()).contains("{{ご注文}} 確認 <https://shop.example/a?b=1>");
+    assertThat(email.at("/From/Name").asString()).isEqualTo("山田茶舗, Inc.");
+    assertThat(email.at("/From/Address").asString()).isEqualTo("shop@toko.example");
+    assertThat(email.at("/ReplyTo/0/Name").asString()).isEqualTo("サポート");
+    assertThat(email.at("/Inline/0/ContentID").asString()).isEqualTo("logo@shop");
+    assertThat(mailpit.content(email, email.at("/Inline/0"))).isEqualTo(logo);
+    assertThat(email.at("/Attachments/0/FileName").asString()).isEqualTo("請求書.pdf");
+    assertThat(
+            mailpit
+                .api()
+                .get("/api/v1/message/" + email.path("ID").asString() + "/headers")
+                .toString())
+        .contains("https://shop.example/u/1")
+        .doesNotContain("X-Spy");
+
+    Map<String, String> text =
+        Map.of("subject", "Shipped", "text", "It is on its way.\r\n.\r\n  Bye");
+    request(Map.of("key", "s-1042", "to", customer, "reference", "1042", "message", text))
+        .expect(201);
+    email = awaitExactly(2, customer).getFirst();
+    assertThat(email.path("Text").asString()).isEqualTo(text.get("text"));
+    assertThat(email.path("HTML").asString()).contains("It is on its way.<br>");
+    assertThat(cli("order", "1042")).contains("r-1042", "s-1042");
+  }
+
+  @Test
+  void resetLinkOfAPrivateMessageIsInNoTopicLogOrResponse() throws Exception {
+    String token = UUID.randomUUID().toString();
+    String customer = "rina@" + Shop.CUSTOMERS;
+    Map<String, String> message =
+        Map.of("subject", token, "text", "https://shop.example/r/" + token);
+    JsonNode recorded =
+        request(Map.of("key", "private-1", "to", customer, "message", message)).expect(201).json();
+
+    assertThat(awaitExactly(1, customer).getFirst().path("Text").asString())
+        .isEqualTo(message.get("text"));
+    assertInNoResponse(token, recorded);
+    kabar
+        .shop()
+        .orders()
+        .call("GET", "/events/" + recorded.required("eventId").asString() + "/message", null)
+        .expect(403);
+    try (var topics = new TopicReader(stack.bootstrapServers())) {
+      assertThat(topics.records(topics.beginnings()))
+          .extracting(record -> record.value() + TopicReader.headers(record))
+          .anyMatch(record -> record.contains("private-1"))
+          .noneMatch(record -> record.contains(token));
+    }
+    assertThat(kabar.databases().columnsWith(token)).containsExactly("attachment.content");
+    assertThat(new Logs(stack.home()).linesWith(token)).isEmpty();
+  }
+
+  private static String base64(byte[] bytes) {
+    return Base64.getEncoder().encodeToString(bytes);
   }
 
   private static void assertInNoResponse(String token, JsonNode recorded) {
