@@ -41,6 +41,7 @@ import tools.jackson.databind.JsonNode;
 class ComposeIT {
 
   private Compose stack;
+  private int messages;
 
   @BeforeAll
   void up() {
@@ -176,11 +177,32 @@ class ComposeIT {
                     () -> shop.orders().get("/orders?limit=100"), Thread::startVirtualThread))
         .toList()
         .forEach(CompletableFuture::join);
+
+    drainWithoutACrash(paidBefore + 100);
+  }
+
+  @Test
+  @Order(1)
+  @LongScenario(coveredBy = {"MessagesIT", "MessageHistoryIT"})
+  void backlogOfMessagesFitsTheMemoryLimits() {
+    int paid = stack.verdict().figures().payments();
+    Shop shop = stack.shop();
+
+    stack.run(List.of("stop", "notification-service"));
+    IntStream.range(0, 1030)
+        .parallel()
+        .forEach(key -> shop.sendMessage(key, key < 1000 ? 100_000 : 1_040_000));
+    messages += 1030;
+
+    drainWithoutACrash(paid);
+  }
+
+  private void drainWithoutACrash(int payments) {
     ServiceClient stub = ServiceClient.of(URI.create(stack.emailStub()));
     try { // a slow provider keeps many emails in memory at once
       stub.call("PUT", "/__admin/faults", Map.of("mode", "delay", "delayMillis", 500)).orFail();
       stack.up();
-      awaitEverythingMailed(paidBefore + 100);
+      awaitEverythingMailed(payments);
     } finally {
       stub.call("PUT", "/__admin/faults", List.of()).orFail();
     }
@@ -372,7 +394,7 @@ class ComposeIT {
               stack.replayDeadLetters(); // an outage may outlast the patience with one record
               latest.set(stack.verdict());
               assertThat(latest.get().isCleanAndAtRest()).as(latest.toString()).isTrue();
-              assertThat(latest.get().figures().mailed()).isEqualTo(payments);
+              assertThat(latest.get().figures().mailed()).isEqualTo(payments + messages);
             });
     return latest.get();
   }

@@ -32,6 +32,15 @@ record Shop(ServiceClient orders) {
             Collections.nCopies(500, item)));
   }
 
+  /** Sends a message of this many bytes of dense HTML, from which Kabar must derive the text. */
+  void sendMessage(int key, int bytes) {
+    String row = "<tr><td>茶 tea</td><td><b>1</b></td></tr>"; // 42 bytes
+    Object message = Map.of("subject", "Order", "html", "<table>" + row.repeat(bytes / 42));
+    orders.post(
+        "/emails",
+        Map.of("key", key, "to", "customer@example.com", "reference", key, "message", message));
+  }
+
   void buy(int count) {
     for (int i = 0; i < count; i++) {
       buy();
