@@ -121,8 +121,8 @@ class ReverseProxyTest {
   }
 
   @Test
-  void passesBodiesOfUpToNineMebibytes() throws IOException {
-    int limit = 9 * 1024 * 1024;
+  void passesBodiesOfUpToElevenMebibytes() throws IOException {
+    int limit = 11 * 1024 * 1024;
     Files.write(folder.resolve("largest"), new byte[limit]);
     Files.write(folder.resolve("larger"), new byte[limit + 1]);
 
