@@ -1,7 +1,13 @@
 package id.kabar.notification.content.templates;
 
+import org.jsoup.parser.Parser;
+import org.jsoup.parser.StreamParser;
+
 /** The body that a message lacks. The same input always yields the same result. */
 public final class DerivedBodies {
+
+  /** Unclosed tags are repeated in every later paragraph, so the input's size is no bound. */
+  private static final int MAX_ELEMENTS = 100_000;
 
   private DerivedBodies() {}
 
@@ -10,7 +16,13 @@ public final class DerivedBodies {
    * tree takes many times its size.
    */
   public static synchronized String textOf(String html) {
-    return TextFromHtml.text(html);
+    try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
+      var elements = parser.iterator();
+      for (int count = 0; count < MAX_ELEMENTS && elements.hasNext(); count++) {
+        elements.next();
+      }
+      return TextFromHtml.text(parser.document().body());
+    }
   }
 
   /** The text with its line breaks, and with its URLs as links. */

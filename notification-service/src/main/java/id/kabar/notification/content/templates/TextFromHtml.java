@@ -14,18 +14,20 @@ import org.jsoup.select.NodeVisitor;
 /** The text part of a kind without {@code body.txt}: the visible text and the links of its HTML. */
 record TextFromHtml(Template subject, Template html) implements EmailTemplate.Part {
 
+  /** The parser repeats an unclosed link, and so its URL, in every later paragraph. */
+  private static final int MAX_LINKED_LENGTH = 1024 * 1024;
+
   private static final String HIDDEN = "[hidden], [style~=(?i)display\\s*:\\s*none]";
   private static final Set<String> PARAGRAPHS =
       Set.of("p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "hr", "blockquote");
 
   @Override
   public String execute(Map<String, Object> context) {
-    String text = text(html.execute(context));
+    String text = text(Jsoup.parse(html.execute(context)).body());
     return text.isEmpty() ? subject.execute(context) : text;
   }
 
-  static String text(String html) {
-    Element body = Jsoup.parse(html).body();
+  static String text(Element body) {
     body.select(HIDDEN).remove();
     var text = new Text(new StringBuilder());
     body.traverse(text);
@@ -54,8 +56,11 @@ record TextFromHtml(Template subject, Template html) implements EmailTemplate.Pa
     @Override
     public void tail(Node node, int depth) {
       if (node instanceof Element element) {
-        String target = element.attr("href").strip().replaceFirst("^(mailto:|tel:|#.*)", "");
-        if (!target.isEmpty() && !element.text().equals(target)) {
+        String href = element.attr("href").strip();
+        String target = href.startsWith("#") ? "" : href.replaceFirst("^(mailto:|tel:)", "");
+        if (!target.isEmpty()
+            && out.length() < MAX_LINKED_LENGTH
+            && !element.text().equals(target)) {
           add(" <" + target + ">"); // RFC 3986, appendix C
         }
         separate(element);
