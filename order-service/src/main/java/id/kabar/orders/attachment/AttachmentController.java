@@ -32,6 +32,10 @@ class AttachmentController {
   record AttachmentList(List<AttachmentView> attachments) {}
 
   private final Permits downloads = new Permits(4, "downloads");
+
+  /** Separate, so that no password reset waits for large files. */
+  private final Permits messages = new Permits(4, "downloads of messages");
+
   private final Attachments attachments;
   private final Caller caller;
 
@@ -98,7 +102,8 @@ class AttachmentController {
       MediaType type,
       HttpServletResponse response)
       throws IOException {
-    downloads.acquire();
+    Permits permits = position == AttachmentSql.MESSAGE ? messages : downloads;
+    permits.acquire();
     try {
       // Complete before the response starts, so that a failure cannot look like part of the file.
       byte[] content =
@@ -110,7 +115,7 @@ class AttachmentController {
       response.setContentLength(content.length);
       response.getOutputStream().write(content);
     } finally {
-      downloads.release();
+      permits.release();
     }
   }
 

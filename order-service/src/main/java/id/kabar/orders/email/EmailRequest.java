@@ -203,7 +203,7 @@ class EmailRequest implements Persistable<UUID> {
     if (request.isSecret()) {
       fields.add("secret");
     }
-    if (message != (request.message() != null)) {
+    if (request.message() != null) {
       fields.add("message");
     }
     JsonNode given = request.data();

@@ -34,7 +34,9 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
 
   List<EmailRequest> findByKeyOrderByCreatedAtDesc(String key, Limit limit);
 
-  List<EmailRequest> findByReferenceOrderByCreatedAtDesc(String reference, Limit limit);
+  @Query(
+      "from EmailRequest where reference = :reference and kind = coalesce(:kind, kind) order by createdAt desc")
+  List<EmailRequest> findByReference(String reference, @Nullable String kind, Limit limit);
 
   @NativeQuery(EmailSql.NEWEST_TO)
   List<EmailRequest> findByRecipient(

@@ -72,16 +72,13 @@ public class RecordedEmails {
       found =
           emails.findByRecipient(to.spellings(), to.pattern(), kind, key, reference, MAX_LISTED);
     } else if (key == null) {
-      found =
-          emails.findByReferenceOrderByCreatedAtDesc(
-              requireNonNull(reference), Limit.of(MAX_LISTED));
+      found = emails.findByReference(requireNonNull(reference), kind, Limit.of(MAX_LISTED));
     } else if (kind != null) {
       found = emails.findByKindAndKey(kind, key).stream().toList();
     } else {
       found = emails.findByKeyOrderByCreatedAtDesc(key, Limit.of(MAX_LISTED));
     }
     return found.stream()
-        .filter(email -> kind == null || kind.equals(email.kind))
         .filter(email -> reference == null || reference.equals(email.reference))
         .map(this::view)
         .toList();

@@ -161,12 +161,12 @@ class RequestedEmails {
     } else if (email.isRedirected(request, order)) {
       warnings.add(REDIRECTED);
     }
-    // A mailer writes each message again, with other times and links.
-    boolean rewritten = request.message() != null && (email.message || email.secret);
-    if (email.isErased(order) || rewritten || email.secret || email.isPrivate) {
-      if (email.secret && !rewritten && !email.isErased(order)) {
-        warnings.add(SECRET_REPEATED); // a comparison would confirm a guessed code
-      }
+    // A mailer writes each message again, with other times and links, so that is no mistake.
+    if (email.isErased(order) || (email.message && request.message() != null)) {
+      return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
+    }
+    if (email.secret || email.message) { // a comparison would confirm a guessed code
+      warnings.add(email.secret ? SECRET_REPEATED : new InvalidField("message", UNCHANGED));
       return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
     }
     email

@@ -71,6 +71,7 @@ class MessagesIT {
     Response listed = shop.get("/emails?reference=%23R-" + key);
     assertThat(listed.json().at("/emails/0/attachments")).hasSize(1);
     assertThat(listed.text("emails/0/attachments/0/contentId")).isEqualTo("logo@shop");
+    assertThat(shop.get("/emails?kind=other&reference=%23R-" + key).json().get("emails")).isEmpty();
     assertThat(shop.get("/emails?reference=other&to=" + customer).json().get("emails")).isEmpty();
     assertThat(shop.get("/emails?reference=other&key=" + key).json().get("emails")).isEmpty();
     assertThat(shop.get("/orders?orderNumber=%23R-" + key).json().get("orders")).isEmpty();
@@ -145,7 +146,7 @@ class MessagesIT {
     expiry.pruneSecrets();
 
     await().untilAsserted(() -> assertThat(stored()).doesNotContain("7a306e65", "z0ne"));
-    assertThat(send(RESET + ", 'secret': true").json().has("warnings")).isFalse();
+    assertThat(send(RESET + ", 'secret': true").text("warnings/0/field")).isEqualTo("key");
   }
 
   @Test
