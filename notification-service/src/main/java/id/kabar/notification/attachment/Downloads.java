@@ -57,8 +57,14 @@ public class Downloads {
    */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** Within the margin that every claim has, and enough for 1 MiB. */
-  private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(3);
+  /** With more bytes of attachments and of a message together, an email is large. */
+  public static final long MAX_SMALL_BYTES = 200 * 1024;
+
+  /** Within the margin that every claim has. */
+  public static final Duration SMALL_TIMEOUT = Duration.ofSeconds(3);
+
+  /** A large email has a longer claim. */
+  public static final Duration LARGE_TIMEOUT = Duration.ofSeconds(15);
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Listing(@JsonSetter(nulls = Nulls.FAIL) List<Listed> attachments) {}
@@ -114,12 +120,12 @@ public class Downloads {
    * @throws OrderLookupFailed if order-service is unavailable, or has lost the email
    * @throws UnreadableRecord if the message has expired
    */
-  public Optional<Message> message(UUID event) {
+  public Optional<Message> message(UUID event, long bytes) {
+    Duration timeout = bytes > MAX_SMALL_BYTES ? LARGE_TIMEOUT : SMALL_TIMEOUT;
     try {
       return Optional.of(
           unlessPaused(
-              MESSAGE_TIMEOUT,
-              () -> client.get(Message.class, MESSAGE_TIMEOUT, "/events/{event}/message", event)));
+              timeout, () -> client.get(Message.class, timeout, "/events/{event}/message", event)));
     } catch (OrderServiceException e) {
       if (ERASED.equals(e.problem())) {
         return Optional.empty();

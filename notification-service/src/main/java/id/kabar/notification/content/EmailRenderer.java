@@ -162,13 +162,9 @@ class EmailRenderer {
   }
 
   /** Mail clients would decode {@code =?} in a customer's text as an RFC 2047 encoded word. */
-  static String withoutEncodedWords(String text) {
-    return text.replace("=?", "= ?");
-  }
-
   private static String subject(String rendered) {
     String line =
-        withoutEncodedWords(EventData.singleLine(LINE_BREAK.matcher(rendered).replaceAll(" ")));
+        EventData.singleLine(LINE_BREAK.matcher(rendered).replaceAll(" ")).replace("=?", "= ?");
     return line.codePointCount(0, line.length()) <= MAX_SUBJECT_LENGTH
         ? line
         : line.substring(0, line.offsetByCodePoints(0, MAX_SUBJECT_LENGTH - 1)) + "…";

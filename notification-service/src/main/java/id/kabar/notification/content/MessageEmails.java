@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -21,6 +22,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class MessageEmails {
+
+  private static final Pattern ENCODED_WORD = Pattern.compile("=\\?(?=[^?]*\\?[bqBQ]\\?)");
 
   private final Downloads downloads;
   private final Templates templates;
@@ -39,7 +42,7 @@ class MessageEmails {
     String brand = EmailKinds.brandOf(new FolderKind(event.kind()), event);
     Branding branding = templates.branding(brand);
     return downloads
-        .message(original)
+        .message(original, event.raw("messageBytes").longValue(0))
         .map(message -> email(message, event.address("customerEmail"), branding))
         .map(
             email ->
@@ -51,8 +54,8 @@ class MessageEmails {
                     : email);
   }
 
-  static Email email(Message message, String to, Branding branding) {
-    String subject = EmailRenderer.withoutEncodedWords(message.subject());
+  private static Email email(Message message, String to, Branding branding) {
+    String subject = withoutEncodedWords(message.subject());
     String text = message.text();
     if (text == null) {
       String derived = DerivedBodies.textOf(requireNonNullElse(message.html(), ""));
@@ -85,6 +88,11 @@ class MessageEmails {
   }
 
   private static String mailbox(String name, String address) {
-    return new Mailbox(EmailRenderer.withoutEncodedWords(name), address).quoted();
+    return new Mailbox(withoutEncodedWords(name), address).quoted();
+  }
+
+  /** A mail client would decode a customer's text that looks like an RFC 2047 encoded word. */
+  private static String withoutEncodedWords(String text) {
+    return ENCODED_WORD.matcher(text).replaceAll("= ?");
   }
 }

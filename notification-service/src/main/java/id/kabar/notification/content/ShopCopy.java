@@ -35,7 +35,7 @@ final class ShopCopy {
             .insert(body.find() ? body.end() : 0, paragraph)
             .toString(),
         original.replyTo(),
-        original.headers(),
+        EmailRenderer.HEADERS, // with those of a message, staff could unsubscribe the customer
         original.attachments());
   }
 }

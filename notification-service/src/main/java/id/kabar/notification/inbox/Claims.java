@@ -2,6 +2,7 @@ package id.kabar.notification.inbox;
 
 import static java.util.stream.Collectors.toSet;
 
+import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredEvent;
@@ -111,7 +112,7 @@ public class Claims {
             "maxWait",
             ordering.maxWait().toString(),
             "maxSmallBytes",
-            Lane.MAX_SMALL_BYTES,
+            Downloads.MAX_SMALL_BYTES,
             "maxRedrives",
             settings.redrive().allowedAttempts());
   }

@@ -6,8 +6,5 @@ package id.kabar.notification.inbox;
  */
 public enum Lane {
   SMALL,
-  LARGE;
-
-  /** With more bytes of attachments and message together, an email is large. */
-  static final long MAX_SMALL_BYTES = 200 * 1024;
+  LARGE
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending;
 
+import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.SelectedProvider;
@@ -23,11 +24,6 @@ class Lanes {
   /** Where permits or the rate limit are scarce, every tenth email is a large one. */
   private static final int SMALL_PER_LARGE = 9;
 
-  /** Within the margin that every claim has. */
-  private static final Duration SMALL_DOWNLOAD = Duration.ofSeconds(3);
-
-  private static final Duration LARGE_DOWNLOAD = Duration.ofSeconds(15);
-
   private static final Duration LARGE_CALL = SelectedProvider.MAX_UPLOAD_TIME.plusSeconds(10);
 
   /** The sizes of the claimed emails of both lanes that have attachments. */
@@ -38,7 +34,7 @@ class Lanes {
   private int smallSinceLarge;
 
   static Duration downloadTimeout(Lane lane) {
-    return lane == Lane.LARGE ? LARGE_DOWNLOAD : SMALL_DOWNLOAD;
+    return lane == Lane.LARGE ? Downloads.LARGE_TIMEOUT : Downloads.SMALL_TIMEOUT;
   }
 
   /**
@@ -49,7 +45,8 @@ class Lanes {
     if (lane == Lane.SMALL) {
       return ordinary;
     }
-    return (ordinary.compareTo(LARGE_CALL) > 0 ? ordinary : LARGE_CALL).plus(LARGE_DOWNLOAD);
+    return (ordinary.compareTo(LARGE_CALL) > 0 ? ordinary : LARGE_CALL)
+        .plus(Downloads.LARGE_TIMEOUT);
   }
 
   /** The order in which the lanes get the free capacity. */

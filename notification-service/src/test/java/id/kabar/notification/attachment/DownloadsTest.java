@@ -133,10 +133,10 @@ class DownloadsTest {
   @Test
   void distinguishesAnErasedExpiredLostAndUnavailableMessage() {
     files.message(event, GivenFiles.problem("customer-erased"));
-    assertThat(downloads.message(event)).isEmpty();
+    assertThat(downloads.message(event, 9)).isEmpty();
 
     files.message(event, GivenFiles.problem("attachment-expired"));
-    assertThatThrownBy(() -> downloads.message(event)).isInstanceOf(UnreadableRecord.class);
+    assertThatThrownBy(() -> downloads.message(event, 9)).isInstanceOf(UnreadableRecord.class);
 
     files.message(event, okJson("{}").withStatus(404));
     SERVER.stubFor(get("/emails/" + event).willReturn(okJson("{}").withStatus(404)));
@@ -155,7 +155,7 @@ class DownloadsTest {
     assertThat(failureOfMessage().isPermanent()).isFalse();
 
     now = now.plusSeconds(5);
-    assertThat(downloads.message(event).orElseThrow().subject()).isEqualTo("a");
+    assertThat(downloads.message(event, 9).orElseThrow().subject()).isEqualTo("a");
   }
 
   @Test
@@ -166,7 +166,7 @@ class DownloadsTest {
   }
 
   private OrderLookupFailed failureOfMessage() {
-    return catchThrowableOfType(OrderLookupFailed.class, () -> downloads.message(event));
+    return catchThrowableOfType(OrderLookupFailed.class, () -> downloads.message(event, 9));
   }
 
   private Download download(int count) {

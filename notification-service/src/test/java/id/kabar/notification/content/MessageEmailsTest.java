@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -72,6 +73,21 @@ class MessageEmailsTest {
   }
 
   @Test
+  void unclosedTagsDoNotMultiplyTheDerivedText() {
+    String link = "<p><a href=https://s.example/" + "a".repeat(1000) + "><b><i><u>";
+    given("'subject': 'a', 'html': '" + link + "<p>b".repeat(100_000) + "'");
+
+    assertThat(compose(event()).text().length()).isBetween(100_000, 1_200_000);
+  }
+
+  @Test
+  void subjectChangesOnlyWhereAMailClientWouldDecodeIt() {
+    given("'subject': '2+2=? from =?utf-8?B?QmNj?=', 'text': 'a'");
+
+    assertThat(compose(event()).subject()).isEqualTo("2+2=? from = ?utf-8?B?QmNj?=");
+  }
+
+  @Test
   void usesTheSubjectIfNoBodyHasText() {
     given("'subject': 'Invoice', 'html': '<img src=cid:a>'");
     assertThat(compose(event()).text()).isEqualTo("Invoice");
@@ -110,9 +126,10 @@ class MessageEmailsTest {
 
   @Test
   void onlyAMessageThatIsNotPrivateHasACopy() {
-    given("'subject': 'a', 'text': 'b'");
+    given("'subject': 'a', 'text': 'b', 'headers': {'List-Unsubscribe': '<https://s.example>'}");
     Envelope copy = content.kinds.shopCopies(event()).getFirst();
 
+    assertThat(compose(copy).headers()).doesNotContainKey("List-Unsubscribe");
     assertThat(compose(copy).to()).isEqualTo("books@toko.example");
     assertThat(compose(copy).text()).contains("ani@example.com").endsWith("b");
     assertThat(content.kinds.shopCopies(event("'kind': 'message', 'private': true"))).isEmpty();
@@ -131,7 +148,7 @@ class MessageEmailsTest {
 
   @Test
   void erasedMessageYieldsNoEmail() {
-    when(downloads.message(any())).thenReturn(Optional.empty());
+    when(downloads.message(any(), anyLong())).thenReturn(Optional.empty());
 
     assertThat(composer().compose(event())).isEmpty();
   }
@@ -147,7 +164,7 @@ class MessageEmailsTest {
 
   private void given(String fields) {
     Message message = JsonMapper.shared().readValue(json(fields), Message.class);
-    when(downloads.message(id)).thenReturn(Optional.of(message));
+    when(downloads.message(id, 9)).thenReturn(Optional.of(message));
   }
 
   private Envelope event() {
