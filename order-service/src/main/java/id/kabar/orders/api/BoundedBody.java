@@ -36,7 +36,7 @@ final class BoundedBody {
 
   static final String FIELD = "attachments";
 
-  private static final List<String> LARGE_FIELDS = List.of(FIELD, "message");
+  private static final String MESSAGE = "message";
 
   /** Also matches the usual misspellings. */
   static final Pattern LIKE_FIELD = Pattern.compile("(?i)attachments?");
@@ -78,7 +78,7 @@ final class BoundedBody {
           throw tooLarge(limit);
         }
         if (token == JsonToken.PROPERTY_NAME && parser.streamReadContext().getNestingDepth() == 1) {
-          inFiles = LARGE_FIELDS.contains(parser.currentName());
+          inFiles = FIELD.equals(parser.currentName()) || MESSAGE.equals(parser.currentName());
         } else if (inFiles
             && token == JsonToken.VALUE_STRING
             && read(parser, buffer) > LONG_STRING) {
@@ -123,12 +123,13 @@ final class BoundedBody {
 
   /** Puts the long strings back into the tree that was parsed from {@link #json()}. */
   JsonNode withFiles(JsonNode tree) {
-    LARGE_FIELDS.forEach(field -> restore(tree.path(field)));
+    tree.path(FIELD).forEach(this::restore);
+    restore(tree.path(MESSAGE));
+    restore(tree.path(MESSAGE).path("headers"));
     return tree;
   }
 
   private void restore(JsonNode node) {
-    node.forEach(this::restore);
     if (node instanceof ObjectNode object) {
       for (String name : List.copyOf(object.propertyNames())) {
         String text = stringsByDigest.get(object.get(name).stringValue(""));

@@ -186,6 +186,14 @@ class MessagesIT {
     assertThat(reports.apply("email", row, key, true)).isInstanceOf(Outcome.Accepted.class);
   }
 
+  @Test
+  void deeplyNestedMessageIsRejected() {
+    String nested = "[".repeat(50_000) + "]".repeat(50_000);
+
+    assertThat(send("'message': {'text': 'a', 'html': " + nested + "}").fieldsAtFault())
+        .containsExactly("message.html");
+  }
+
   private Response send(String fields) {
     return shop.report("/emails", "{'key': '%s', 'to': '%s', %s}", key, customer, fields);
   }

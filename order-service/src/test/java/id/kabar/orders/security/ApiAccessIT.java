@@ -280,7 +280,7 @@ class ApiAccessIT {
     String[] ofService = token("orders:read orders:all emails:secrets", Map.of());
     Map<String, Integer> statusForTheShop =
         Map.of("", 403, "\"reference\": 7, \"secret\": true,", 403, "\"reference\": 7,", 200);
-    String body =
+    final String body =
         """
         {"key": "%s", "to": "ani@secret.example", %s "message": {"subject": "z0ne", "text": "z0ne"},
          "attachments": [{"name": "z0ne.txt", "content": "ejBuZQ=="}]}
