@@ -146,7 +146,7 @@ public class Downloads {
       throw outage.failure();
     }
     try {
-      return Deadline.within(timeout, requests::get);
+      return Deadline.within(timeout, requests);
     } catch (OrderServiceException e) {
       if (e.status() == 0) {
         latestOutage = new Outage(clock.instant(), e);

@@ -8,10 +8,18 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** Adapts the content ids of inline attachments to a provider's limits. */
+/** Adapts the content ids of inline attachments to the HTML and to a provider's limits. */
 public final class ContentIds {
 
   private ContentIds() {}
+
+  /** Mail clients may hide an inline file that the HTML does not show. */
+  public static Attachment inlineIfShown(Attachment file, Email email) {
+    String id = file.contentId();
+    return id == null || urlOf(id).matcher(email.html()).find()
+        ? file
+        : new Attachment(file.name(), file.contentType(), file.content());
+  }
 
   /**
    * Replaces each id that the provider would reject, also in the HTML. The replacement has 42

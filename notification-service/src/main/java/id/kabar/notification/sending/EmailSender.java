@@ -1,6 +1,5 @@
 package id.kabar.notification.sending;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
@@ -19,6 +18,7 @@ import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.orderservice.AddressInDoubt;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.failure.Failure;
@@ -34,7 +34,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.ReceiverContext;
-import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -182,7 +181,7 @@ class EmailSender {
               content.withAttachments(
                   Stream.concat(
                           content.attachments().stream(),
-                          files.stream().map(file -> inlineIfShown(file, content)))
+                          files.stream().map(file -> ContentIds.inlineIfShown(file, content)))
                       .toList()),
               route);
       case Download.CustomerErased() -> erased(email);
@@ -195,16 +194,6 @@ class EmailSender {
           deadLetter("unattached", email, Cause.UNEXPECTED, FailureReason.REQUEST_LOST, detail);
       case Download.Impossible(String detail) -> withoutAttachments(email, detail);
     };
-  }
-
-  /** Mail clients may hide an inline file that the HTML does not show. */
-  private static Attachment inlineIfShown(Attachment file, Email email) {
-    String id = file.contentId();
-    return id == null
-            || email.html().contains(":" + id)
-            || email.html().contains(":" + URLEncoder.encode(id, UTF_8))
-        ? file
-        : new Attachment(file.name(), file.contentType(), file.content());
   }
 
   private static Outcome withoutAttachments(ClaimedEmail email, String detail) {

@@ -135,8 +135,7 @@ class ProviderCalls {
       }
       Call call =
           Call.start(
-                  claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy())
-              .withBrandSender(brandSender);
+              claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
       try {
         String messageId = route.provider().send(claimed.eventId(), email, this);
         route.state().onSuccess(call);
@@ -144,7 +143,7 @@ class ProviderCalls {
       } catch (EmailNotSent e) {
         FailureReport report =
             email.confidential() ? SecretFailures.withoutContent(e.report(), email) : e.report();
-        Failure failure = route.state().onFailure(call, report);
+        Failure failure = route.state().onFailure(call.failedWith(e.report(), brandSender), report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       }

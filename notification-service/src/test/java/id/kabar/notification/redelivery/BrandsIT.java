@@ -80,6 +80,22 @@ class BrandsIT extends RunningService {
   }
 
   @Test
+  void rejectedSenderOfAPrivateMessageSuspendsNothingAlthoughTheReplyIsMasked() throws IOException {
+    create("new");
+    PROVIDER.answers(403, "{\"message\": \"The new.example domain is not verified\"}");
+    GivenRequestedEmail reset = GivenRequestedEmail.message(null, "This domain is not verified.");
+    reset.event.put("brand", "new");
+    ORDERS.requested(reset);
+
+    reset.publishTo(records());
+
+    awaitDeadLetter(reset.eventId, "OPEN CREDENTIALS_REFUSED");
+    assertThat(sending.refresh().refusal()).isNull();
+    assertThat(get("/dead-letters/" + idOf(reset.eventId)).toString()).contains("brand.properties");
+    jdbc.sql("delete from dead_letter where event_id = ?").param(reset.eventId).update();
+  }
+
+  @Test
   void previewsAndTestEmailsTakeABrand() throws IOException {
     create("tee");
 

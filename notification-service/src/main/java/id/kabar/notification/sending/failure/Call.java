@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import id.kabar.notification.provider.FailureReport;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -7,7 +8,8 @@ import java.util.UUID;
  * One call to a provider.
  *
  * @param recipient a hash that tells recipients apart without keeping their addresses in memory
- * @param brandSender whether its sender or reply address differs from the default brand's
+ * @param brandRejected whether the provider rejected a sender or reply address that only its brand
+ *     has
  * @param startedAt by {@link System#nanoTime()}
  */
 public record Call(
@@ -15,7 +17,7 @@ public record Call(
     int recipient,
     boolean probe,
     boolean shopCopy,
-    boolean brandSender,
+    boolean brandRejected,
     long startedAt) {
 
   public static Call start(UUID eventId, String address, boolean probe, boolean shopCopy) {
@@ -23,7 +25,14 @@ public record Call(
     return new Call(eventId, recipient, probe, shopCopy, false, System.nanoTime());
   }
 
-  public Call withBrandSender(boolean value) {
-    return new Call(eventId, recipient, probe, shopCopy, value, startedAt);
+  /**
+   * This call after its failure.
+   *
+   * @param unmasked because masking a confidential email's words may hide what the reply is about
+   * @param brandSender whether its sender or reply address differs from the default brand's
+   */
+  public Call failedWith(FailureReport unmasked, boolean brandSender) {
+    boolean rejected = brandSender && FailureClassifier.rejectsSender(unmasked);
+    return new Call(eventId, recipient, probe, shopCopy, rejected, startedAt);
   }
 }

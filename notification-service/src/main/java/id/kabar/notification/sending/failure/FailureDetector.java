@@ -93,7 +93,7 @@ public final class FailureDetector {
    * @param refusal the account or quota failure for which sending is suspended, if any
    */
   public synchronized Failure onFailure(Call call, FailureReport report, @Nullable String refusal) {
-    if (call.brandSender() && FailureClassifier.rejectsSender(report)) {
+    if (call.brandRejected()) {
       return new Failure(
           report.withSettings(
               "that the provider accepts from and reply-to in the brand.properties of this email's brand"),

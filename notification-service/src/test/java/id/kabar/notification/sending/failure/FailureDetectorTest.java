@@ -98,7 +98,7 @@ class FailureDetectorTest {
             : FailureReport.smtp(stage, status, text);
 
     for (int email = 0; email < 5; email++) {
-      Call call = call(email, "customer" + email).withBrandSender(true);
+      Call call = call(email, "customer" + email).failedWith(report, true);
       assertThat(detector.onFailure(call, report, null).affectsAll()).isEqualTo(suspends);
     }
   }

@@ -103,7 +103,7 @@ class RetryPolicyTest {
   private static Failure judged(String email, FailureReport report) {
     Call call = Call.start(UUID.randomUUID(), "a@example.com", false, email.equals("copy"));
     return new FailureDetector(CircuitBreaker.ofDefaults("email"))
-        .onFailure(call.withBrandSender(email.equals("brand")), report, null);
+        .onFailure(call.failedWith(report, email.equals("brand")), report, null);
   }
 
   @Test
