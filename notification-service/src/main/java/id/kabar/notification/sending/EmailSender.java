@@ -1,6 +1,5 @@
 package id.kabar.notification.sending;
 
-
 import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.RequestAttachments;

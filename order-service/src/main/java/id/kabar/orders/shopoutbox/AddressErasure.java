@@ -1,6 +1,7 @@
 package id.kabar.orders.shopoutbox;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
 
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -90,13 +92,24 @@ final class AddressErasure {
     if (number != null && addressed && setsAddress && ownerOf(row).isEmpty()) {
       unrecorded.add(number);
     }
-    if (mention != null || (number != null && !row.isDone()) || unrecorded.contains(number)) {
+    if (mention != null || (row.isDone() && unrecorded.contains(number))) {
       candidates.add(new Candidate(row, mention, addressed));
     }
   }
 
-  /** Returns false if a row has changed meanwhile. */
-  boolean erase() {
+  /**
+   * Returns false if a row has changed meanwhile, or by an earlier erasure of this pass.
+   *
+   * @param unfinished the waiting and failed rows with an order number that this erasure covers
+   */
+  boolean erase(Stream<Stored> unfinished) {
+    Set<Stored> known = candidates.stream().map(Candidate::row).collect(toSet());
+    if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
+      return false;
+    }
+    unfinished
+        .filter(row -> unrecorded.contains(row.report().orderNumber()) && !known.contains(row))
+        .forEach(row -> candidates.add(new Candidate(row, null, false)));
     // The rows with the address come last: after a failure, they lead to the others again.
     candidates.sort(Comparator.comparing(Candidate::addressed));
     return candidates.stream().allMatch(this::erase);

@@ -45,6 +45,11 @@ record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
       return List.of(kinds).contains(report.kind());
     }
 
+    /** Its order's number, or else its id. The rows of one order decide on each other. */
+    Object subject() {
+      return Objects.requireNonNullElse(report.orderNumber(), id);
+    }
+
     /** KIND/KEY, if it requests an email. */
     @Nullable String email() {
       return is("email") ? report.reference() : null;

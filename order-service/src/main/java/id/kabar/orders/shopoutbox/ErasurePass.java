@@ -23,6 +23,7 @@ final class ErasurePass {
   private final Set<String> erasedOrders;
   private final Set<String> erasedEmails;
   private final List<Stored> ofErased = new ArrayList<>();
+  private final List<Stored> unfinishedOfOrders = new ArrayList<>(); // once for all erasures
   private final Set<String> mentionedOrders = new HashSet<>();
   private List<AddressErasure> erasures = List.of();
 
@@ -61,6 +62,7 @@ final class ErasurePass {
 
   private void begin() {
     ofErased.clear();
+    unfinishedOfOrders.clear();
     erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
   }
 
@@ -72,11 +74,12 @@ final class ErasurePass {
       }
       return;
     }
-    // A person's later orders are not erased.
-    List<AddressErasure> applicable =
-        erasures.stream().filter(it -> row.createdAt() <= now - it.request().ageMs()).toList();
+    List<AddressErasure> applicable = erasures.stream().filter(it -> covers(it, row)).toList();
     if (applicable.isEmpty()) {
       return;
+    }
+    if (number != null && !row.isDone()) {
+      unfinishedOfOrders.add(row);
     }
     var addresses = new PayloadAddresses(payload);
     Map<AddressErasure, EmailAddress> mentions = new HashMap<>();
@@ -89,6 +92,11 @@ final class ErasurePass {
     if (number != null && !mentions.isEmpty()) {
       mentionedOrders.add(number);
     }
+  }
+
+  /** A person's later orders are not erased. */
+  private boolean covers(AddressErasure erasure, Stored row) {
+    return row.createdAt() <= now - erasure.request().ageMs();
   }
 
   /** A report that failed because it reused the erased person's order number or key. */
@@ -104,7 +112,10 @@ final class ErasurePass {
   private List<Request> erase() {
     long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
     List<Request> completed =
-        erasures.stream().filter(AddressErasure::erase).map(AddressErasure::request).toList();
+        erasures.stream()
+            .filter(it -> it.erase(unfinishedOfOrders.stream().filter(row -> covers(it, row))))
+            .map(AddressErasure::request)
+            .toList();
     return missed == 0 ? completed : List.of();
   }
 }

@@ -5,14 +5,17 @@ import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.ErasableRows.Stored;
 import java.sql.Types;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The writes of an erasure. Each locks one row briefly, and returns false if the row has changed
  * since it was read.
+ *
+ * @param subjects receives the {@linkplain Stored#subject subjects} of the written rows
  */
-record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count) {
+record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count, Set<Object> subjects) {
 
   /** Blanks a row and makes it done. */
   boolean close(Stored row) {
@@ -56,6 +59,7 @@ record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count) {
   }
 
   private JdbcClient.StatementSpec update(String sql, Stored row) {
+    subjects.add(row.subject());
     return rows.shop().sql(sql).param("id", row.id()).param("status", row.status());
   }
 

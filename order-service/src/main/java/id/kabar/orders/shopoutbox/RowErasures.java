@@ -4,6 +4,7 @@ import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.AddressErasure.Request;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,6 +34,7 @@ public class RowErasures {
   private static final Logger log = LoggerFactory.getLogger(RowErasures.class);
 
   private static final int MAX_WAIT_SECONDS = 10;
+  private static final String ROW_CHANGED = "A row changed during the erasure.";
 
   /**
    * {@code pending} is why the erasure is not finished; null if it is. {@code rows} includes those
@@ -82,7 +86,7 @@ public class RowErasures {
     attempt(shortPass, () -> connected(this::eraseUnfinishedRows));
     Optional<String> failure = attempt(wholePass, () -> connected(this::eraseAllRows));
     return failure.isEmpty() && pending().stream().anyMatch(it -> it.id().equals(id))
-        ? Optional.of("A row changed during the erasure.")
+        ? Optional.of(ROW_CHANGED)
         : failure;
   }
 
@@ -104,9 +108,16 @@ public class RowErasures {
         });
   }
 
-  /** Waits for the pass over all rows. A failure does not stop the reader. */
+  /** Waits for the pass over all rows, and throws unless it has finished the pending erasures. */
   void finish(ShopConnection shop) {
-    attempt(wholePass, () -> eraseAllRows(shop));
+    wholePass.lock();
+    try {
+      if (!eraseAllRows(shop)) {
+        throw new ConcurrencyFailureException(ROW_CHANGED);
+      }
+    } finally {
+      wholePass.unlock();
+    }
   }
 
   /** Runs a pass, unless an earlier one has served all erasures. Returns the cause of a failure. */
@@ -139,20 +150,38 @@ public class RowErasures {
     List<Request> pending = pending();
     pastShortPass.retainAll(pending.stream().map(Request::id).toList());
     List<Request> open = pending.stream().filter(it -> !pastShortPass.contains(it.id())).toList();
-    if (!open.isEmpty()) {
-      pass(open, shop).overUnfinishedRows().forEach(it -> pastShortPass.add(it.id()));
-    }
+    repeat(open, shop, ErasurePass::overUnfinishedRows, pastShortPass::add);
   }
 
-  private void eraseAllRows(ShopConnection shop) {
-    pass(pending(), shop)
-        .overAllRows()
-        .forEach(it -> kabar.sql(RowErasureSql.FINISH).param(it.id()).update());
+  private boolean eraseAllRows(ShopConnection shop) {
+    return repeat(
+        pending(),
+        shop,
+        ErasurePass::overAllRows,
+        id -> kabar.sql(RowErasureSql.FINISH).param(id).update());
   }
 
-  private ErasurePass pass(List<Request> requests, ShopConnection shop) {
+  /**
+   * Returns whether all requests were completed. Erasures that change the same order or row each
+   * need a pass of their own, so passes follow each other while they complete any.
+   */
+  private boolean repeat(
+      List<Request> requests,
+      ShopConnection shop,
+      Function<ErasurePass, List<Request>> pass,
+      Consumer<UUID> onCompleted) {
     var rows = new ErasableRows(shop, reports.maxPayloadBytes());
-    return new ErasurePass(requests, rows, new RowChanges(rows, reports, changedRows), kabar);
+    List<Request> open = new ArrayList<>(requests);
+    while (!open.isEmpty()) {
+      var changes = new RowChanges(rows, reports, changedRows, new HashSet<>());
+      List<Request> completed =
+          pass.apply(new ErasurePass(List.copyOf(open), rows, changes, kabar));
+      completed.forEach(it -> onCompleted.accept(it.id()));
+      if (!open.removeAll(completed)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private List<Request> pending() {

@@ -1334,6 +1334,52 @@ abstract class ShopOutboxContract {
   }
 
   @Test
+  void erasuresThatShareAnOrderAreAllCompleted() {
+    insert("payment", "A", PAID.replace("ani", prefix + "x"));
+    insert("correction", "A", correctionTo(prefix + "y"));
+    insert("payment", "B", PAID.replace("ani", prefix + "y"));
+    for (String name : List.of("x", "y")) {
+      erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + name + "@example.com"), false);
+    }
+
+    erasures(kabar).finish(connection);
+
+    assertThat(column("payload")).containsOnlyNulls();
+    assertThat(erasuresAreFinished()).isTrue();
+  }
+
+  @Test
+  void erasureOfAFormerAddressDoesNotWriteBackAnotherErasedAddress() {
+    insert("payment", "A", PAID.replace("ani", prefix + "x"));
+    insert("correction", "A", correctionTo(prefix + "y"));
+    erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + "x@example.com"), true);
+    erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + "y@example.com"), false);
+
+    erasures(kabar).finish(connection);
+
+    assertThat(column("payload")).containsOnlyNulls();
+  }
+
+  @Test
+  void recoveryWaitsForAnErasureThatHasFailed() throws SQLException {
+    insert("payment", "A", PAID.replace("ani", prefix + "x"));
+    drainOnAServerThatIsLost();
+    erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + "x@example.com"), false);
+
+    try (Connection own = shop.connect();
+        Statement lock = own.createStatement()) {
+      own.setAutoCommit(false);
+      lock.execute("select id from kabar_outbox for update");
+      assertThatThrownBy(() -> erasures(kabar).finish(connection))
+          .isInstanceOf(DataAccessException.class);
+      own.rollback();
+    }
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(events("A")).isEmpty();
+  }
+
+  @Test
   void erasureFindsTheCustomerOfAMessageToStaffAlsoAfterTooManyFiles() {
     String about = ", \"customerEmail\": \"" + prefix + "x@example.com\"}";
     String quote = ", \"message\": {\"text\": \"" + prefix + "x@example.com\"}}";
