@@ -81,6 +81,7 @@ record SendEmail(
             description =
                 "The customer whom an email to staff is about. Erasing the customer erases the email",
             maxLength = 254)
+        @Cosmetic
         @Nullable EmailAddress customerEmail)
     implements CrossChecked {
 

@@ -101,6 +101,14 @@ class MessageReaderTest {
   }
 
   @Test
+  void customersMistypedAddressDoesNotCostTheStaffTheirEmail() {
+    String fields = "'customerEmail': 'ani@gmail.c', 'message': {'subject': 'a', 'text': 'a'}";
+
+    assertThat(Requests.warnings(request(fields), SendEmail.class))
+        .containsOnlyKeys("customerEmail");
+  }
+
+  @Test
   void emptyOptionalFieldsAreAbsent() {
     assertThat(warnings("'subject': 'a', 'text': 'a', 'html': null, 'replyTo': '', 'headers': []"))
         .isEmpty();
