@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -47,7 +48,10 @@ public final class ContentIds {
   private static Pattern urlOf(String id) {
     return Pattern.compile(
         id.chars()
-            .mapToObj(c -> "(?:%s\\x%02x|(?i:%%%02x))".formatted(c == '&' ? "&amp;|" : "", c, c))
+            .mapToObj(
+                c ->
+                    String.format(
+                        Locale.ROOT, "(?:%s\\x%02x|(?i:%%%02x))", c == '&' ? "&amp;|" : "", c, c))
             .collect(joining("", "(?i:cid:)", "(?![^\\s\"'<>)&])")));
   }
 }

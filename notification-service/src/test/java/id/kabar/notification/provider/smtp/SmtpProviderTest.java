@@ -297,7 +297,7 @@ class SmtpProviderTest {
     List<String> lines = server.lines();
     assertThat(lines)
         .filteredOn(line -> line.matches("Content-(Type|ID|Disposition):.*"))
-        .extracting(line -> line.split(";")[0])
+        .extracting(line -> line.split(";", 2)[0])
         .containsExactly(
             "Content-Type: multipart/mixed",
             "Content-Type: multipart/alternative",
