@@ -1352,12 +1352,14 @@ abstract class ShopOutboxContract {
   void erasureOfAFormerAddressDoesNotWriteBackAnotherErasedAddress() {
     insert("payment", "A", PAID.replace("ani", prefix + "x"));
     insert("correction", "A", correctionTo(prefix + "y"));
+    drainOnAServerThatIsLost();
     erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + "x@example.com"), true);
     erasures(kabar.as("nobody")).erase(new EmailAddress(prefix + "y@example.com"), false);
 
     erasures(kabar).finish(connection);
 
     assertThat(column("payload")).containsOnlyNulls();
+    assertThat(drain()).containsOnly("done");
   }
 
   @Test
