@@ -136,13 +136,11 @@ final class Messages {
       }
     }
     for (String path : paths) {
-      String shown =
-          new String(
-              world
-                  .notificationService
-                  .exchange(HttpMethod.GET, URI.create(path), new byte[0])
-                  .getContentAsByteArray(),
-              UTF_8);
+      var response =
+          world.notificationService.exchange(HttpMethod.GET, URI.create(path), new byte[0]);
+      String shown = new String(response.getContentAsByteArray(), UTF_8);
+      Guarantee.NO_ERROR.require(
+          !List.of(400, 403, 500).contains(response.getStatus()), () -> path + ": " + shown);
       for (Report report : all()) {
         Guarantee.MESSAGE_STAYS_PRIVATE.require(
             !isPrivate(report) || !shown.contains(Expiries.tokenOf(report)),

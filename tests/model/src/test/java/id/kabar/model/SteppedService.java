@@ -160,7 +160,12 @@ final class SteppedService implements AutoCloseable {
     var request =
         MockMvcRequestBuilders.request(method, uri)
             .servletPath(uri.getPath())
-            .principal(() -> "operator");
+            .principal(() -> "operator")
+            .with(
+                each -> {
+                  each.addUserRole("OPERATOR");
+                  return each;
+                });
     if (body.length > 0) {
       request.contentType(MediaType.APPLICATION_JSON).content(body);
     }
