@@ -280,16 +280,16 @@ class ApiAccessIT {
     String[] ofService = token("orders:read orders:all emails:secrets", Map.of());
     Map<String, Integer> statusForTheShop =
         Map.of("", 403, "\"reference\": 7, \"secret\": true,", 403, "\"reference\": 7,", 200);
-    final String body =
-        """
-        {"key": "%s", "to": "ani@secret.example", %s "message": {"subject": "z0ne", "text": "z0ne"},
-         "attachments": [{"name": "z0ne.txt", "content": "ejBuZQ=="}]}
-        """;
 
     statusForTheShop.forEach(
         (fields, status) -> {
-          String event =
-              shop.post("/emails", body.formatted(fields.length(), fields), ofShop).text("eventId");
+          String body =
+              """
+              {"key": "%s", "to": "ani@secret.example", %s "message": {"subject": "z0ne", "text": "z0ne"},
+               "attachments": [{"name": "z0ne.txt", "content": "ejBuZQ=="}]}
+              """
+                  .formatted(fields.length(), fields);
+          String event = shop.post("/emails", body, ofShop).text("eventId");
           for (String part : List.of("/message", "/attachments", "/attachments/0")) {
             String path = "/events/" + event + part;
             assertThat(shop.get(path).status()).isEqualTo(401);

@@ -76,8 +76,11 @@ class ProviderDiagnostic implements Diagnostic {
         ? Optional.empty()
         : Optional.of(
             Finding.ok(
-                "%s cannot send a shop's own message with %s; %s"
-                    .formatted(provider.name(), String.join(" or ", limits), result)));
+                provider.name()
+                    + " cannot send a shop's own message with "
+                    + String.join(" or ", limits)
+                    + "; "
+                    + result));
   }
 
   private static Finding state(SendingStatus status) {
