@@ -17,16 +17,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lints examples/woocommerce, and replays rows that it wrote in WooCommerce 10.7.0. The file is the
- * output of {@code select type, payload from kabar_outbox order by id} for these orders.
+ * Lints examples/woocommerce, and replays rows that its plugin and that of 0.4.0 wrote in
+ * WooCommerce 10.7.0. Each file is the output of {@code select type, payload from kabar_outbox
+ * order by id}.
  */
 @WholeService
 class WooCommerceExampleIT {
 
-  private static final Path PLUGIN = Path.of("../examples/woocommerce/kabar");
-  private static final Path ROWS = Path.of("src/test/resources/woocommerce-rows.tsv");
+  private static final Path EXAMPLE = Path.of("../examples/woocommerce");
+
+  /** Shops still run the plugin of 0.4.0, which reports orders. */
+  private static final Path REPORTS = Path.of("src/test/resources/woocommerce-rows.tsv");
+
+  /** Of one order that was completed twice, in a shop with short templates and files. */
+  private static final Path EMAILS = Path.of("src/test/resources/woocommerce-emails-rows.tsv");
 
   @Autowired Shop shop;
   @Autowired Reports reports;
@@ -53,7 +62,7 @@ class WooCommerceExampleIT {
     String number = UUID.randomUUID().toString();
     String field = "\"orderNumber\":\"" + recordedNumber + "\"";
     List<String> rows =
-        Files.readAllLines(ROWS).stream().filter(row -> row.contains(field)).toList();
+        Files.readAllLines(REPORTS).stream().filter(row -> row.contains(field)).toList();
 
     for (int id = 0; id < 2 * rows.size(); id++) {
       String[] row = rows.get(id % rows.size()).split("\t", 2);
@@ -74,8 +83,45 @@ class WooCommerceExampleIT {
   }
 
   @Test
+  void eachMessageIsRecordedOnceAsWrittenAlsoWhenRepeated() throws IOException {
+    String number = UUID.randomUUID().toString();
+    List<JsonNode> rows =
+        Files.readAllLines(EMAILS).stream()
+            .map(row -> (ObjectNode) JsonMapper.shared().readTree(row.split("\t", 2)[1]))
+            .<JsonNode>map(
+                row -> row.put("reference", number).put("key", number + row.get("key").asString()))
+            .toList();
+
+    for (int id = 0; id < 2 * rows.size(); id++) {
+      byte[] payload = JsonMapper.shared().writeValueAsBytes(rows.get(id % rows.size()));
+
+      assertThat(reports.apply("email", payload, number + "/" + id, false))
+          .isEqualTo(new Outcome.Accepted(List.of()));
+    }
+
+    assertThat(shop.get("/emails?reference=" + number).json().get("emails")).hasSize(13);
+    for (JsonNode row : rows) {
+      Shop.Response found = shop.get("/emails?key=" + row.get("key").asString());
+
+      assertThat(shop.get("/events/" + found.text("emails/0/eventId") + "/message").json())
+          .isEqualTo(row.get("message"));
+      assertThat(found.json().at("/emails/0/attachments"))
+          .extracting(WooCommerceExampleIT::nameAndContentId)
+          .isEqualTo(
+              row.path("attachments")
+                  .valueStream()
+                  .map(WooCommerceExampleIT::nameAndContentId)
+                  .toList());
+    }
+  }
+
+  private static String nameAndContentId(JsonNode file) {
+    return file.get("name").asString() + " " + file.path("contentId").asString("");
+  }
+
+  @Test
   void createsTheDocumentedTable() {
-    assertThat(PLUGIN.resolve("mysql.sql"))
+    assertThat(EXAMPLE.resolve("kabar-emails/mysql.sql"))
         .hasSameTextualContentAs(Path.of("../examples/sql/mysql.sql"));
   }
 
@@ -87,12 +133,12 @@ class WooCommerceExampleIT {
 
     assertThat(
             List.of(
-                List.of(phpcs, "--standard=PSR12", PLUGIN.toString()),
+                List.of(phpcs, "--standard=PSR12", EXAMPLE.toString()),
                 List.of(
                     phpcs,
                     "--standard=Generic",
                     "--sniffs=Generic.PHP.Syntax,Generic.PHP.RequireStrictTypes",
-                    PLUGIN.toString())))
+                    EXAMPLE.toString())))
         .map(Programs::run)
         .allMatch(result -> result.code() == 0);
   }

@@ -1,0 +1,145 @@
+<?php
+
+declare(strict_types=1);
+
+namespace KabarEmails;
+
+use Automattic\WooCommerce\Utilities\OrderUtil;
+
+/** Numbers and stores the changes of each order. */
+final class Changes
+{
+    public const UNFINISHED = "state in ('saving', 'refunding', 'stored')";
+
+    /** Seconds. After a crash, PDF Invoices & Packing Slips attaches no invoice until its lock of 5 minutes expires. */
+    private const SWEEP_DELAY = 360;
+
+    public function __construct(private readonly Database $db)
+    {
+    }
+
+    /**
+     * The occurrence advances, unless another request has made the same change since this one loaded the order.
+     * Without the order's lock, that request may still be saving, so its record is left as it is.
+     */
+    public function addStatusChange(Change $change, bool $locked): void
+    {
+        if ($locked) {
+            $this->resolveInterruptedSave($change->orderId);
+        }
+        $earlier = array_reverse(array_filter($this->of($change->orderId), fn (Change $it): bool => !$it->refundId));
+        $overtaken = $this->storedStatus($change->orderId) !== $change->from;
+        $same = $overtaken ? $this->sameChange($change, $earlier) : null;
+        $change->occurrence = $same->occurrence ?? ($earlier[0]->occurrence ?? 0) + 1;
+        $change->followsCrash = (bool) array_filter($same->pending ?? [], fn (EmailHooks $it) => !$it->areDeferred());
+        $this->add($change);
+    }
+
+    public function add(Change $change): void
+    {
+        $change->id = $this->db->insert(
+            'insert into {prefix}kabar_changes
+                (order_id, refund_id, from_status, to_status, occurrence, state, pending, created_at, due_at)
+                values (%d, %d, %s, %s, %d, %s, %s, unix_timestamp(), unix_timestamp() + %d)',
+            $change->orderId,
+            $change->refundId,
+            $change->from,
+            $change->to,
+            $change->occurrence,
+            $change->state,
+            json_encode($change->pending, JSON_THROW_ON_ERROR),
+            self::SWEEP_DELAY,
+        );
+    }
+
+    /** @param array<string, EmailHooks> $pending if it is empty, the change is done */
+    public function update(Change $change, array $pending, string $state = 'stored'): void
+    {
+        $change->pending = $pending;
+        $change->state = $pending ? $state : 'done';
+        $this->db->execute(
+            'update {prefix}kabar_changes set state = %s, pending = %s, due_at = unix_timestamp() + %d where id = %d',
+            $change->state,
+            json_encode($pending, JSON_THROW_ON_ERROR),
+            self::SWEEP_DELAY,
+            $change->id,
+        );
+    }
+
+    /** Requires the order's lock. If a request died while it saved, only the current status shows how far it got. */
+    public function resolveInterruptedSave(int $orderId): void
+    {
+        $interrupted = "where order_id = %d and refund_id = 0 and state = 'saving'";
+        $status = $this->storedStatus($orderId);
+        $this->db->execute("delete from {prefix}kabar_changes $interrupted and to_status <> %s", $orderId, $status);
+        $this->db->execute("update {prefix}kabar_changes set state = 'stored' $interrupted", $orderId);
+    }
+
+    /** @return list<Change> oldest first */
+    public function of(int $orderId): array
+    {
+        return $this->where('order_id = %d order by id', $orderId);
+    }
+
+    /** @return list<int> the orders with a change that should have finished by now */
+    public function dueOrders(int $limit): array
+    {
+        $due = $this->where(self::UNFINISHED . ' and due_at <= unix_timestamp() order by id limit %d', $limit);
+        return array_values(array_unique(array_column($due, 'orderId')));
+    }
+
+    /**
+     * Postpones the changes that it returns, so that one which always crashes PHP blocks no others.
+     *
+     * @return list<Change>
+     */
+    public function claimDue(int $orderId): array
+    {
+        $due = 'order_id = %d and ' . self::UNFINISHED . ' and due_at <= unix_timestamp()';
+        $changes = $this->where("$due order by id", $orderId);
+        $postpone = "update {prefix}kabar_changes set due_at = unix_timestamp() + %d where $due";
+        $this->db->execute($postpone, self::SWEEP_DELAY, $orderId);
+        return $changes;
+    }
+
+    /**
+     * Looks for the change among those that other requests have made since the order had its first status.
+     *
+     * @param list<Change> $earlier newest first
+     */
+    private function sameChange(Change $change, array $earlier): ?Change
+    {
+        foreach ($earlier as $other) {
+            if ($other->to === $change->to) {
+                return $other;
+            }
+            if ($other->from === $change->from) {
+                break;
+            }
+        }
+        return null;
+    }
+
+    /** Bypasses the caches, which do not show another request's save. */
+    private function storedStatus(int $orderId): string
+    {
+        $sql = OrderUtil::custom_orders_table_usage_is_enabled()
+            ? 'select status from {prefix}wc_orders where id = %d'
+            : 'select post_status as status from {prefix}posts where ID = %d';
+        return OrderUtil::remove_status_prefix($this->db->select($sql, $orderId)[0]->status ?? '');
+    }
+
+    /** @return list<Change> */
+    private function where(string $condition, int ...$values): array
+    {
+        return array_map(function (object $row): Change {
+            $change = new Change((int) $row->order_id, $row->from_status, $row->to_status, (int) $row->refund_id);
+            $change->id = (int) $row->id;
+            $change->occurrence = (int) $row->occurrence;
+            $change->state = $row->state;
+            $pending = json_decode($row->pending, true, flags: JSON_THROW_ON_ERROR);
+            $change->pending = array_map(fn (array $hooks): EmailHooks => new EmailHooks(...$hooks), $pending);
+            return $change;
+        }, $this->db->select("select * from {prefix}kabar_changes where $condition", ...$values));
+    }
+}
