@@ -195,7 +195,7 @@ public class Order implements Persistable<UUID> {
                 now,
                 advance(eventId, now),
                 request.cancelledAt(),
-                refundable()));
+                totalToRefund() - refundedAmount));
   }
 
   Instant recordCancellation(Cancellation request, Clock clock) {
@@ -257,13 +257,11 @@ public class Order implements Persistable<UUID> {
       throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
     }
     long limit = changes().refundLimit();
-    if (request.amount() > refundable()) {
-      throw new RefundTooLarge(request.amount(), refundable(), limit);
+    long refundable = limit - refundedAmount;
+    if (request.amount() > refundable) {
+      throw new RefundTooLarge(request.amount(), refundable, limit);
     }
     refundedAmount += request.amount();
-    // An item that was added and removed again leaves the limit raised, but not the total.
-    boolean raised =
-        limit > totalAmount && (changes().total() != totalAmount || refundedAmount > totalAmount);
     UUID eventId = followUpEventId("refund", request.reference(), Long.toString(request.amount()));
     Instant now = now(clock);
     // A second erasure could not find an erased order by its address, so it takes no personal data.
@@ -275,14 +273,17 @@ public class Order implements Persistable<UUID> {
         request.reference(),
         request.amount(),
         refundedAmount,
-        raised ? limit : null,
+        totalToRefund() > totalAmount ? limit : null,
         isErased() ? null : request.reason(),
         request.refundedAt(),
         isErased() ? null : request.details());
   }
 
-  private long refundable() {
-    return changes().refundLimit() - refundedAmount;
+  /** An item that was added and removed again leaves the limit raised, but not the total. */
+  private long totalToRefund() {
+    return changes().total() != totalAmount || refundedAmount > totalAmount
+        ? changes().refundLimit()
+        : totalAmount;
   }
 
   /** Ships all or part of the order. */

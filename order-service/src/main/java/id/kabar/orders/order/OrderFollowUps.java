@@ -59,9 +59,6 @@ public class OrderFollowUps {
     Shipment shipment =
         shipments.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
     if (shipment == null) {
-      if (order.status() == OrderStatus.PENDING && order.isPaidLater()) { // so it can be shipped
-        order.takeBrand(selector.brand());
-      }
       return publish(order, order.ship(parcel, clock), files);
     }
     TrackingUpdate update =

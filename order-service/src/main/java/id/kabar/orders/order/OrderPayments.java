@@ -79,6 +79,9 @@ public class OrderPayments {
       order
           .changes()
           .reviseAfterPayment(request.revision(), request.totalAmount(), clock.instant());
+      if (request.brand() != null && order.brand() == null) {
+        return repeated.ignoring("brand", "has no effect, because the order was paid without one");
+      }
     } else if (order.changes().isHigher(request.revision())) {
       order.revise(request, clock);
       events.requirePublishable(order);
@@ -210,9 +213,6 @@ public class OrderPayments {
       UUID id, @Nullable String brand, Cancellation request, @Nullable NewAttachments files) {
     Order order = visible.lockToPayOrCancel(id);
     order.requireCustomerAndBrand(null, brand);
-    if (order.status() == OrderStatus.PENDING) { // any other is rejected, without a change
-      order.takeBrand(brand);
-    }
     return request.revision() != null
             && order.changes().isOutdatedCancellation(request.revision(), order.status())
         ? outdated(repeatedCancellation(order, files))
@@ -233,7 +233,6 @@ public class OrderPayments {
     if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
       return outdated(repeatedCancellation(order, files));
     }
-    order.takeBrand(selector.brand());
     return order.status() == OrderStatus.PAID
         ? save(order, order.cancelPaid(request, silent, clock), files)
         : cancelUnpaid(order, request, silent, files);

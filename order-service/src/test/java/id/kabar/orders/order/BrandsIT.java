@@ -85,14 +85,13 @@ class BrandsIT {
         "/orders/#/cancel | 'revision': 1",
         "/orders/#/shipments | 'reference': 's'"
       })
-  void unpaidOrderWithoutABrandTakesThatOfALaterReport(String route, String fields) {
+  void shipmentOrCancellationSetsNoBrand(String route, String fields) {
     String id = order("/orders", "'payLater': true").text("id");
     String body = "{'brand': '%s', " + fields.replace("#", number) + "}";
 
     assertThat(shop.report(route.replace("#", id), body, "tee").status()).isIn(200, 201);
 
-    assertThat(shop.get("/orders/" + id).text("brand")).isEqualTo("tee");
-    assertThat(shop.report(route.replace("#", id), body, "kopi").body()).contains("brand is kopi");
+    assertThat(shop.get("/orders/" + id).json().hasNonNull("brand")).isFalse();
   }
 
   @Test

@@ -123,6 +123,17 @@ class OrderTest {
   }
 
   @Test
+  void nothingIsLeftAfterAFullRefundOfAnOrderWhoseEditWasUndone() {
+    Order order = order(BODY);
+    pay(order);
+    raised(order).changes().reviseAfterPayment(3L, 100, CLOCK.instant());
+    order.refund(GivenRequests.refund("{'reference': '1', 'amount': 100}"), CLOCK);
+
+    assertThat(order.cancelPaid(Cancellation.NOW, false, CLOCK).orElseThrow().refundableAmount())
+        .isZero();
+  }
+
+  @Test
   void requestedEmailsMatchTheirSchemaWithAndWithoutPersonalFields() throws IOException {
     Schema schema = schema(schemaOf(EmailRequested.TYPE));
     var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id", null);
