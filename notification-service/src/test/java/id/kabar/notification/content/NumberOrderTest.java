@@ -30,6 +30,7 @@ class NumberOrderTest {
         "(011) 234-5678",
         "050 - 123 4567",
         "1234 5678 SA 90",
+        "123 456 789 DE",
         "12-AB",
         "#1001",
         "2026_17",
@@ -57,7 +58,8 @@ class NumberOrderTest {
             });
     assertThat(Jsoup.parse(email.html()).body().getElementsContainingOwnText(number))
         .hasSize(5)
-        .allMatch(it -> it.is("span[dir=ltr]") && it.text().equals(number));
+        .allMatch(it -> it.is("span[dir=ltr]") && it.text().startsWith(number))
+        .allMatch(it -> displayed(it.text(), Bidi.DIRECTION_LEFT_TO_RIGHT).startsWith(number));
   }
 
   @Test
@@ -89,6 +91,25 @@ class NumberOrderTest {
     assertThat(Jsoup.parse(email.html()).select("[dir=ltr]"))
         .map(Element::text)
         .containsExactly("608 010 167519");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"123 456 is your code, محمد", "12 34th Street, عمارة 5"})
+  void englishLineWithAnArabicWordIsUnchanged(String line, @TempDir Path folder)
+      throws IOException {
+    Email email =
+        new GivenKind(folder, "subject.txt", line, "body.txt", line, "body.html", line).email("{}");
+
+    assertThat(List.of(email.subject(), email.text(), email.html())).containsOnly(line);
+  }
+
+  @Test
+  void numberThatStartsWithALetterCanBeCopied(@TempDir Path folder) throws IOException {
+    var kind = new GivenKind(folder, "body.txt", "طلب {{data.n}}");
+
+    assertThat(kind.email(Map.of("n", "أ-2026-67754")).text()).isEqualTo("طلب أ-2026-67754");
+    assertThat(displayed(kind.email(Map.of("n", "و12 34")).text(), Bidi.DIRECTION_RIGHT_TO_LEFT))
+        .contains("12 34");
   }
 
   @Test

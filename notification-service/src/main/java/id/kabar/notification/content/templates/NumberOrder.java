@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jsoup.Jsoup;
@@ -31,10 +32,16 @@ public final class NumberOrder {
   private static final String SEPARATOR =
       "(?:[-–/.:,]|\\h(?:-\\h)?(?=\\(?(?:[A-Z]+ ?)?" + DIGIT + "))?";
 
+  /** As at the end of a tracking number. It never decides whether a number is marked. */
+  private static final String COUNTRY = "(?=(?<country>(?: [A-Z]{2}(?![\\w$]))?))";
+
   private static final Pattern LINK_OR_NUMBER =
       Pattern.compile(
-          "(?<link>(?i:https?://|www\\.)\\S+)|(?:(?<!\\p{L})[+#])?(?=%s|%s)%s(?:%s%3$s){0,30}"
-              .formatted(AREA_CODE, DIGIT, GROUP, SEPARATOR));
+          "(?<link>(?i:https?://|www\\.)\\S+)|(?:(?<!\\p{L})[+#])?(?=%s|%s)%s(?:%s%3$s){0,30}%5$s"
+              .formatted(AREA_CODE, DIGIT, GROUP, SEPARATOR, COUNTRY));
+
+  /** The start of a number such as أ-2026-1. The word "and" and a tatweel are not part of one. */
+  private static final Pattern PREFIX = Pattern.compile("(?<=[\\p{L}&&[^وـ]]|\\p{L}[-–/_])");
 
   private static final Pattern LINE = Pattern.compile(".+");
   private static final Pattern MARKUP = Pattern.compile("&#?\\w+;|<[^<>]*>|\\n");
@@ -48,7 +55,13 @@ public final class NumberOrder {
       if (!rightToLeft && !hasRightToLeft(line.group())) {
         continue;
       }
-      for (MatchResult number : reordered(line.group())) {
+      int direction =
+          rightToLeft ? Bidi.DIRECTION_RIGHT_TO_LEFT : Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT;
+      Matcher prefix = PREFIX.matcher(line.group()).useTransparentBounds(true);
+      for (MatchResult number : reordered(line.group(), direction)) {
+        if (prefix.region(number.start(), number.end()).lookingAt()) {
+          continue;
+        }
         // Mail clients take the direction of a line from its first letter or mark.
         boolean first = line.group().chars().limit(number.start()).noneMatch(Character::isLetter);
         marks.put(
@@ -73,12 +86,15 @@ public final class NumberOrder {
       Element around = parent == null ? null : parent.closest("[dir]");
       String source = range.isTracked() ? html.substring(range.startPos(), range.endPos()) : "";
       String text = MARKUP.matcher(source).replaceAll(it -> "~".repeat(it.group().length()));
-      if ((around == null ? rightToLeft : !around.is("[dir=ltr]"))
-          || hasRightToLeft(previous + text)) {
-        // The mark stands for an Arabic word before the element.
-        for (MatchResult number : reordered(ARABIC_LETTER_MARK + text)) {
-          tags.merge(range.startPos() + number.start() - 1, "<span dir=\"ltr\">", String::concat);
-          tags.merge(range.startPos() + number.end() - 1, "</span>", String::concat);
+      boolean turned = around == null ? rightToLeft : !around.is("[dir=ltr]");
+      // The mark stands for an Arabic word before the element.
+      String before = turned ? ARABIC_LETTER_MARK : previous + " ~";
+      int offset = range.startPos() - before.length();
+      int direction = turned ? Bidi.DIRECTION_RIGHT_TO_LEFT : Bidi.DIRECTION_LEFT_TO_RIGHT;
+      for (MatchResult number : reordered(before + text, direction)) {
+        if (number.start() >= before.length()) {
+          tags.merge(offset + number.start(), "<span dir=\"ltr\">", String::concat);
+          tags.merge(offset + number.end("country"), "</span>", String::concat);
         }
       }
       previous = around == null ? text : "";
@@ -87,8 +103,8 @@ public final class NumberOrder {
   }
 
   /** Returns the numbers of which any character would run from right to left. */
-  private static List<MatchResult> reordered(String text) {
-    var bidi = new Bidi(text, Bidi.DIRECTION_RIGHT_TO_LEFT);
+  private static List<MatchResult> reordered(String text, int direction) {
+    var bidi = new Bidi(text, direction);
     return LINK_OR_NUMBER
         .matcher(text)
         .results()
