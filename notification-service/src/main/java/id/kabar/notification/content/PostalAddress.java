@@ -93,10 +93,13 @@ final class PostalAddress {
   private static List<Object> ofObject(JsonNode address) {
     KnownFields fields = fieldsOf(address);
     var countryObject = new KnownFields(address.path("country"));
+    // In Google's addresses, regionCode is the country. In Magento's, it is the state.
+    boolean ofGoogle = !fields.text("locality addresslines").isEmpty();
     String country =
         firstOf(
             countryObject.text("name code country"),
-            fields.text("country countryname countrycode addresscountry"));
+            fields.text("country countryname countrycode addresscountry"),
+            ofGoogle ? fields.text("regioncode") : "");
     String place =
         Stream.of(
                 countryObject.text("code iso"),
@@ -105,7 +108,7 @@ final class PostalAddress {
             .map(PostalAddress::code)
             .reduce("", PostalAddress::firstOf);
     String city = fields.text("city locality town adminarea2 kota addresslocality");
-    String region = region(fields, place);
+    String region = region(fields, place, ofGoogle ? "" : fields.text("regioncode"));
     String postcode = fields.text("postalcode postcode zip zipcode kodepos");
     String first = fields.text("firstname givenname");
     String last = fields.text("lastname familyname surname");
@@ -117,16 +120,18 @@ final class PostalAddress {
     List<String> street = street(fields, NUMBER_BEFORE_STREET.contains(place));
     List<Object> lines = new ArrayList<>();
     if ((place.isEmpty() || LARGEST_FIRST.contains(place))
-        && EAST_ASIAN.matcher(region + city + street).find()) {
+        && EAST_ASIAN.matcher(firstOf(city, region, String.join("", street))).lookingAt()) {
       lines.add(place.equals("JP") ? postcode.replaceFirst("^(?=\\d)", "〒") : postcode);
       lines.add(
           joined(
-              HANGUL.matcher(region + city + street).find() ? " " : "",
-              region.replaceFirst("^[A-Z]{2}\\d+$", ""), // WooCommerce's code, such as JP13
-              city,
-              district,
-              subdistrict,
-              String.join(" ", street)));
+                  "\n",
+                  region.replaceFirst("^[A-Z]{2}\\d+$", ""), // WooCommerce's code, such as JP13
+                  city,
+                  district,
+                  subdistrict,
+                  String.join(" ", street))
+              .replaceAll("(?<=[\\w\\p{Nd}])\n(?=[\\w\\p{Nd}])", " ") // two numbers must not merge
+              .replace("\n", HANGUL.matcher(region + city + street).find() ? " " : ""));
       lines.addAll(afterStreet(fields));
       lines.addAll(List.of(company, firstOf(joined(" ", last, first), name)));
     } else {
@@ -146,11 +151,13 @@ final class PostalAddress {
   }
 
   /** Of an ISO 3166-2 code such as US-TX, an address has only the letters after the country. */
-  private static String region(KnownFields fields, String country) {
+  private static String region(KnownFields fields, String country, String otherwise) {
     String region =
-        fields.text(
-            "state province region stateorprovince administrativearea adminarea1 county provinsi prefecture countryarea"
-                + " statename provincename stateorregion addressregion administrativedistrictlevel1 statecode provincecode regioncode");
+        firstOf(
+            fields.text(
+                "state province region stateorprovince administrativearea adminarea1 county provinsi prefecture countryarea"
+                    + " statename provincename stateorregion addressregion administrativedistrictlevel1 statecode provincecode"),
+            otherwise);
     Matcher code = REGION_CODE.matcher(region);
     return WITHOUT_REGION.contains(code.matches() ? code.group(1) : country)
         ? ""

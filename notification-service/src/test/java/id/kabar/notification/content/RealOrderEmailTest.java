@@ -182,6 +182,11 @@ class RealOrderEmailTest {
           {'address_1': '神宮前1-2-3', 'city': '渋谷区', 'state': 'JP13', 'postcode': '150-0001', 'country': '日本'} | 〒150-0001/渋谷区神宮前1-2-3/日本
           {'line1': '세종대로 110', 'city': '중구', 'state': '서울', 'zip': '04524'} | 04524/서울 중구 세종대로 110
           {'line1': '1-2-3 Jingumae', 'city': 'Shibuya', 'state': 'Tokyo', 'zip': '150-0001', 'country': 'JP'} | 1-2-3 Jingumae/Shibuya, Tokyo 150-0001/Japan
+          {'name': 'Tan', 'line1': '12 Orchard Rd (乌节路)', 'city': 'Singapore', 'postalCode': '238801'} | Tan/12 Orchard Rd (乌节路)/Singapore 238801
+          {'name': 'John', 'line1': '1-2-3 Jingumae 青山ビル', 'city': 'Shibuya', 'state': 'Tokyo', 'country': 'JP'} | John/1-2-3 Jingumae 青山ビル/Shibuya, Tokyo/Japan
+          {'line1': '2-3', 'district': '神宮前1', 'city': '渋谷区'} | 渋谷区神宮前1 2-3
+          {'addressLines': ['Weg 1'], 'regionCode': 'DE', 'postalCode': '28195', 'locality': 'Bremen'} | Weg 1/28195 Bremen/Germany
+          {'street': '1 Way', 'city': 'Fresno', 'region_code': 'CA'} | 1 Way/Fresno, CA
           {'lat': 1.5, 'lng': 2.5} |
           'Weg 1\\nBerlin' | Weg 1/Berlin
           """)
