@@ -39,6 +39,7 @@ final class BrandLoader {
   }
 
   Brands load(TemplateFolder source, @Nullable Brands previous) {
+    source.readLabelsOfBrands();
     Brand before = previous == null ? null : previous.shop();
     boolean unchanged = before != null && source.hasSameContentAs(before.source());
     var shop =
@@ -68,7 +69,7 @@ final class BrandLoader {
       Brands brands, BrandFolder folder, @Nullable Brand before, boolean shopUnchanged) {
     Branding branding;
     try {
-      branding = folder.settings(defaults::ofBrand, Branding::language);
+      branding = folder.settings(defaults::ofBrand, Branding::ownLanguage);
     } catch (InvalidTemplate e) {
       if (before == null) {
         throw e;

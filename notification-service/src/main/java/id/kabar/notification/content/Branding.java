@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 import org.springframework.util.Assert;
 
@@ -101,6 +102,8 @@ class Branding {
   private final String from;
   private final @Nullable String replyTo;
   private final Locale language;
+  private final Locale ownLanguage;
+  private final boolean languageIsSet;
   private final List<Locale> languages;
   private final ZoneId timeZone;
   private final List<String> legalLines;
@@ -108,11 +111,21 @@ class Branding {
   private final List<String> warnings;
 
   @Autowired
-  Branding(ContentSettings settings, EmailSettings email) {
-    this(given(settings, email.from()), email.language(), email.locales(), email.timeZone());
+  Branding(ContentSettings settings, EmailSettings email, Environment environment) {
+    this(
+        given(settings, email.from()),
+        email.language(),
+        !environment.getProperty("email.language", "").isBlank(),
+        email.locales(),
+        email.timeZone());
   }
 
-  private Branding(Given given, Locale defaultLanguage, List<Locale> listed, ZoneId defaultZone) {
+  private Branding(
+      Given given,
+      Locale defaultLanguage,
+      boolean defaultIsSet,
+      List<Locale> listed,
+      ZoneId defaultZone) {
     Mailbox sender =
         given
             .read(Key.FROM, Mailbox::parse)
@@ -132,6 +145,8 @@ class Branding {
             .map(Mailbox::quoted)
             .orElse(null);
     this.language = own.orElse(defaultLanguage);
+    this.ownLanguage = own.orElse(Locale.ROOT);
+    this.languageIsSet = defaultIsSet || own.isPresent();
     this.languages = Stream.concat(listed.stream(), own.stream()).distinct().toList();
     this.timeZone = given.read(Key.TIME_ZONE, ZoneId::of).orElse(defaultZone);
     this.legalLines =
@@ -179,7 +194,7 @@ class Branding {
     Map<Key, String> values = new EnumMap<>(Key.class);
     lines.forEach((key, line) -> values.put(key, line.value().replaceFirst("^'([^']*)'$", "$1")));
     values.values().removeIf(String::isBlank);
-    return new Branding(new Given(values, lines), language, languages, timeZone);
+    return new Branding(new Given(values, lines), language, languageIsSet, languages, timeZone);
   }
 
   String from() {
@@ -192,6 +207,16 @@ class Branding {
 
   Locale language() {
     return language;
+  }
+
+  /** The language that a brand's file names, or else the root locale. */
+  Locale ownLanguage() {
+    return ownLanguage;
+  }
+
+  /** Whether the shop or the brand has chosen the language, rather than left the default. */
+  boolean languageIsSet() {
+    return languageIsSet;
   }
 
   /** The built-in languages that it uses besides English. */

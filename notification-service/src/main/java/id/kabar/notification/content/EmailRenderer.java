@@ -60,6 +60,8 @@ class EmailRenderer {
     context.put("data", ExpectedData.of(given, template));
     try {
       return render(kind, event, selection, context);
+    } catch (ExpectedData.NotAList e) {
+      throw RenderFailed.permanently(FailureReason.TEMPLATE_FAILED, String.valueOf(e.getMessage()));
     } catch (RenderFailed e) {
       // The example's types must not cost an email that renders without them.
       context.put("data", given);
@@ -78,7 +80,14 @@ class EmailRenderer {
     String subject = execute(template.subject(), context, folder + "subject.txt");
     String text = execute(template.text(), context, folder + template.textFile());
     String html = execute(template.html(), context, folder + "body.html");
-    requireSchemes(html, folder);
+    if (Links.hasIncompleteHref(html)) {
+      throw incompleteLink(folder + "body.html");
+    }
+    // A customer's text that only resembles such a link must not cost the email.
+    if (Links.lacksHost(text)
+        && !Links.lacksHost(context.values().toString().replaceAll("[,}\\]]", "\n"))) {
+      throw incompleteLink(folder + template.textFile());
+    }
     var email =
         new Email(
             selection.branding().from(),
@@ -94,14 +103,12 @@ class EmailRenderer {
         : email;
   }
 
-  private static void requireSchemes(String html, String folder) {
-    if (Links.lacksScheme(html)) {
-      throw RenderFailed.permanently(
-          FailureReason.TEMPLATE_FAILED,
-          "Template "
-              + folder
-              + "body.html has a link whose scheme is not http or https. A request with corrected data needs a new key");
-    }
+  private static RenderFailed incompleteLink(String file) {
+    return RenderFailed.permanently(
+        FailureReason.TEMPLATE_FAILED,
+        "Template "
+            + file
+            + " has a link without a host, or whose scheme is not http or https. A request with corrected data needs a new key");
   }
 
   private static Map<String, Object> context(
@@ -125,7 +132,9 @@ class EmailRenderer {
     boolean shopsLanguage = branding.language().getLanguage().equals(template.getLanguage());
     if (requested != null && requested.getLanguage().equals(template.getLanguage())) {
       boolean onlyLanguage = requested.equals(Locale.of(requested.getLanguage()));
-      return onlyLanguage && shopsLanguage ? branding.language() : requested;
+      return onlyLanguage && shopsLanguage && branding.languageIsSet()
+          ? branding.language()
+          : requested;
     }
     return shopsLanguage ? branding.language() : template;
   }
@@ -152,6 +161,9 @@ class EmailRenderer {
               + e.getMessage()
               + ". A request with corrected data needs a new key");
     } catch (MustacheException e) {
+      if (e.getCause() instanceof ExpectedData.NotAList cause) {
+        throw cause;
+      }
       throw new RenderFailed("Template " + file + " failed: " + e.getMessage());
     }
     if (output.isBlank()) {

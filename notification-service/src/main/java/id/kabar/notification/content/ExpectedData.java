@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import com.samskivert.mustache.Mustache;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.Falsy;
 import id.kabar.notification.content.templates.Links;
@@ -27,8 +28,36 @@ final class ExpectedData {
   /** JSON, also inside a JSON string, or the result of PHP's {@code serialize}. */
   private static final Pattern ENCODED = Pattern.compile("(?s)\\s*(\"?[\\[{].*|a:\\d+:\\{.*|null)");
 
+  /** Such as Base64 or URL encoding. */
+  private static final Pattern OPAQUE = Pattern.compile("\\s*\\p{Graph}{16}");
+
   private static final String REQUEST_AGAIN =
       "; correct the data and request the email again with a new key";
+
+  /** A template has read a field of an {@link EncodedList}. */
+  static final class NotAList extends RuntimeException {
+    NotAList(String problem) {
+      super(problem + REQUEST_AGAIN);
+    }
+  }
+
+  /** Text that fails an email only if a template reads it as the example's list. */
+  private record EncodedList(String text, Map<?, ?> fields, String problem)
+      implements Mustache.CustomContext {
+
+    @Override
+    public @Nullable Object get(String name) {
+      if (fields.containsKey(name)) {
+        throw new NotAList(problem);
+      }
+      return null;
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
 
   private ExpectedData() {}
 
@@ -84,10 +113,11 @@ final class ExpectedData {
     }
     if (shape instanceof List<?> list && isContainer(list.getFirst())) {
       String problem = field + " is text, but example.json has a list";
-      if (encoded) {
-        throw RenderFailed.permanently(FailureReason.TEMPLATE_FAILED, problem + REQUEST_AGAIN);
-      }
       RenderWarnings.add(problem);
+      if (list.getFirst() instanceof Map<?, ?> fields
+          && (encoded || OPAQUE.matcher(text).lookingAt())) {
+        return new EncodedList(text, fields, problem);
+      }
     }
     return text;
   }

@@ -171,6 +171,41 @@ class BrandsTest {
     assertThat(content.templates.usableKinds("tee")).contains("receipt");
   }
 
+  @ParameterizedTest
+  @CsvSource({"Tee GmbH // Amtsgericht Bremen", "Suite #B", "Share with #TeaTime", "\"Suite # B\""})
+  void textThatResemblesACommentHasNoWarning(String footer) throws IOException {
+    write(SETTINGS, FROM + "legal-footer=" + footer);
+
+    assertThat(load().templates.run()).hasSize(1);
+  }
+
+  @Test
+  void termOfTheShopMayBeUsedOnlyByABrand() throws IOException {
+    write("en/labels.properties", "slogan=Fresh");
+    write(SETTINGS, FROM);
+    write("brands/kopi/brand.properties", "from=kopi@kopi.example\nlanguage=de");
+    GivenContent content = load();
+    assertThat(content.templates.run().toString()).contains("ignoring slogan");
+
+    write("brands/tee/en/receipt/subject.txt", "{{label.slogan}}");
+
+    assertThat(content.templates.run()).hasSize(1);
+  }
+
+  @Test
+  void regionCountsOnlyIfTheShopOrTheBrandHasSetItsLanguage() throws IOException {
+    String order = "{'customerLocale': 'en', 'currency': 'USD', 'totalAmount': 1000, 'brand': %s}";
+    write(SETTINGS, FROM + "language=en-GB");
+    write("brands/kopi/brand.properties", "from=kopi@kopi.example");
+    GivenContent unset = load();
+    GivenContent british = GivenContent.in(folder, "language", "en-GB");
+
+    assertThat(unset.email("receipt", order.formatted("null")).text()).contains(" $10.00");
+    assertThat(unset.email("receipt", order.formatted("'kopi'")).text()).contains(" $10.00");
+    assertThat(unset.email("receipt", order.formatted("'tee'")).text()).contains("US$10.00");
+    assertThat(british.email("receipt", order.formatted("'kopi'")).text()).contains("US$10.00");
+  }
+
   @Test
   void svgLogoOfTheDefaultBrandIsReported() {
     var content = new GivenContent("shop.logo-url", "https://toko.example/logo.svg");
@@ -187,6 +222,9 @@ class BrandsTest {
     assertThat(load().email("receipt", TEE).text()).contains("bei Müller €.");
 
     Files.writeString(folder.resolve(SETTINGS), FROM + "name=Ma³y\nlanguage=pl", windows);
+    assertWaits(load(), "line 2: unknown character encoding");
+
+    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Чай", Charset.forName("windows-1251"));
     assertWaits(load(), "line 2: unknown character encoding");
   }
 

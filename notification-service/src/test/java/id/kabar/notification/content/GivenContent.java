@@ -39,7 +39,7 @@ public final class GivenContent {
     }
     ContentSettings content = Binder.get(environment).bindOrCreate("email", ContentSettings.class);
     EmailSettings email = GivenSettings.email(namesAndValues);
-    var branding = new Branding(content, email);
+    var branding = new Branding(content, email, environment);
     Stream<EmailKind> builtIn =
         Stream.of(
             new ConfirmationEmail(),

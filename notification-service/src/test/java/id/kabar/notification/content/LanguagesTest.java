@@ -137,6 +137,16 @@ class LanguagesTest {
   }
 
   @Test
+  void termMayHaveHtmlIfATemplateDoesNotEscapeIt() throws IOException {
+    write("en/labels.properties", "legal=<b>Terms</b>\nhint=<b>Hint</b>");
+    write("en/receipt/body.html", "{{{label.legal}}} {{label.hint}}");
+
+    assertThat(load().templates.run().toString())
+        .contains("line 2: HTML")
+        .doesNotContain("line 1: HTML");
+  }
+
+  @Test
   void sentenceThatEndsInABraceIsMailedAsTyped() throws IOException {
     write("en/labels.properties", "receipt.message=Sorry :-{\nreceipt.subject=Oh {");
 

@@ -167,12 +167,11 @@ class LinksTest {
         new GivenKind(
             folder,
             "body.html",
-            "<a href='{{data.url}}{{data.path}}'></a><a href={{data.url}}/{{data.path}}></a><a href='https://{{data.host}}/{{data.path}}'></a>");
+            "<a href='{{data.url}}{{data.path}}'></a><a href={{data.url}}/{{data.path}}></a>");
 
     assertThat(hrefs(kind.email(Map.of("path", "//other.example"))))
-        .containsExactly("%2F%2Fother.example", "/%2F%2Fother.example", "https:///");
-    assertThat(kind.warnings)
-        .containsExactly("data.url is missing or empty", "data.host is missing or empty");
+        .containsExactly("%2F%2Fother.example", "/%2F%2Fother.example");
+    assertThat(kind.warnings).containsExactly("data.url is missing or empty");
   }
 
   @Test
@@ -184,6 +183,30 @@ class LinksTest {
         .isThrownBy(() -> kind.email(Map.of("scheme", "javascript", "host", "s.example")))
         .withMessageContainingAll("en/note/body.html", "http or https")
         .matches(RenderFailed::isPermanent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "body.html, <a href=\"{{data.scheme}}://{{data.host}}/account\">Open</a>",
+    "body.html, <a href=\"https://{{data.host}}{{data.path}}\">Open</a>",
+    "body.txt, Open {{data.scheme}}://{{data.host}}/account now",
+    "body.html, <a href=\"https://{{data.host}}/{{data.path}}\">Open</a>",
+    "body.txt, Open https://{{data.host}}{{data.path}}"
+  })
+  void linkWithoutItsHostIsADeadLetter(String file, String template) throws IOException {
+    var kind = new GivenKind(folder, file, template);
+
+    assertThatExceptionOfType(RenderFailed.class)
+        .isThrownBy(() -> kind.email(Map.of("path", "//other.example")))
+        .withMessageContainingAll("en/note/", "host")
+        .matches(RenderFailed::isPermanent);
+  }
+
+  @Test
+  void customersTextMayResembleALinkWithoutAHost() throws IOException {
+    var kind = new GivenKind(folder, "body.txt", "{{data.note}}");
+
+    assertThat(kind.email(Map.of("note", "https:///a")).text()).isEqualTo("https:///a");
   }
 
   @Test

@@ -95,6 +95,20 @@ class ReleasedTemplatesTest {
     assertThat(email.html()).contains(">" + label + "<");
   }
 
+  @ParameterizedTest
+  @CsvSource({"en, Rundung, Rundung", "de, Ausgleich, Ausgleich", "en, Rounding, Other"})
+  void shopsOwnTermForRoundingAlsoNamesALargeDifference(String language, String term, String label)
+      throws IOException {
+    GivenContent.write(folder.resolve(language + "/labels.properties"), "rounding=" + term);
+    String order =
+        "{'customerLocale': '%s', 'totalAmount': 212, 'roundingAmount': 12, 'currency': 'EUR'}";
+
+    Email email =
+        GivenContent.in(folder, "languages", "de").email("receipt", order.formatted(language));
+
+    assertThat(email.text()).contains(label + ": ");
+  }
+
   @Test
   void everyReleasedPathCanBeExported() throws IOException {
     assertThat(new GivenContent().templates.builtInSources().keySet()).containsAll(released());

@@ -135,7 +135,12 @@ class TemplateMistakesTest {
       assertThat(kind.email(Map.of("lines", lines, "code", "[1]")).text()).isEqualTo("a;b;[1]");
     }
     assertThat(kind.email(Map.of("lines", "[]", "code", 1)).text()).isEqualTo("1");
-    for (String broken : List.of("[{\"name\": \"hidden", "a:1:{i:0;s:6:\"hidden\";}")) {
+    for (String broken :
+        List.of(
+            "[{\"name\": \"hidden",
+            "a:1:{i:0;s:6:\"hidden\";}",
+            "W3sibmFtZSI6ImEifV0=",
+            "%5B%7B%22name%22%3A%22hidden%22%7D%5D")) {
       assertThatExceptionOfType(RenderFailed.class)
           .isThrownBy(() -> kind.email(Map.of("lines", broken)))
           .withMessageContainingAll("data.lines", "new key")
@@ -144,6 +149,15 @@ class TemplateMistakesTest {
     }
     kind.email(Map.of("lines", "none", "code", 1));
     assertThat(kind.warnings).contains("data.lines is text, but example.json has a list");
+  }
+
+  @Test
+  void textInPlaceOfAListCostsNoEmailThatReadsNoneOfItsFields() throws IOException {
+    Map<String, String> data = Map.of("lines", "[see invoice]", "code", "7");
+
+    assertThat(kind("{{data.code}}").email(data).text()).isEqualTo("7");
+    assertThat(kind("{{#data.lines}}{{data.code}} {{.}}{{/data.lines}}").email(data).text())
+        .isEqualTo("7 [see invoice]");
   }
 
   @Test

@@ -29,7 +29,8 @@ public record BrandFolder(Path path) {
    * Reads its settings.
    *
    * @param parser throws {@link IllegalArgumentException} for an invalid one
-   * @param language of the parsed settings; it decides whether the file may be in Windows-1252
+   * @param language that the parsed settings name; it decides whether the file may be in
+   *     Windows-1252
    * @throws InvalidTemplate if the file is missing or invalid
    */
   public <T> T settings(Function<List<Property>, T> parser, Function<T, Locale> language) {

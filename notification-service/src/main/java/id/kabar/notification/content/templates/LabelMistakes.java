@@ -18,17 +18,18 @@ final class LabelMistakes {
   private LabelMistakes() {}
 
   /** Describes each with its file and line. */
-  static List<String> in(TemplateFile file, Predicate<String> isUsed) {
+  static List<String> in(TemplateFile file, Predicate<String> isUsed, TemplateFolder shop) {
     return Property.in(file).stream()
-        .flatMap(each -> each.warning(mistake(each.key(), each.value(), isUsed)).stream())
+        .flatMap(each -> each.warning(mistake(each.key(), each.value(), isUsed, shop)).stream())
         .toList();
   }
 
-  private static @Nullable String mistake(String key, String text, Predicate<String> isUsed) {
+  private static @Nullable String mistake(
+      String key, String text, Predicate<String> isUsed, TemplateFolder shop) {
     if (!isUsed.test(key)) {
       return "ignoring " + key + ", which no template uses; check its spelling";
     }
-    if (HTML.matcher(text).find()) {
+    if (HTML.matcher(text).find() && !shop.contains(Labels.unescapedUseOf(key))) {
       return "HTML is mailed as typed; put it into a template or a partial";
     }
     if (PLACEHOLDER.matcher(text).find()) {

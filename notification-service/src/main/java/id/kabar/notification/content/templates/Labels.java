@@ -19,6 +19,10 @@ import org.springframework.web.util.HtmlUtils;
 final class Labels {
 
   private static final String PREFIX = "label.";
+
+  /** The part of a template that {@link #useOf} and {@link #unescapedUseOf} can match. */
+  static final Pattern ANY_USE = Pattern.compile("[{&\\h]{0,9}label\\.[\\w.-]+\\s*\\S");
+
   private static final Pattern SINGLE_BRACES = Pattern.compile("(?<!\\{)\\{[\\w.]+}(?!})");
 
   /** A sentence has no markup, so these variables bring their own. */
@@ -71,11 +75,15 @@ final class Labels {
    *
    * @param english supplies the keys that no file has
    */
-  Labels(TemplateFile english, List<TemplateFile> files) {
-    files.reversed().forEach(this::addMissing);
-    // The translations of version 0.3.0 have one term for both.
-    Optional.ofNullable(terms.get("rounding")).ifPresent(it -> terms.putIfAbsent("difference", it));
+  Labels(TemplateFile english, List<TemplateFile> builtIn, List<TemplateFile> shop) {
+    shop.reversed().forEach(this::addMissing);
+    String own = terms.containsKey("difference") ? null : terms.remove("rounding");
+    builtIn.reversed().forEach(this::addMissing);
     addMissing(english);
+    // The labels of version 0.3.0 have one term for both.
+    if (own != null && !own.equals(terms.get("rounding"))) {
+      terms.putAll(Map.of("rounding", own, "difference", own));
+    }
   }
 
   private void addMissing(TemplateFile file) {
@@ -101,6 +109,10 @@ final class Labels {
   /** Finds the use of a key in a template. */
   static Pattern useOf(String key) {
     return Pattern.compile(Pattern.quote(PREFIX + key) + "\\s*[^\\w.\\s-]");
+  }
+
+  static Pattern unescapedUseOf(String key) {
+    return Pattern.compile("\\{\\{\\s*[{&]\\s*" + useOf(key));
   }
 
   /** Returns the template with its sentences written out. */

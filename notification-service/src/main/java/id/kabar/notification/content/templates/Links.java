@@ -20,8 +20,9 @@ public final class Links {
   private static final Pattern SCHEME = Pattern.compile("(?i)https?:/{2,}");
   private static final Pattern ORIGIN = Pattern.compile("(?i)(https?:)?//[^/?#]+");
 
-  private static final Pattern WITHOUT_SCHEME =
-      Pattern.compile("(?i)<a\\s[^<>]*\\bhref\\s*=\\s*[\"']?://");
+  private static final Pattern INCOMPLETE_HREF =
+      Pattern.compile("(?i)<a\\s[^<>]*\\bhref\\s*=\\s*[\"']?(://|https?://[/?#:\"'>])");
+  private static final Pattern WITHOUT_HOST = Pattern.compile("(?im)https?://([/?#:]|$)");
 
   private static final Pattern LINK_NAME = Pattern.compile("(?i).*(url|link)");
   private static final Pattern PATH_NAME =
@@ -62,9 +63,14 @@ public final class Links {
     return LINK_NAME.matcher(field).matches();
   }
 
-  /** Whether the scheme of a link was dropped, because it is not HTTP or HTTPS. */
-  public static boolean lacksScheme(String html) {
-    return WITHOUT_SCHEME.matcher(html).find();
+  /** Whether a link has no host, or has lost a scheme that is not HTTP or HTTPS. */
+  public static boolean hasIncompleteHref(String html) {
+    return INCOMPLETE_HREF.matcher(html).find();
+  }
+
+  /** Whether running text has a link without a host. */
+  public static boolean lacksHost(String text) {
+    return WITHOUT_HOST.matcher(text).find();
   }
 
   /** Returns what a value adds as the scheme of the text after it, or an empty string. */

@@ -21,7 +21,7 @@ public record Property(String key, String value, String place, @Nullable String 
   private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(\\\\\\\\)*+\\\\$");
   private static final Pattern COMMENT_LINE = Pattern.compile("\\s*[#!]");
   private static final Pattern ASSIGNMENT = Pattern.compile("\\s*[^\\s=:]+\\s*[=:]");
-  private static final Pattern COMMENT = Pattern.compile("\\s(#|//) ?\\p{L}");
+  private static final Pattern COMMENT = Pattern.compile("\\s# \\p{L}");
 
   /** Returns the entries of a file in order. */
   static List<Property> in(TemplateFile file) {
@@ -57,7 +57,8 @@ public record Property(String key, String value, String place, @Nullable String 
       } else if (all.stream().anyMatch(earlier -> earlier.key.equals(key))) {
         mistake = key + " is repeated, and only its last value counts";
       } else if (unquoted.equals(value) && COMMENT.matcher(value).find()) {
-        mistake = "the comment is mailed with the value; give it a line that starts with #";
+        mistake =
+            "the comment is mailed with the value; give it its own line, or put the value in double quotes if it is no comment";
       }
       all.add(new Property(key, unquoted, place, mistake));
     }

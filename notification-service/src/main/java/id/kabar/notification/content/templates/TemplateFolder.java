@@ -59,6 +59,7 @@ public final class TemplateFolder {
   private final Map<KindFolder, String> unreadable = new LinkedHashMap<>();
   private final Map<String, BrandFolder> brands = new TreeMap<>();
   private final Set<String> warnings = new TreeSet<>();
+  private final Set<String> labelsOfBrands = new TreeSet<>();
 
   /** The folder that this one overrides. */
   private @Nullable TemplateFolder base;
@@ -349,18 +350,36 @@ public final class TemplateFolder {
     return List.copyOf(folders.values());
   }
 
-  /** Whether any readable file, or one that it overrides, contains the pattern. */
-  boolean contains(Pattern pattern) {
-    for (TemplateFile file : files.values()) {
+  /** Notes the labels that the templates of its brands use, for {@link #contains}. */
+  public void readLabelsOfBrands() {
+    for (BrandFolder brand : brands()) {
       try {
-        if (pattern.matcher(file.text()).find()) {
-          return true;
-        }
+        read(brand.path())
+            .texts()
+            .flatMap(text -> Labels.ANY_USE.matcher(text).results())
+            .forEach(use -> labelsOfBrands.add(use.group()));
       } catch (InvalidTemplate e) {
-        // reported by the templates that use the file
+        // reported when the brand is loaded
       }
     }
-    return base != null && base.contains(pattern);
+  }
+
+  /** Whether any readable file, one that it overrides, or a brand has this use of a label. */
+  boolean contains(Pattern pattern) {
+    return Stream.concat(texts(), labelsOfBrands.stream()).anyMatch(pattern.asPredicate())
+        || (base != null && base.contains(pattern));
+  }
+
+  private Stream<String> texts() {
+    return files.values().stream().map(TemplateFolder::readableText);
+  }
+
+  private static String readableText(TemplateFile file) {
+    try {
+      return file.text();
+    } catch (InvalidTemplate e) {
+      return ""; // reported by the templates that use the file
+    }
   }
 
   /** Returns the content of each file by its path. */
@@ -371,6 +390,8 @@ public final class TemplateFolder {
   }
 
   public boolean hasSameContentAs(TemplateFolder other) {
-    return files.equals(other.files) && warnings.equals(other.warnings);
+    return files.equals(other.files)
+        && warnings.equals(other.warnings)
+        && labelsOfBrands.equals(other.labelsOfBrands);
   }
 }

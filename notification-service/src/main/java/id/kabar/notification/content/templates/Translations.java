@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +60,7 @@ final class Translations {
     Set<String> missing = new TreeSet<>(builtInKeys);
     for (TemplateFile file : files) {
       Map<String, String> own = file.properties();
-      mistakes.computeIfAbsent(file, _ -> LabelMistakes.in(file, this::isUsed));
+      mistakes.computeIfAbsent(file, _ -> LabelMistakes.in(file, this::isUsed, shop));
       missing.removeAll(LabelFragments.complete(own).keySet());
       if (own.keySet().stream().filter(Labels::isSentence).anyMatch(builtInKeys::contains)) {
         languages.add(language);
@@ -93,9 +92,8 @@ final class Translations {
         _ ->
             new Labels(
                 jars.translation(Locale.ENGLISH).orElseThrow(),
-                Stream.of(builtIn.labels(language), shop.labels(language))
-                    .flatMap(List::stream)
-                    .toList()));
+                builtIn.labels(language),
+                shop.labels(language)));
   }
 
   /** Describes the mistakes in the shop's labels for one language. */
