@@ -2,6 +2,7 @@ package id.kabar.notification.content.templates;
 
 import java.text.Bidi;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -37,8 +38,14 @@ public final class NumberOrder {
 
   private static final Pattern LINK_OR_NUMBER =
       Pattern.compile(
-          "(?<link>(?i:https?://|www\\.)\\S+)|(?:(?<!\\p{L})[+#])?(?=%s|%s)%s(?:%s%3$s){0,30}%5$s"
-              .formatted(AREA_CODE, DIGIT, GROUP, SEPARATOR, COUNTRY));
+          String.format(
+              Locale.ROOT,
+              "(?<link>(?i:https?://|www\\.)\\S+)|(?:(?<!\\p{L})[+#])?(?=%s|%s)%s(?:%s%3$s){0,30}%5$s",
+              AREA_CODE,
+              DIGIT,
+              GROUP,
+              SEPARATOR,
+              COUNTRY));
 
   /** The start of a number such as أ-2026-1. The word "and" and a tatweel are not part of one. */
   private static final Pattern PREFIX = Pattern.compile("(?<=[\\p{L}&&[^وـ]]|\\p{L}[-–/_])");
