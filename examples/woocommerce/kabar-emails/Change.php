@@ -22,6 +22,12 @@ final class Change
     /** @var array<string, EmailHooks> by action, for those whose emails may not have been written yet */
     public array $pending = [];
 
+    /** Whether another request has changed the status since this one loaded the order. */
+    public bool $overtaken = false;
+
+    /** @var list<Change> those that WooCommerce merged into it, because a plugin set the status during their save */
+    public array $replaced = [];
+
     /** Whether another request has made the same change, and died before it finished. */
     public bool $followsCrash = false;
 

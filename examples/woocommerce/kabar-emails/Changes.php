@@ -14,6 +14,9 @@ final class Changes
     /** Seconds. After a crash, PDF Invoices & Packing Slips attaches no invoice until its lock of 5 minutes expires. */
     private const SWEEP_DELAY = 360;
 
+    /** An email that is later than this, as after a reactivation of the plugin, would confuse the customer. */
+    public const MAX_AGE_DAYS = 7;
+
     public function __construct(private readonly Database $db)
     {
     }
@@ -27,9 +30,10 @@ final class Changes
         if ($locked) {
             $this->resolveInterruptedSave($change->orderId);
         }
-        $earlier = array_reverse(array_filter($this->of($change->orderId), fn (Change $it): bool => !$it->refundId));
-        $overtaken = $this->storedStatus($change->orderId) !== $change->from;
-        $same = $overtaken ? $this->sameChange($change, $earlier) : null;
+        $counts = fn (Change $it): bool => !$it->refundId && !in_array($it->id, array_column($change->replaced, 'id'));
+        $earlier = array_reverse(array_filter($this->of($change->orderId), $counts));
+        $change->overtaken = $change->replaced[0]->overtaken ?? $this->storedStatus($change->orderId) !== $change->from;
+        $same = $change->overtaken ? $this->sameChange($change, $earlier) : null;
         $change->occurrence = $same->occurrence ?? ($earlier[0]->occurrence ?? 0) + 1;
         $change->followsCrash = (bool) array_filter($same->pending ?? [], fn (EmailHooks $it) => !$it->areDeferred());
         $this->add($change);
@@ -96,6 +100,9 @@ final class Changes
     public function claimDue(int $orderId): array
     {
         $due = 'order_id = %d and ' . self::UNFINISHED . ' and due_at <= unix_timestamp()';
+        $expire = "update {prefix}kabar_changes set state = 'expired'
+            where $due and created_at < unix_timestamp() - %d";
+        $this->db->execute($expire, $orderId, self::MAX_AGE_DAYS * DAY_IN_SECONDS);
         $changes = $this->where("$due order by id", $orderId);
         $postpone = "update {prefix}kabar_changes set due_at = unix_timestamp() + %d where $due";
         $this->db->execute($postpone, self::SWEEP_DELAY, $orderId);

@@ -21,7 +21,7 @@ final class Database
             from_status varchar(64) not null,
             to_status   varchar(64) not null,
             occurrence  bigint unsigned not null,
-            state       varchar(11) not null, -- saving, refunding, stored, unconfirmed or done
+            state       varchar(11) not null, -- saving, refunding, stored, unconfirmed, expired or done
             pending     longtext not null, -- JSON: the email hooks of each action that has not finished
             created_at  bigint not null,
             due_at      bigint not null,

@@ -13,8 +13,8 @@ use WC_Order_Refund;
 use WP_Hook;
 
 /**
- * The callbacks that would write an action's emails at one moment, and the emails that were disabled.
- * Plugins suppress an email for a single request by unhooking or disabling it, so the sweep must not use its own.
+ * The callbacks that would write an action's emails at one moment, and the emails that were suppressed.
+ * Plugins suppress an email for a single request with hooks and filters, so the sweep must not use only its own.
  *
  * An email callback belongs to a WC_Email, or to a class with "Email" in its name. Such classes decide which email
  * is written: WC_Subscriptions_Email, for example, replaces WooCommerce's emails for a renewal.
@@ -22,7 +22,6 @@ use WP_Hook;
 final class EmailHooks
 {
     private const QUEUE = 'WC_Emails::queue_transactional_email';
-    private const SEND = 'WC_Emails::send_transactional_email';
 
     /**
      * @param array<string, list<array{string, int, int}>> $callbacks by hook: name, priority and number of arguments
@@ -64,8 +63,9 @@ final class EmailHooks
      * Runs the action with only the recorded callbacks, so that it changes no stock and calls no gateway.
      *
      * @param list<mixed> $arguments
+     * @param list<string> $outdated the ids of further emails to leave out
      */
-    public function replay(string $action, array $arguments): void
+    public function replay(string $action, array $arguments, array $outdated): void
     {
         global $wp_filter, $wp_actions;
         $hooks = array_unique([...self::hooksOf($action), ...array_keys($this->callbacks)]);
@@ -76,13 +76,14 @@ final class EmailHooks
             $wp_actions[$hook] = $this->runs[$hook] ?? 0;
         }
         $disable = fn (): bool => false;
-        foreach ($this->disabled as $id) {
+        $disabled = [...$this->disabled, ...$outdated];
+        foreach ($disabled as $id) {
             add_filter("woocommerce_email_enabled_$id", $disable, PHP_INT_MAX);
         }
         try {
             do_action($action, ...$arguments);
         } finally {
-            foreach ($this->disabled as $id) {
+            foreach ($disabled as $id) {
                 remove_filter("woocommerce_email_enabled_$id", $disable, PHP_INT_MAX);
             }
             foreach ($before as $hook => $state) {
@@ -117,8 +118,13 @@ final class EmailHooks
             $email->partial_refund = $action === Change::PARTIAL_REFUND;
             $email->id = $email->partial_refund ? 'customer_partially_refunded_order' : 'customer_refunded_order';
         }
+        // The customer's address also stands in for one that only the trigger knows.
+        $to = ($email->is_customer_email() ? '' : $email->recipient) ?: $order->get_billing_email();
         try {
-            return $email->is_enabled() ? null : (string) $email->id;
+            $isSent = $email->is_enabled()
+                && (!$to || apply_filters("woocommerce_email_recipient_$email->id", $to, $order, $email))
+                && apply_filters('woocommerce_mail_callback', 'wp_mail', $email, self::class) === 'wp_mail';
+            return $isSent ? null : (string) $email->id;
         } catch (Throwable) {
             return null; // a filter needs more of the trigger's setup, so it decides when the email is written
         }
@@ -136,9 +142,10 @@ final class EmailHooks
             }
         }
         foreach ($this->callbacks[$hook] ?? [] as [$name, $priority, $arity]) {
-            $name = $name === self::QUEUE ? self::SEND : $name;
             [$owner, $method] = explode('::', $name);
-            $callback = $current[$name] ?? [WC_Emails::instance()->emails[$owner] ?? $owner, $method];
+            $callback = $name === self::QUEUE
+                ? fn (mixed ...$arguments) => WC_Emails::send_queued_transactional_email($hook, $arguments)
+                : $current[$name] ?? [WC_Emails::instance()->emails[$owner] ?? $owner, $method];
             if (is_callable($callback)) { // its plugin may have been deactivated
                 $recorded->add_filter($hook, $callback, $priority, $arity);
             }

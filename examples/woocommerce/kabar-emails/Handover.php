@@ -23,12 +23,14 @@ final class Handover
 
     public function register(): void
     {
-        add_filter('woocommerce_mail_callback', $this->callback(...), PHP_INT_MAX, 2);
+        add_filter('woocommerce_mail_callback', $this->callback(...), PHP_INT_MAX, 3);
     }
 
-    private function callback(mixed $callback, mixed $email = null): mixed
+    /** EmailHooks runs this filter without sending, to learn whether another plugin replaces the mailer. */
+    private function callback(mixed $callback, mixed $email = null, mixed $caller = null): mixed
     {
-        if (!$email instanceof WC_Email || !$email->object instanceof WC_Order || !$this->site->usesKabar()) {
+        $isOrderEmail = $email instanceof WC_Email && $email->object instanceof WC_Order;
+        if (!$isOrderEmail || $caller === EmailHooks::class || !$this->site->usesKabar()) {
             return $callback;
         }
         $order = $email->object;

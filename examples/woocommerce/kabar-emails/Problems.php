@@ -13,13 +13,15 @@ final class Problems
         'install' => 'The plugin cannot create its tables, so WordPress sends the emails. '
             . 'See WooCommerce\'s log "kabar".',
         'old' => 'This plugin is idle until you deactivate the older plugin "Kabar".',
-        'copy' => "This site's address or table prefix has changed, so it is treated as a copy. "
-            . 'It hands nothing to Kabar, and WordPress sends its emails.',
+        'copy' => "This site's address or table prefix has changed, or it is marked as a staging or development site, "
+            . 'so it is treated as a copy. It hands nothing to Kabar, and WordPress sends its emails.',
         'tables' => '%s. If a table is missing, deactivate and activate the plugin.',
         'failed' => 'Emails that Kabar has rejected: %s. Run "kabar shop-outbox" to see why, and to retry them.',
         'waiting' => 'Emails that have waited more than 5 minutes for Kabar: %s. Run "kabar doctor".',
         'sweep' => 'Emails of these orders were interrupted and are still unsent: %s. '
             . 'Check that WP-Cron runs, and see WooCommerce\'s log "kabar".',
+        'expired' => 'Emails of these orders were interrupted more than ' . Changes::MAX_AGE_DAYS . ' days ago, '
+            . 'and will not be sent: %s. Check whether the customers still need them.',
         'refunds' => 'A refund of these orders was interrupted, so the customer got no email: %s. '
             . 'Check whether the money was returned. If so, add a note to the customer; if not, delete the refund.',
         'unsent' => 'Emails of these orders could not be handed to Kabar, and WordPress may not have sent them: %s. '
@@ -32,7 +34,8 @@ final class Problems
     private const WARNINGS = ['old', 'wordpress', 'disabled'];
 
     private const BUTTONS = [
-        'copy' => 'This is the live shop, and it has moved',
+        'copy' => 'This is the live shop',
+        'expired' => 'I have checked them',
         'refunds' => 'I have checked them',
         'unsent' => 'I have checked them',
         'wordpress' => 'Dismiss',
@@ -48,6 +51,7 @@ final class Problems
 
     private const WAITING = "status = 'waiting' and created_at < utc_timestamp() - interval 5 minute";
     private const OVERDUE = Changes::UNFINISHED . ' and created_at < unix_timestamp() - 900';
+    private const EXPIRED = "state = 'expired'";
     private const UNCONFIRMED = "state = 'unconfirmed'";
     private const SENT = "unseen = true and state = 'sent'";
     private const UNSENT = "unseen = true
@@ -78,6 +82,7 @@ final class Problems
         $emails = 'update {prefix}kabar_emails set';
         match ($code) {
             'copy' => $this->site->confirmMove(),
+            'expired' => $this->db->execute("$changes state = 'done', pending = '[]' where " . self::EXPIRED),
             'refunds' => $this->db->execute("$changes state = 'done', pending = '[]' where " . self::UNCONFIRMED),
             'unsent' => $this->db->execute("$emails unseen = false where " . self::UNSENT),
             'wordpress' => $this->db->execute("$emails unseen = false where " . self::SENT),
@@ -99,6 +104,7 @@ final class Problems
                     'failed' => $this->countRows("status = 'failed'"),
                     'waiting' => $this->countRows(self::WAITING),
                     'sweep' => $this->orders('kabar_changes', self::OVERDUE),
+                    'expired' => $this->orders('kabar_changes', self::EXPIRED),
                     'refunds' => $this->orders('kabar_changes', self::UNCONFIRMED),
                     'unsent' => $this->orders('kabar_emails', self::UNSENT),
                     'wordpress' => $this->orders('kabar_emails', self::SENT),

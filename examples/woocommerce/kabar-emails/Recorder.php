@@ -6,6 +6,7 @@ namespace KabarEmails;
 
 use WC_Order;
 use WC_Order_Refund;
+use WeakMap;
 
 /** Records each change before WooCommerce stores it, and clears the record once its emails have been written. */
 final class Recorder
@@ -19,11 +20,15 @@ final class Recorder
     /** @var array<int, Change> by refund id, until the gateway has responded */
     private array $refunds = [];
 
+    /** @var WeakMap<WC_Order, Change> the latest change of status of each object */
+    private readonly WeakMap $latest;
+
     public function __construct(
         private readonly Database $db,
         private readonly Site $site,
         private readonly Changes $changes,
     ) {
+        $this->latest = new WeakMap();
     }
 
     public function register(): void
@@ -40,7 +45,9 @@ final class Recorder
 
         add_filter('woocommerce_allow_send_queued_transactional_email', function (mixed ...$job): mixed {
             $allowed = array_shift($job);
-            $this->site->usesKabar() && $this->db->attempt(fn () => $this->beforeDeferred((bool) $allowed, ...$job));
+            if ($this->site->usesKabar() && !doing_action(Sweep::HOOK)) { // the sweep has opened its change
+                $this->db->attempt(fn () => $this->beforeDeferred((bool) $allowed, ...$job));
+            }
             return $allowed;
         }, PHP_INT_MAX, 3);
     }
@@ -78,10 +85,14 @@ final class Recorder
         if (!$change) {
             $change = new Change($order->get_id(), (string) $transition['from'], $transition['to']);
             $change->pending = EmailHooks::of($change, $order);
+            $previous = $this->latest[$order] ?? null;
+            if ($previous?->from === $change->from && $this->isOpen($previous)) {
+                $change->replaced = [...$previous->replaced, $previous];
+            }
             $locked = $this->db->lock($change->orderId, self::LOCK_TIMEOUT);
             try {
                 $this->changes->addStatusChange($change, $locked);
-                $this->open[spl_object_id($change)] = $change;
+                $this->open[spl_object_id($change)] = $this->latest[$order] = $change;
             } finally {
                 $change->id || $this->db->unlock($change->orderId);
             }
@@ -94,6 +105,9 @@ final class Recorder
         $change = $this->beforeSave($order); // a new order had no id before
         if ($change) {
             $this->changes->update($change, $change->pending);
+            foreach (array_filter($change->replaced, $this->isOpen(...)) as $replaced) {
+                $this->close($replaced, []); // WooCommerce runs none of its actions
+            }
         }
     }
 
@@ -173,6 +187,11 @@ final class Recorder
         } finally {
             $this->db->unlock($change->orderId);
         }
+    }
+
+    private function isOpen(Change $change): bool
+    {
+        return isset($this->open[spl_object_id($change)]);
     }
 
     private function transition(int $orderId, string $from, string $to): ?Change

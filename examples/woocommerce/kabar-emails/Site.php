@@ -46,13 +46,10 @@ final class Site
         update_option(self::OPTION, ['id' => $this->id()] + get_option(self::OPTION));
     }
 
-    /** A hash, because cloning tools rewrite every address that they find in the database. */
     public function id(): string
     {
-        // Not home_url(): multilingual plugins filter it for each request.
-        $home = defined('WP_HOME') && !is_multisite() ? WP_HOME : wp_load_alloptions()['home'] ?? get_option('home');
-        $address = preg_replace('~^https?://|/+$~', '', strtolower($home));
-        return substr(hash('sha256', "$address {$GLOBALS['wpdb']->prefix}"), 0, 12);
+        $isStaging = wp_get_environment_type() !== 'production' || get_option('wpstg_is_staging_site') === 'true';
+        return $this->liveId() . ($isStaging ? '-staging' : '');
     }
 
     /** A keyed hash, from which nobody who reads Kabar's keys can guess the text. */
@@ -61,11 +58,21 @@ final class Site
         return substr(hash_hmac('sha256', $text, get_option(self::OPTION)['secret']), 0, 20);
     }
 
+    /** A hash, because cloning tools rewrite every address that they find in the database. */
+    private function liveId(): string
+    {
+        // The stored value, because WP_HOME and the filters of multilingual plugins can differ in each request.
+        $home = wp_load_alloptions()['home'] ?? get_option('home');
+        $address = preg_replace('~^https?://|/+$~', '', strtolower($home));
+        return substr(hash('sha256', "$address {$GLOBALS['wpdb']->prefix}"), 0, 12);
+    }
+
+    /** Stores the id of a live site, so that a staging site is a copy even if the plugin is first activated there. */
     private function install(): void
     {
         $this->db->attempt(function (): void {
             $this->db->createTables();
-            add_option(self::OPTION, ['id' => $this->id(), 'secret' => bin2hex(random_bytes(16))], '', true);
+            add_option(self::OPTION, ['id' => $this->liveId(), 'secret' => bin2hex(random_bytes(16))], '', true);
         });
     }
 }

@@ -10,8 +10,12 @@ use WC_Order_Refund;
 /** Writes the recorded emails of changes that were stored, but whose request died before it finished. */
 final class Sweep
 {
-    private const HOOK = 'kabar_emails_sweep';
+    public const HOOK = 'kabar_emails_sweep';
+
     private const BATCH = 50;
+
+    /** Once the order has left their status, these would tell the customer that a paid order is unpaid, for example. */
+    private const SOON_OUTDATED = ['customer_on_hold_order', 'customer_failed_order', 'customer_cancelled_order'];
 
     public function __construct(
         private readonly Database $db,
@@ -57,7 +61,8 @@ final class Sweep
     {
         $order = wc_get_order($change->orderId);
         $refund = $change->refundId ? wc_get_order($change->refundId) : null;
-        if (!$order instanceof WC_Order || $refund === false) { // WooCommerce deletes a refund that was declined
+        // WooCommerce deletes a refund that was declined.
+        if (!$order instanceof WC_Order || $order->has_status('trash') || $refund === false) {
             $this->changes->update($change, []);
             return;
         }
@@ -70,8 +75,9 @@ final class Sweep
             $this->changes->update($change, array_intersect_key($change->pending, [$action => true]));
         }
         $this->recorder->during($change, function () use ($change, $order): void {
+            $outdated = $order->has_status($change->to) ? [] : self::SOON_OUTDATED;
             foreach ($change->pending as $action => $hooks) {
-                $hooks->replay($action, $change->actions($order)[$action]);
+                $hooks->replay($action, $change->actions($order)[$action], $outdated);
             }
         });
         $this->changes->update($change, []);

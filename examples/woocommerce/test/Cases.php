@@ -6,6 +6,7 @@ namespace KabarEmails\Test;
 
 use ReflectionMethod;
 use WC_Background_Emailer as Emailer;
+use WC_Email;
 use WC_Order;
 
 /** Tries what the stories leave out, and crashes at chosen moments. Kabar does not read these rows. */
@@ -98,15 +99,39 @@ final class Cases
     private function checkACopyHandsNothingOver(): void
     {
         $this->crashBeforeTheFirstRow('card', 'pay');
-        $copy = ['WP_HOME' => 'http://shop.test/staging'];
-        $this->request(Story::sweep(...), $copy);
-        $this->request(fn () => Story::step('on-hold', self::order('Multibanco')), $copy);
+        $this->sql("update {prefix}options set option_value = 'http://shop.test/staging' where option_name = 'home'");
+        $this->request(Story::sweep(...));
+        $this->request(fn () => Story::step('on-hold', self::order('Multibanco')));
         $this->expect([], $this->rows());
         $this->expect(4, count($this->mailbox()));
-        $this->expectText('treated as a copy', $this->notices($copy));
+        $this->expectText('treated as a copy', $this->notices());
 
-        $this->press('copy', $copy);
-        $this->request(Story::sweep(...), $copy);
+        $this->press('copy');
+        $this->request(Story::sweep(...));
+        $this->expect(self::PAID, $this->rows());
+    }
+
+    private function checkACopyFromBeforeTheActivationHandsNothingOver(): void
+    {
+        $staging = ['WP_ENVIRONMENT_TYPE' => 'staging'];
+        $this->sql("delete from {prefix}options where option_name = 'kabar_emails_site'");
+        $this->request(fn () => Story::step('note', self::order('card')), $staging);
+        $this->expect([[], 1], [$this->rows(), count($this->mailbox())]);
+
+        $this->request(fn () => add_option('wpstg_is_staging_site', 'true') && delete_option('kabar_emails_site'));
+        $this->request(fn () => Story::step('note', self::order('card')));
+        $this->expect([[], 2], [$this->rows(), count($this->mailbox())]);
+
+        $this->expectText('treated as a copy', $this->notices());
+        $this->press('copy');
+        $this->request(fn () => Story::step('note', self::order('card')));
+        $this->expect(['customer_note'], $this->rows());
+    }
+
+    private function checkAnAddressThatFollowsTheRequestIsNoCopy(): void
+    {
+        $this->crashBeforeTheFirstRow('card', 'pay');
+        $this->request(Story::sweep(...), ['WP_HOME' => 'https://localhost']);
         $this->expect(self::PAID, $this->rows());
     }
 
@@ -131,7 +156,7 @@ final class Cases
     private function checkAnOvertakenRequestRepeatsNothing(): void
     {
         $this->request(function (): void {
-            $needsItsTrigger = fn (bool $on, WC_Order $order, \WC_Email $email): bool => strlen($email->recipient) > 0;
+            $needsItsTrigger = fn (bool $on, WC_Order $order, WC_Email $email): bool => strlen($email->recipient) > 0;
             add_filter('woocommerce_email_enabled_customer_processing_order', $needsItsTrigger, 10, 3);
             add_action('woocommerce_payment_complete', fn (int $id) => Story::step('completed', wc_get_order($id)));
             self::payTwice();
@@ -191,6 +216,82 @@ final class Cases
         $this->request(fn () => Story::step('pay', self::order('two vendors')));
         $this->crashOnceStored('two vendors', 'completed', 2); // the customer gets none for a vendor's part
         $this->expect(['customer_completed_order', 'dokan_vendor_completed_order'], $this->rows());
+    }
+
+    private function checkTheSweepSendsNoEmailWhoseRecipientOrMailerWasRemoved(): void
+    {
+        $this->expect('killed', $this->request(function (): void {
+            add_filter('woocommerce_email_recipient_customer_processing_order', '__return_empty_string');
+            add_filter('woocommerce_email_recipient_dokan_vendor_new_order', '__return_empty_string');
+            $drop = fn (mixed $send, WC_Email $email): mixed => $email->id === 'new_order' ? '__return_true' : $send;
+            add_filter('woocommerce_mail_callback', $drop, 10, 2);
+            Request::dieAtWrite(1, "kabar_changes set state = 'stored', pending");
+            Story::step('pay', self::order('card'));
+        }));
+        $this->request(Story::sweep(...));
+        $this->expect([['customer_paid_for_order'], [], ''], [$this->rows(), $this->mailbox(), $this->notices()]);
+    }
+
+    private function checkTheSweepSendsNoDeferredEmailThatIsVetoed(): void
+    {
+        $this->request(fn () => Story::step('pay', self::order('card')), ['DEFER_EMAILS' => true]);
+        $this->request(fn () => Story::step('on-hold', self::order('Multibanco')), ['DEFER_EMAILS' => true]);
+        $this->request(function (): void {
+            $allow = fn (bool $allowed, string $action): bool => !str_contains($action, 'processing');
+            add_filter('woocommerce_allow_send_queued_transactional_email', $allow, 10, 2);
+            Story::sweep();
+        }, ['DEFER_EMAILS' => true]);
+        $this->expect(['customer_on_hold_order', 'dokan_vendor_new_order', 'new_order', 'new_order'], $this->rows());
+    }
+
+    private function checkAStatusThatIsReplacedDuringTheSaveIsNotMailed(): void
+    {
+        $this->request(function (): void {
+            add_action('woocommerce_update_order', function (int $id, WC_Order $order): void {
+                $order->has_status('processing') && $order->update_status('completed');
+            }, 10, 2);
+            $lock = fn (int $id): string => 'kabar-' . md5(DB_NAME . " {$GLOBALS['wpdb']->prefix} $id");
+            add_action('woocommerce_payment_complete', function (int $id) use ($lock): void {
+                update_option('check_unlocked', $GLOBALS['wpdb']->get_var("select is_free_lock('{$lock($id)}')"));
+            });
+            self::payTwice();
+        });
+        $written = $this->rows();
+        $this->expect(1, array_count_values($written)['customer_completed_order']);
+        $this->expect('1', $this->request(fn (): mixed => get_option('check_unlocked')));
+        $this->request(Story::sweep(...));
+        $this->expect($written, $this->rows());
+    }
+
+    private function checkTheSweepSendsNoOutdatedStatusToTheCustomer(): void
+    {
+        foreach (['card' => 'failed', 'Multibanco' => 'on-hold'] as $story => $step) {
+            $this->crashBeforeTheFirstRow($story, $step);
+            $this->request(fn () => Story::step('pay', self::order($story)));
+        }
+        $this->sql('delete from {prefix}rows');
+        $this->request(Story::sweep(...));
+        $toStaff = ['dokan_vendor_new_order', 'failed_order', 'new_order', 'new_order'];
+        $this->expect($toStaff, $this->rows());
+    }
+
+    private function checkTheSweepSkipsATrashedOrder(): void
+    {
+        $this->crashBeforeTheFirstRow('card', 'pay');
+        $this->request(fn (): bool => self::order('card')->delete());
+        $this->request(Story::sweep(...));
+        $this->expect([[], ['done']], [$this->rows(), $this->sql('select distinct state from {prefix}kabar_changes')]);
+    }
+
+    private function checkAnOldRecordGetsANoticeAndNoEmail(): void
+    {
+        $this->crashBeforeTheFirstRow('card', 'pay');
+        $this->sql('update {prefix}kabar_changes set created_at = created_at - 8 * 86400');
+        $this->request(Story::sweep(...));
+        $this->expect([], $this->rows());
+        $this->expectText('more than 7 days ago', $this->notices());
+        $this->press('expired');
+        $this->expect('', $this->notices());
     }
 
     private function checkARefundIsMailedOnlyIfConfirmed(): void
@@ -309,10 +410,9 @@ final class Cases
         return $this->site->mailpit->mailbox($this->sender);
     }
 
-    /** @param array<string, mixed> $constants */
-    private function notices(array $constants = []): string
+    private function notices(): string
     {
-        $all = $this->page(fn () => do_action('admin_notices'), $constants);
+        $all = $this->page(fn () => do_action('admin_notices'));
         return implode(preg_match_all('~Kabar Emails:.*?</div>~s', $all, $notices) ? $notices[0] : []);
     }
 
@@ -334,24 +434,23 @@ final class Cases
         return $this->request(fn (): array => $tests()['direct']['kabar_emails']['test']());
     }
 
-    /**
-     * Follows the link of a notice's button.
-     *
-     * @param array<string, mixed> $constants
-     */
-    private function press(string $problem, array $constants = []): void
+    /** Follows the link of a notice's button. */
+    private function press(string $problem): void
     {
-        preg_match("/href=\"([^\"]*problem=$problem&[^\"]*)/", $this->notices($constants), $link);
+        if (!preg_match("/href=\"([^\"]*problem=$problem&[^\"]*)/", $this->notices(), $link)) {
+            $this->expect("a button for $problem", 'none');
+            return;
+        }
         $this->page(function () use ($link): void {
             parse_str(parse_url(html_entity_decode($link[1]), PHP_URL_QUERY), $_GET);
             $_REQUEST = $_GET;
             add_filter('wp_redirect', fn (): never => exit);
             do_action("admin_post_{$_GET['action']}");
-        }, $constants);
+        });
     }
 
     /** @param array<string, mixed> $constants */
-    private function page(callable $show, array $constants): string
+    private function page(callable $show, array $constants = []): string
     {
         return (string) $this->request(function () use ($show): string {
             require_once ABSPATH . 'wp-admin/includes/admin.php';

@@ -66,6 +66,9 @@ final class Run
                 if ($this->random->getInt(0, 1)) {
                     $this->sweep();
                 }
+                if ($this->withPlugin && in_array($step, ['on-hold', 'failed', 'cancelled'], true)) {
+                    Request::run(Story::sweep(...)); // after the next step, the customer's email would be outdated
+                }
                 if ($after !== $complete) {
                     break; // WooCommerce stored a part of the step, such as the order of one vendor
                 }
