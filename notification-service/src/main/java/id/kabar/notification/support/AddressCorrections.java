@@ -118,6 +118,6 @@ class AddressCorrections {
         HttpStatus.CONFLICT,
         "address-not-correctable",
         cause
-            + " Resend it to another address instead, without a correction: `kabar order ID --resend --to ADDRESS --reason TEXT`.");
+            + " Resend it to another address instead, unless it is secret or private: `kabar order ID --resend --to ADDRESS --reason TEXT`.");
   }
 }

@@ -158,6 +158,6 @@ final class BoundedBody {
             + AttachmentAccess.MAX_FILE_BYTES
             + " bytes (5 MiB) per email before Base64, a message 1 MiB, and the rest "
             + limit
-            + " bytes (orders.api.max-body). Send smaller files, or a link in data.");
+            + " bytes (orders.api.max-body). Send smaller files, or a link to them.");
   }
 }

@@ -138,7 +138,7 @@ class AttachmentController {
   private static ErrorResponseException gone(AttachmentView file) {
     return file.erased()
         ? Problem.CUSTOMER_ERASED.exception(
-            HttpStatus.GONE, "The file was erased with its recipient.")
+            HttpStatus.GONE, "The content was erased with its customer.")
         : Problem.ATTACHMENT_EXPIRED.exception(
             "The file is older than orders.attachments.retention. Send it again with POST /emails.");
   }

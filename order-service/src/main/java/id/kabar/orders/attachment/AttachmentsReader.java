@@ -98,7 +98,7 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
       throw Problem.BODY_TOO_LARGE.exception(
           "The attachments exceed the limit of "
               + MAX_FILE_BYTES
-              + " bytes (5 MiB) per email. Send smaller files, or a link in data.");
+              + " bytes (5 MiB) per email. Send smaller files, or a link to them.");
     }
     Given givenType = parts.get(Part.TYPE);
     if (givenType == null && content != null && content.mediaType() != null) {

@@ -60,9 +60,7 @@ class MessageReader implements FieldReader<NewMessage> {
         .filter(name -> !FIELDS.contains(name))
         .limit(FIELDS.size())
         .forEach(
-            name ->
-                fields.reject(
-                    path + "." + name, "is not a known field; use " + String.join(", ", FIELDS)));
+            name -> fields.reject(path + "." + name, "is not a known field; " + adviceOn(name)));
     var message = new Given(value, path, fields);
     requireRoomFor(message.string("subject"), message.string("text"), message.string("html"));
     String subject = message.line("subject", NOT_IN_A_LINE, MAX_SUBJECT);
@@ -76,6 +74,16 @@ class MessageReader implements FieldReader<NewMessage> {
         message.line("fromName", NOT_IN_A_NAME, MAX_NAME),
         replyTo(value.path("replyTo"), warning -> message.warn("replyTo", warning)),
         headers(value.path("headers"), warning -> message.warn("headers", warning)));
+  }
+
+  private static String adviceOn(String unknownField) {
+    return switch (unknownField) {
+      case "from" -> "the address is that of the brand or email.from, and fromName sets the name";
+      case "to", "cc", "bcc" ->
+          "each recipient needs a request and a key of their own, with to beside message";
+      case "attachments" -> "put it beside message";
+      default -> "use " + String.join(", ", FIELDS);
+    };
   }
 
   private static void requireRoomFor(String... parts) {

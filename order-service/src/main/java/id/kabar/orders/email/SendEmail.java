@@ -89,7 +89,7 @@ record SendEmail(
   public void crossCheck(Fields fields) {
     if (message == null) {
       if (kind == null && fields.areValid("message")) {
-        fields.reject("kind", "is required");
+        fields.reject("kind", "is required unless message has the subject, and text or html");
       }
     } else {
       if (message.text() == null && message.html() == null && attachments == null) {

@@ -11,7 +11,7 @@ public final class OrderNotFound extends OrderRejection {
 
   OrderNotFound() {
     super(
-        "No order has this orderNumber. Report its payment first, with POST /payments; add \"notify\": false if the customer already has a receipt. Report an unpaid order with POST /orders.");
+        "No order has this orderNumber. Report its payment first, with POST /payments; add \"notify\": false if the customer already has a receipt. Report an unpaid order with POST /orders. To only label a message, use reference instead.");
   }
 
   @Override

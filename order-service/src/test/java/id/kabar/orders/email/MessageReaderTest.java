@@ -124,7 +124,9 @@ class MessageReaderTest {
           'message': {'subject': 'a'}                    | message.text | is required unless
           'message': {'subject': 'a', 'html': ' '}       | message.text | is required unless
           'message': {'text': 'a', 'html': ['<p>']}      | message.html | must be a string
-          'message': {'text': 'a', 'from': 'a@b.example'} | message.from | use subject, text, html, fromName
+          'message': {'text': 'a', 'from': 'a@b.example'} | message.from | fromName sets the name
+          'message': {'text': 'a', 'cc': 'a@b.example'}  | message.cc   | a key of their own
+          'message': {'text': 'a', 'body': 'a'}          | message.body | use subject, text, html, fromName
           'reference': 1042                              | kind         | is required
           """)
   void rejectsWhatCannotBeSent(String fields, String field, String error) {
