@@ -103,9 +103,9 @@ class PostfixIT {
         GivenSmtp.attachmentsOf(awaitEmails(SARI).getFirst()), GivenAttachments.DIFFICULT);
   }
 
-  /** Just below the limit, the text exceeds it, which only the server notices. */
+  /** Just below the limit, the headers exceed it, which only the server notices. */
   @ParameterizedTest
-  @CsvSource({"0, 552 5.3.4", "57, limit is 10240000"})
+  @CsvSource({"-57, 552 5.3.4", "57, limit is 10240000"})
   void rejectsOnlyTheEmailThatIsTooLarge(int excess, String detail) {
     var file =
         GivenAttachments.random("a.pdf", "application/pdf", DEFAULT_SIZE_LIMIT / 78 * 57 + excess);
