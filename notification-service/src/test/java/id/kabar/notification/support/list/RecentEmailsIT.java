@@ -168,7 +168,8 @@ class RecentEmailsIT extends RunningService {
     UUID retried = waiting(email("UNSENT", "REPLAYED REJECTED", null), true);
     resend(email("SENT", "OPEN BOUNCED", "BOUNCED"), email("SENT", null, null));
     UUID misspelt = email("UNSENT", "OPEN UNEXPECTED", null);
-    jdbc.sql("update dead_letter set reason = 'TEMPLATES_MISSING' where event_id = ?")
+    jdbc.sql( // with a brand that exists, Kabar would retry it during the test
+            "update dead_letter set reason = 'TEMPLATES_MISSING', payload = '{\"brand\": \"misspelt\"}' where event_id = ?")
         .param(misspelt)
         .update();
     ORDERS.rejected("INV/rejected");
