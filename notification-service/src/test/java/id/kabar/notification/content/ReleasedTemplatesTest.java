@@ -101,10 +101,10 @@ class ReleasedTemplatesTest {
       throws IOException {
     GivenContent.write(folder.resolve(language + "/labels.properties"), "rounding=" + term);
     String order =
-        "{'customerLocale': '%s', 'totalAmount': 212, 'roundingAmount': 12, 'currency': 'EUR'}";
+        "{'customerLocale': '%s', 'totalAmount': 212, 'roundingAmount': 12, 'currency': 'EUR'}"
+            .formatted(language);
 
-    Email email =
-        GivenContent.in(folder, "languages", "de").email("receipt", order.formatted(language));
+    Email email = GivenContent.in(folder, "languages", "de").email("receipt", order);
 
     assertThat(email.text()).contains(label + ": ");
   }
