@@ -35,8 +35,8 @@
 		<module>tools/service-client</module>
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
-		<module>operator-access</module>
-		<module>service-support</module>
+		<module>libraries/operator-access</module>
+		<module>libraries/service-support</module>
 		<module>notification-service</module> <!-- tested longest, so it begins first -->
 		<module>order-service</module>
 		<module>outbox-relay</module>

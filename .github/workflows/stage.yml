@@ -53,6 +53,7 @@ jobs:
           name: reports-${{ env.ARTIFACT }}
           path: |
             */target/*-reports
+            libraries/*/target/*-reports
             tests/*/target/*-reports
             tools/*/target/*-reports
             tests/system-tests/target/*/logs

@@ -12,7 +12,7 @@ stale() {
   [ -f "$built" ] || return 0
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
-  modules="$1 operator-access service-support tools/service-client tools/embedded-servers tools/aot-training"
+  modules="$1 libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers tools/aot-training"
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
   [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`

@@ -7,6 +7,7 @@
 		<groupId>id.kabar</groupId>
 		<artifactId>kabar</artifactId>
 		<version>${revision}</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
 	<artifactId>operator-access</artifactId>

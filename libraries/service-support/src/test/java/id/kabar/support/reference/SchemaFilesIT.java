@@ -38,7 +38,7 @@ class SchemaFilesIT {
   @ValueSource(strings = {"order-service", "notification-service"})
   void schemaIsCurrentAndDescribesEveryTable(String service) throws IOException {
     ExternalProgram.requirePostgresClient();
-    Path file = Path.of("..", service, "schema.sql");
+    Path file = Path.of("../..", service, "schema.sql");
     Map<String, String> comments = commentsByTable(Files.readString(file));
     String schema =
         HEADER
@@ -73,7 +73,7 @@ class SchemaFilesIT {
     Database database = TestPostgres.shared().freshDatabase("schema", service.replace('-', '_'));
     Flyway.configure()
         .dataSource(database.jdbcUrl(), database.user(), database.password())
-        .locations("filesystem:../" + service + "/src/main/resources/db/migration")
+        .locations("filesystem:../../" + service + "/src/main/resources/db/migration")
         .placeholders(Map.of("relay_role", "outbox_relay"))
         .load()
         .migrate();

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Keeps docs/reference/settings-*.md equal to what the code declares. */
 class SettingsReferenceTest {
 
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Path.of("../..");
   private static final String REGENERATE =
-      "./mvnw test -pl service-support -am -Dtest=SettingsReferenceTest"
+      "./mvnw test -pl :service-support -am -Dtest=SettingsReferenceTest"
           + " -Dsurefire.failIfNoSpecifiedTests=false -Dkabar.regenerate=true";
 
   @ParameterizedTest

@@ -34,7 +34,7 @@ final class SettingsPage {
     this.service = service;
     settings.addAll(SettingsRecords.of(root.resolve(service)));
     for (String module : SHARED_MODULES) {
-      settings.addAll(SettingsRecords.of(root.resolve(module)));
+      settings.addAll(SettingsRecords.of(root.resolve("libraries").resolve(module)));
     }
     Path resources = root.resolve(service).resolve("src/main/resources");
     PropertiesLoaderUtils.loadProperties(

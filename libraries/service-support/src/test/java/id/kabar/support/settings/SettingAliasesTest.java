@@ -39,7 +39,7 @@ class SettingAliasesTest {
   private final List<PropertySource<?>> defaults;
 
   SettingAliasesTest(String service) throws IOException {
-    main = Path.of("..", service, "src/main");
+    main = Path.of("../..", service, "src/main");
     Path resources = main.resolve("resources");
     aliases =
         PropertiesLoaderUtils.loadProperties(
