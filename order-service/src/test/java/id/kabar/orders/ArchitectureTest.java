@@ -2,6 +2,7 @@ package id.kabar.orders;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,9 +28,37 @@ class ArchitectureTest {
   private static final Pattern SQL =
       Pattern.compile("(.*\")?(select|insert into|update \\w+|delete from|notify \\w+) ?.*");
 
+  private static final String[] USE_CASES = {
+    "..orders.order.payment", "..orders.order.history", "..orders.order.correction"
+  };
+
   @ArchTest
   static final ArchRule packagesFormNoCycle =
       slices().matching("id.kabar.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule featuresFormNoCycle =
+      slices().matching("id.kabar.orders.(*)..").should().beFreeOfCycles();
+
+  /** Both entrances call the same requests, which call the use cases, which call the entity. */
+  @ArchTest
+  static final ArchRule ordersHaveLayers =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInLayers()
+          .layer("entrances")
+          .definedBy("..orders.order.web", "..orders.report", "..orders.shopoutbox..")
+          .layer("requests")
+          .definedBy("..orders.order.request")
+          .layer("use cases")
+          .definedBy(USE_CASES)
+          .layer("entity")
+          .definedBy("..orders.order")
+          .whereLayer("entrances")
+          .mayNotBeAccessedByAnyLayer()
+          .whereLayer("requests")
+          .mayOnlyBeAccessedByLayers("entrances")
+          .whereLayer("entity")
+          .mayNotAccessAnyLayer();
 
   @ArchTest
   static final ArchRule outboxKnowsNoOrders =
@@ -55,6 +84,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAPackage("id.kabar.orders.order")
+          .or()
+          .resideInAnyPackage(USE_CASES)
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Order;
-import id.kabar.orders.report.ReportType;
+import id.kabar.orders.order.request.Warnings;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,7 @@ record AcceptedEmail(
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable List<InvalidField> warnings,
     @JsonIgnore boolean erased)
-    implements ReportType.WithWarnings {
+    implements Warnings.Own {
 
   static AcceptedEmail of(EmailRequest email, @Nullable Order order, List<InvalidField> warnings) {
     return new AcceptedEmail(

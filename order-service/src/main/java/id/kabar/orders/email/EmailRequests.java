@@ -2,7 +2,7 @@ package id.kabar.orders.email;
 
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.order.Order;
-import id.kabar.orders.order.OrderEventSource;
+import id.kabar.orders.order.history.OrderEventSource;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package id.kabar.orders.erasure;
 
-import id.kabar.orders.shopoutbox.RowErasures;
+import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;

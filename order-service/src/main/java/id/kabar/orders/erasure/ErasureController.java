@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.shopoutbox.RowErasures;
+import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;

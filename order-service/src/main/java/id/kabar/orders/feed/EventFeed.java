@@ -2,7 +2,7 @@ package id.kabar.orders.feed;
 
 import id.kabar.orders.email.RecordedEmails;
 import id.kabar.orders.event.EmailRequested;
-import id.kabar.orders.order.OrderEvents;
+import id.kabar.orders.order.history.OrderEvents;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;

@@ -33,7 +33,7 @@ public final class Mismatch extends OrderRejection {
                   requireNonNullElse(recorded, "the default brand")));
     }
 
-    static Difference of(String field, Object given, Object recorded) {
+    public static Difference of(String field, Object given, Object recorded) {
       return new Difference(field, "is " + given + ", but " + recorded + " is recorded");
     }
   }
@@ -47,7 +47,7 @@ public final class Mismatch extends OrderRejection {
     this.differences = differences;
   }
 
-  static Mismatch numberTaken() {
+  public static Mismatch numberTaken() {
     return new Mismatch(
         Subject.ORDER_NUMBER,
         "Another order has this orderNumber. Find it with GET /orders?orderNumber=, or pay it with POST /payments.",

@@ -98,7 +98,7 @@ public class Order implements Persistable<UUID> {
   @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
   protected Order() {}
 
-  Order(UUID id, NewOrder request, Clock clock) {
+  public Order(UUID id, NewOrder request, Clock clock) {
     this.id = id;
     this.orderNumber = request.orderNumber();
     this.recipient = new Recipient(request.customerEmail().value(), null);
@@ -106,8 +106,9 @@ public class Order implements Persistable<UUID> {
     this.currency = request.currency();
     this.status = OrderStatus.PENDING;
     this.createdAt = now(clock);
-    takeDetails(request);
-    changes().noteRevision(request.revision(), createdAt);
+    this.receipt = Receipt.EMPTY.updatedBy(request.receipt());
+    takeNameLocaleAndBrand(request);
+    new OrderChanges(changes, totalAmount).noteRevision(request.revision(), createdAt);
   }
 
   /**
@@ -115,7 +116,7 @@ public class Order implements Persistable<UUID> {
    *
    * @param namespace distinguishes this installation's event ids
    */
-  Optional<OrderConfirmed> confirm(
+  public Optional<OrderConfirmed> confirm(
       @Nullable Instant orderedAt, boolean silent, UUID namespace, Clock clock) {
     if (status != OrderStatus.PENDING || isPaidLater()) {
       throw Mismatch.numberTaken();
@@ -134,7 +135,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Pays the order. Returns the event, unless the payment is silent. */
-  Optional<OrderPaid> pay(Payment payment, UUID namespace, Clock clock) {
+  public Optional<OrderPaid> pay(Payment payment, UUID namespace, Clock clock) {
     requirePending(OrderStatus.PAID);
     Instant now = now(clock);
     UUID eventId = eventId(namespace, "payment");
@@ -169,7 +170,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Cancels an unpaid order. Returns the event, unless the cancellation is silent. */
-  Optional<OrderCancelled> cancel(
+  public Optional<OrderCancelled> cancel(
       Cancellation request, boolean silent, UUID namespace, Clock clock) {
     requirePending(OrderStatus.CANCELLED);
     status = OrderStatus.CANCELLED;
@@ -183,7 +184,8 @@ public class Order implements Persistable<UUID> {
   }
 
   /** The same for a paid order that is not cancelled yet. */
-  Optional<PaidOrderCancelled> cancelPaid(Cancellation request, boolean silent, Clock clock) {
+  public Optional<PaidOrderCancelled> cancelPaid(
+      Cancellation request, boolean silent, Clock clock) {
     UUID eventId = followUpEventId("cancellation");
     Instant now = recordCancellation(request, clock);
     return silent
@@ -198,7 +200,7 @@ public class Order implements Persistable<UUID> {
                 totalToRefund() - refundedAmount));
   }
 
-  Instant recordCancellation(Cancellation request, Clock clock) {
+  public Instant recordCancellation(Cancellation request, Clock clock) {
     Instant now = now(clock);
     changes()
         .add(
@@ -211,20 +213,20 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Makes a CANCELLED order pending again. */
-  void reopen(Clock clock) {
+  public void reopen(Clock clock) {
     status = OrderStatus.PENDING;
     changes().add(ChangeType.REOPENED, null, changes().total(), now(clock), null);
   }
 
   /** Replaces the items, amounts and data of an unpaid order. */
-  void revise(NewOrder request, Clock clock) {
+  public void revise(NewOrder request, Clock clock) {
     replace(request, request.receipt(), clock);
   }
 
   /**
    * The same for a payment, which need not repeat the data, nor the items of an unchanged total.
    */
-  void reviseForPayment(NewOrder request, Clock clock) {
+  public void reviseForPayment(NewOrder request, Clock clock) {
     Receipt kept = request.totalAmount() == totalAmount ? receipt() : receipt().onlyData();
     long latest = totalAmount;
     replace(request, updated(kept, request), clock);
@@ -247,12 +249,12 @@ public class Order implements Persistable<UUID> {
     }
   }
 
-  boolean differsFrom(long total, Receipt other) {
+  public boolean differsFrom(long total, Receipt other) {
     return total != totalAmount || (!isErased() && !other.equals(receipt()));
   }
 
   /** Refunds part of a paid order, up to what has not been refunded yet. */
-  OrderRefunded refund(NewRefund request, Clock clock) {
+  public OrderRefunded refund(NewRefund request, Clock clock) {
     if (status != OrderStatus.PAID) {
       throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
     }
@@ -287,7 +289,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Ships all or part of the order. */
-  OrderShipped ship(Parcel parcel, Clock clock) {
+  public OrderShipped ship(Parcel parcel, Clock clock) {
     if (status != OrderStatus.PAID && !(status == OrderStatus.PENDING && isPaidLater())) {
       throw new OrderNotPaid(
           id,
@@ -305,14 +307,14 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Announces the tracking details of a parcel that was shipped without any. */
-  OrderTrackingAdded addTracking(Parcel parcel, Clock clock) {
+  public OrderTrackingAdded addTracking(Parcel parcel, Clock clock) {
     UUID eventId = followUpEventId("tracking", parcel.reference());
     Instant now = now(clock);
     return new OrderTrackingAdded(eventId, snapshot(), now, advance(eventId, now), parcel);
   }
 
   /** Returns false if the order already has this address. */
-  boolean correctAddress(EmailAddress address) {
+  public boolean correctAddress(EmailAddress address) {
     if (isErased()) {
       throw new CustomerErased(id);
     }
@@ -323,7 +325,7 @@ public class Order implements Persistable<UUID> {
     return true;
   }
 
-  void restoreFirstAddress(ErasedAddress first) {
+  public void restoreFirstAddress(ErasedAddress first) {
     recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()));
   }
 
@@ -341,7 +343,7 @@ public class Order implements Persistable<UUID> {
    * Rejects a request that has this order's number but another customer, currency or brand, or
    * another amount without a revision.
    */
-  void requireSameAs(NewOrder request, Mismatch.Subject subject) {
+  public void requireSameAs(NewOrder request, Mismatch.Subject subject) {
     List<Difference> differences = new ArrayList<>(compareCustomer(request.customerEmail()));
     if (request.revision() == null && request.totalAmount() != totalAmount) {
       differences.add(Difference.of("totalAmount", request.totalAmount(), totalAmount));
@@ -354,7 +356,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Rejects a report that names another customer or brand, as one from another store would. */
-  void requireCustomerAndBrand(@Nullable EmailAddress address, @Nullable String givenBrand) {
+  public void requireCustomerAndBrand(@Nullable EmailAddress address, @Nullable String givenBrand) {
     List<Difference> differences = new ArrayList<>(compareCustomer(address));
     differences.addAll(compareBrand(givenBrand));
     Mismatch.requireNone(
@@ -367,7 +369,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** An unpaid order takes the first brand that is reported. A paid one keeps its sender. */
-  void takeBrand(@Nullable String given) {
+  public void takeBrand(@Nullable String given) {
     if (brand == null && status != OrderStatus.PAID) {
       brand = given;
     }
@@ -383,7 +385,7 @@ public class Order implements Persistable<UUID> {
    * Takes the optional fields that the request supplies. Only a pending order that is not erased
    * changes.
    */
-  void takeDetails(NewOrder request) {
+  public void takeDetails(NewOrder request) {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
@@ -397,7 +399,9 @@ public class Order implements Persistable<UUID> {
   }
 
   private void takeNameLocaleAndBrand(NewOrder request) {
-    takeBrand(request.brand());
+    if (brand == null) {
+      brand = request.brand();
+    }
     if (request.customerName() != null) {
       customerName = request.customerName().value();
     }
@@ -425,7 +429,7 @@ public class Order implements Persistable<UUID> {
         requireNonNullElse(confirmationEventId, requireNonNullElse(paymentEventId, id)), names);
   }
 
-  EventPosition advance(UUID eventId, Instant now) {
+  public EventPosition advance(UUID eventId, Instant now) {
     boolean afterPayment = hasOrdinaryPayment() && followUps == 0;
     followUps++;
     var position =
@@ -447,7 +451,7 @@ public class Order implements Persistable<UUID> {
    * The event that this row stores, unless a follow-up has its id. A payment whose id was not
    * stored takes the given one.
    */
-  Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
+  public Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
     if (hasOrdinaryPayment()) {
       UUID eventId = requireNonNullElse(paymentEventId, defaultPaymentId);
       return Optional.of(
@@ -477,7 +481,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** The order for an event of that time: without a payment that was recorded after it. */
-  OrderSnapshot snapshotAt(Instant time) {
+  public OrderSnapshot snapshotAt(Instant time) {
     return snapshot(wasPaidAt(time));
   }
 
@@ -496,7 +500,7 @@ public class Order implements Persistable<UUID> {
         receipt());
   }
 
-  @Nullable UUID paymentEventIdAt(Instant time) {
+  public @Nullable UUID paymentEventIdAt(Instant time) {
     return hasReceipt() && wasPaidAt(time) ? paymentEventId : null;
   }
 
@@ -514,7 +518,7 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Hibernate loads an embeddable whose columns are all null as null. */
-  Receipt receipt() {
+  public Receipt receipt() {
     return requireNonNullElse(receipt, Receipt.EMPTY);
   }
 
@@ -539,12 +543,12 @@ public class Order implements Persistable<UUID> {
   }
 
   /** Whether it is cancelled, as a paid or as an unpaid order. */
-  boolean isCancelled() {
+  public boolean isCancelled() {
     return isCancelledSince(Instant.MIN);
   }
 
   /** A parcel that leaves after the cancellation of a paid order is not affected by it. */
-  boolean isCancelledSince(Instant time) {
+  public boolean isCancelledSince(Instant time) {
     return status == OrderStatus.CANCELLED
         || changes().cancellation().filter(it -> !it.recordedAt().isBefore(time)).isPresent();
   }
@@ -553,7 +557,7 @@ public class Order implements Persistable<UUID> {
     return recipient.isErased();
   }
 
-  @Nullable UUID confirmationEventId() {
+  public @Nullable UUID confirmationEventId() {
     return confirmationEventId;
   }
 
@@ -566,7 +570,7 @@ public class Order implements Persistable<UUID> {
     return status == OrderStatus.PAID && !paymentSilent;
   }
 
-  boolean hasFollowUps() {
+  public boolean hasFollowUps() {
     return followUps > 0;
   }
 

@@ -43,7 +43,7 @@ public final class OrderChanges {
     }
   }
 
-  void noteRepeatedCancellation(@Nullable Long revision, Instant now) {
+  public void noteRepeatedCancellation(@Nullable Long revision, Instant now) {
     if (isHigher(revision)) {
       add(ChangeType.CANCELLED_AGAIN, revision, total(), now, null);
     }
@@ -60,7 +60,7 @@ public final class OrderChanges {
   }
 
   /** Two edits can share a revision, so a total that this revision has not had yet counts too. */
-  void reviseAfterPayment(@Nullable Long revision, long total, Instant now) {
+  public void reviseAfterPayment(@Nullable Long revision, long total, Instant now) {
     if (total == total()) {
       noteRevision(revision, now);
     } else if (revision != null
@@ -75,11 +75,11 @@ public final class OrderChanges {
     return all().isEmpty() ? null : all().getLast().revision();
   }
 
-  boolean isHigher(@Nullable Long revision) {
+  public boolean isHigher(@Nullable Long revision) {
     return exceeds(revision, revision());
   }
 
-  boolean isLower(@Nullable Long revision) {
+  public boolean isLower(@Nullable Long revision) {
     return revision != null && exceeds(revision(), revision);
   }
 
@@ -87,7 +87,7 @@ public final class OrderChanges {
    * An edit after the payment undoes no cancellation, so it may overtake one. Of a reopened order,
    * only its revision shows that a cancellation is not the earlier one.
    */
-  boolean isOutdatedCancellation(@Nullable Long revision, OrderStatus status) {
+  public boolean isOutdatedCancellation(@Nullable Long revision, OrderStatus status) {
     Long latest = status == OrderStatus.PAID ? revisionAtPayment() : revision();
     return (revision != null && exceeds(latest, revision))
         || of(ChangeType.CANCELLED, ChangeType.CANCELLED_AGAIN)
@@ -127,7 +127,7 @@ public final class OrderChanges {
   }
 
   /** The cancellation in effect, if the shop made it after this revision. */
-  Optional<Cancellation> cancellationAfter(@Nullable Long revision) {
+  public Optional<Cancellation> cancellationAfter(@Nullable Long revision) {
     return cancellation()
         .filter(it -> exceeds(it.revision(), revision))
         .map(it -> new Cancellation(it.revision(), cancelledAt()));

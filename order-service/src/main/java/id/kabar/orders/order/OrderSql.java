@@ -2,7 +2,7 @@ package id.kabar.orders.order;
 
 import id.kabar.orders.customer.CustomerSql;
 
-/** The native queries of {@link Orders}, {@link AddressCorrections} and {@link AddressChanges}. */
+/** The native queries of {@link Orders}. */
 final class OrderSql {
 
   // A unique violation would abort the transaction, which may still have to store its response.
@@ -16,56 +16,6 @@ final class OrderSql {
       """
       select id
       from event_id_namespace
-      """;
-
-  static final String CORRECTION_WAS_APPLIED =
-      """
-      select exists (select 1 from applied_correction where order_id = :orderId and row_key = :rowKey)
-      """;
-
-  static final String MARK_CORRECTION_APPLIED =
-      """
-      insert into applied_correction (order_id, row_key)
-      values (:orderId, :rowKey)
-      on conflict do nothing
-      """;
-
-  static final String CORRECTION_IS_RESOLVED = "select correction_is_resolved(:number, :rowKey)";
-
-  static final String CORRECTED_OVER_HTTP_SINCE =
-      """
-      select coalesce(greatest(
-               (select requested_at from address_confirmation where order_id = :orderId),
-               (select max(corrected_at) from address_correction where order_id = :orderId and caller is distinct from 'shop-outbox'))
-             > to_timestamp((row_position(:rowKey))[1] / 1000.0), false)
-      """;
-
-  /** A recovered row keeps its time, because a later correction by support may be lost too. */
-  static final String CONFIRM_ADDRESS =
-      """
-      insert into address_confirmation as c (order_id, confirmed_at, superseded_rows, requested_at)
-      select id, least(:now, case when :recovering then to_timestamp((row_position(:rowKey))[1] / 1000.0) end),
-             case when cast(:rowKey as text) is null then failed_corrections(order_number) else '{}' end,
-             case when cast(:rowKey as text) is null then cast(:now as timestamptz) end
-      from orders
-      where id = :orderId
-      on conflict (order_id) do update
-      set confirmed_at = greatest(c.confirmed_at, excluded.confirmed_at),
-          requested_at = greatest(c.requested_at, excluded.requested_at),
-          superseded_rows = c.superseded_rows || excluded.superseded_rows
-      """;
-
-  /** Version 0.3.0 records a correction without a confirmation. */
-  static final String ADDRESS_STATES =
-      """
-      select "order",
-             encode(sha256(convert_to(concat_ws(' ', n.id, "order", lower(customer_email)), 'UTF8')), 'hex') as digest,
-             greatest(coalesce((select confirmed_at from address_confirmation where order_id = o.id),
-                               (select max(corrected_at) from address_correction where order_id = o.id)),
-                      (select erased_at from erased_order where order_id = o.id)) as confirmed_at,
-             failed_corrections(order_number) <> '{}' as correction_failed
-      from orders o, (select id from event_id_namespace limit 1) n, coalesce(o.order_number, o.id::text) as "order"
-      where o.id = any(:ids)
       """;
 
   // Materialized, so that the planner does not walk the primary key of all orders to avoid a sort.
@@ -84,49 +34,6 @@ final class OrderSql {
       where status = coalesce(cast(:status as text), status) and id < :before
       order by id desc
       limit :limit
-      """;
-
-  /**
-   * A page ends only before the horizon, the time before which no change can still appear. The
-   * changes have the time of an instance or of the database, so the earlier clock counts.
-   */
-  static final String CORRECTED_SINCE =
-      """
-      with clock as (
-        select least(:now, now()) - :overlap * interval '1 second' as horizon
-      ), page as (
-        select (
-          select at
-          from ((select corrected_at from address_correction where corrected_at >= :since order by 1 limit :limit)
-                union all
-                (select confirmed_at from address_confirmation where confirmed_at >= :since order by 1 limit :limit)
-                union all
-                (select erased_at from erased_order where erased_at >= :since order by 1 limit :limit)) as change (at)
-          where :limit > 0 and at < horizon
-          order by at
-          offset greatest(:limit - 1, 0) limit 1) + interval '1 microsecond' as until, horizon
-        from clock
-      ), corrected as (
-        select distinct order_id
-        from address_correction
-        where corrected_at >= :since and corrected_at < (select coalesce(until, 'infinity') from page)
-        union -- the order may have been lost and reported again, while its first events have the replaced address
-        select order_id from address_confirmation
-        where confirmed_at >= :since and confirmed_at < (select coalesce(until, 'infinity') from page)
-      ), erased as (
-        select order_id, event_ids
-        from erased_order
-        where erased_at >= :since and erased_at < (select coalesce(until, 'infinity') from page)
-      )
-      select array(select order_id from corrected),
-             array(select unnest(order_event_ids(order_id)) from corrected),
-             array(select order_id from erased),
-             array(select unnest(event_ids) from erased),
-             coalesce(until, horizon),
-             until is not null,
-             array(select order_number from rejected_report
-                   where kind = 'correction' and order_number is not null and last_at >= :since)
-      from page
       """;
 
   private OrderSql() {}

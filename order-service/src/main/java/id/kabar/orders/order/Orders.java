@@ -14,7 +14,7 @@ import org.springframework.data.repository.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The stored orders. Ids are time-ordered, so descending ids list the newest first. */
-interface Orders extends Repository<Order, UUID> {
+public interface Orders extends Repository<Order, UUID> {
 
   Order save(Order order);
 

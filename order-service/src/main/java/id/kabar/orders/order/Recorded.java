@@ -24,7 +24,7 @@ public record Recorded<T>(
     this(value, created, attachmentWarning, null);
   }
 
-  Recorded<T> ignoring(String field, String message) {
+  public Recorded<T> ignoring(String field, String message) {
     return new Recorded<>(
         value, created, attachmentWarning, new Mismatch.Difference(field, message));
   }

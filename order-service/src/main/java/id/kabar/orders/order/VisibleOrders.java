@@ -32,7 +32,7 @@ public class VisibleOrders {
   }
 
   /** Only the shop pays or cancels an order that is paid later, because it may have shipped it. */
-  Order lockToPayOrCancel(UUID id) {
+  public Order lockToPayOrCancel(UUID id) {
     Order order = lock(id);
     if (order.isPaidLater()) {
       caller.requireWholeShop();

@@ -1,6 +1,6 @@
 /**
- * Orders, their state changes and the services that record them. A state change and its outbox
- * event are one transaction. The HTTP API is in {@code web}.
+ * The entity {@code Order}, its rejections and its queries. The use cases that change an order are
+ * in the subpackages {@code payment}, {@code history} and {@code correction}.
  */
 @NullMarked
 package id.kabar.orders.order;

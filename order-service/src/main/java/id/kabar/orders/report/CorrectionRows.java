@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Keeps the emails of a row from an address that another row replaces. */
-public interface CorrectionRows {
+interface CorrectionRows {
 
   /**
    * Runs a use case after the waiting corrections of its order, in the caller's transaction. Throws

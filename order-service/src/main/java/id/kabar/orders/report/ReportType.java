@@ -1,9 +1,6 @@
 package id.kabar.orders.report;
 
-import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Recorded;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A type of row in the shop's outbox. A bean of this record registers it.
@@ -16,13 +13,6 @@ public record ReportType<T>(String name, Class<T> body, boolean needsOrder, UseC
 
   public ReportType(String name, Class<T> body, UseCase<T> useCase) {
     this(name, body, true, useCase);
-  }
-
-  /** A result of a use case that has warnings of its own, which are written to the row. */
-  public interface WithWarnings {
-    @Nullable List<InvalidField> warnings();
-
-    boolean erased();
   }
 
   /** What the type's route does with a valid body. It must be idempotent. */

@@ -12,6 +12,7 @@ import id.kabar.orders.customer.CustomerSql;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.rejection.Report;
 import java.util.ArrayList;

@@ -4,6 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.rejection.FailedRows;
 import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.connection.Fault;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.orders.shopoutbox.connection.SpareConnection;
+import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import jakarta.annotation.PreDestroy;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -81,7 +88,7 @@ public class ShopOutbox implements FailedRows {
   private final Reports reports;
   private final SpareConnection spare;
 
-  ShopOutbox(ShopOutboxSettings settings, Reports reports) {
+  public ShopOutbox(ShopOutboxSettings settings, Reports reports) {
     this.settings = settings;
     this.spare = new SpareConnection(settings);
     this.reports = reports;
@@ -249,7 +256,7 @@ public class ShopOutbox implements FailedRows {
   }
 
   @PreDestroy
-  void close() {
+  public void close() {
     spare.close();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the table {@code kabar_outbox} in the shop's database and hands its rows to the package
- * {@code report}. Start with {@code ShopOutboxReader}.
+ * The table {@code kabar_outbox} in the shop's database, as operators see it. Each job on the table
+ * has its own subpackage.
  */
 @NullMarked
 package id.kabar.orders.shopoutbox;

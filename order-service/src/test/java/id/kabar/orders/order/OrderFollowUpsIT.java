@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.order.history.OrderEvents;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;

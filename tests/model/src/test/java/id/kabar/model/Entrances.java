@@ -3,7 +3,7 @@ package id.kabar.model;
 import id.kabar.model.Report.State;
 import id.kabar.model.RestorableDatabase.Backup;
 import id.kabar.model.SteppedService.Reply;
-import id.kabar.orders.shopoutbox.GivenReader;
+import id.kabar.orders.shopoutbox.reading.GivenReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

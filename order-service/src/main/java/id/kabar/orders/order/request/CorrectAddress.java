@@ -5,7 +5,7 @@ import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.order.NewCorrection;
+import id.kabar.orders.order.correction.NewCorrection;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import org.jspecify.annotations.Nullable;

@@ -98,7 +98,7 @@ public record PlaceOrder(
   public static final String REVISION =
       "A number that never falls, such as the order's modification time. It lets the order change, and identifies outdated reports";
 
-  NewOrder toNewOrder() {
+  public NewOrder toNewOrder() {
     return new NewOrder(
         orderNumber,
         customerEmail,

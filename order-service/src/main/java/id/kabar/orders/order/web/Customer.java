@@ -11,7 +11,7 @@ import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.event.ParcelEvent;
-import id.kabar.orders.order.AddressState;
+import id.kabar.orders.order.correction.AddressState;
 import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;

@@ -2,7 +2,7 @@ package id.kabar.orders.order.web;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.report.Warnings;
+import id.kabar.orders.order.request.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

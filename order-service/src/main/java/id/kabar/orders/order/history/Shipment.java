@@ -1,0 +1,58 @@
+package id.kabar.orders.order.history;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.event.OrderShipped;
+import id.kabar.orders.event.Parcel;
+import id.kabar.orders.order.Order;
+import jakarta.persistence.Entity;
+import java.util.Optional;
+import org.hibernate.annotations.Immutable;
+
+/** A recorded shipment. */
+@Entity
+@Immutable
+class Shipment extends ParcelReport {
+
+  protected Shipment() {}
+
+  Shipment(OrderShipped event) {
+    super(event);
+  }
+
+  /**
+   * Returns this parcel with the tracking fields of a later request, if that adds the first number
+   * or URL.
+   */
+  Optional<Parcel> withTrackingOf(Parcel later) {
+    Parcel own = parcel();
+    if (own.isTrackable() || !later.isTrackable()) {
+      return Optional.empty();
+    }
+    if (own.carrier() != null) {
+      requireSameReference(compare("carrier", later.carrier(), own.carrier()).stream().toList());
+    }
+    return Optional.of(
+        new Parcel(
+            reference,
+            own.carrier() == null ? later.carrier() : own.carrier(),
+            later.trackingNumber(),
+            later.trackingUrl(),
+            requireNonNullElse(own.shippedAt(), createdAt),
+            own.details() == null ? later.details() : own.details()));
+  }
+
+  /** A carrier alone is no conflict, and is not worth the parcel's one update. */
+  @Override
+  void requireSameAs(Parcel repeated) {
+    if (parcel().isTrackable() || parcel().carrier() != null) {
+      super.requireSameAs(repeated);
+    }
+  }
+
+  @Override
+  OrderShipped toEvent(Order order) {
+    return new OrderShipped(
+        eventId, order.snapshotAt(createdAt), createdAt, positionIn(order), parcel());
+  }
+}

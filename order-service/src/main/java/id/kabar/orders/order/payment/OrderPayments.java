@@ -1,0 +1,300 @@
+package id.kabar.orders.order.payment;
+
+import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.event.PaidOrderCancelled;
+import id.kabar.orders.order.Cancellation;
+import id.kabar.orders.order.Mismatch;
+import id.kabar.orders.order.NewOrder;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderRejection;
+import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.OrderStatus;
+import id.kabar.orders.order.Orders;
+import id.kabar.orders.order.Payment;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.order.history.EventSettings;
+import id.kabar.orders.order.history.OrderEvents;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.ErrorResponseException;
+
+/**
+ * Places, revises, pays and cancels orders. A state change and its event are committed together or
+ * not at all (K-2).
+ *
+ * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
+ * surrounding transaction stores it as the response.
+ */
+@Service
+@Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
+public class OrderPayments {
+
+  private final Orders orders;
+  private final VisibleOrders visible;
+  private final OrderEvents events;
+  private final EventSettings settings;
+  private final Supplier<UUID> ids;
+  private final Clock clock;
+
+  private volatile @Nullable UUID namespace;
+
+  public OrderPayments(
+      Orders orders,
+      VisibleOrders visible,
+      OrderEvents events,
+      EventSettings settings,
+      Supplier<UUID> ids,
+      Clock clock) {
+    this.orders = orders;
+    this.visible = visible;
+    this.events = events;
+    this.settings = settings;
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  /** Places a pending order, which has no event. Its number must be new. */
+  public Order place(NewOrder request) {
+    if (findLocked(request.orderNumber()).isPresent()) {
+      throw Mismatch.numberTaken();
+    }
+    return create(request);
+  }
+
+  /**
+   * Places a pending order. If the same order exists, in any status, only a revision changes it.
+   */
+  public Recorded<Order> placeUnlessPlaced(NewOrder request) {
+    Order order = findLocked(request.orderNumber()).orElse(null);
+    if (order == null) {
+      return new Recorded<>(create(request), true);
+    }
+    order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
+    return revise(new Recorded<>(order, false), request);
+  }
+
+  /** Applies the revision of a request that causes no event. */
+  private Recorded<Order> revise(Recorded<Order> repeated, NewOrder request) {
+    Order order = repeated.value();
+    order.takeBrand(request.brand());
+    if (order.status() == OrderStatus.PAID) {
+      order
+          .changes()
+          .reviseAfterPayment(request.revision(), request.totalAmount(), clock.instant());
+      if (request.brand() != null && order.brand() == null) {
+        return repeated.ignoring("brand", "has no effect, because the order was paid without one");
+      }
+    } else if (order.changes().isHigher(request.revision())) {
+      order.revise(request, clock);
+      events.requirePublishable(order);
+    } else if (request.revision() != null
+        && order.differsFrom(request.totalAmount(), request.receipt())) {
+      return outdated(repeated);
+    }
+    return repeated;
+  }
+
+  private static Recorded<Order> outdated(Recorded<Order> result) {
+    return result.ignoring(
+        "revision",
+        "does not exceed the order's, "
+            + result.value().changes().revision()
+            + ", so nothing was changed");
+  }
+
+  /** Whether the request's number belongs to an order that never had its address. */
+  public boolean isOfAnotherCustomer(NewOrder request) {
+    return findLocked(request.orderNumber())
+        .filter(order -> !order.hasHad(request.customerEmail()))
+        .isPresent();
+  }
+
+  /** Places a pending order, unless any order has its number. */
+  public void placeIfAbsent(NewOrder request) {
+    if (findLocked(request.orderNumber()).isEmpty()) {
+      create(request);
+    }
+  }
+
+  /** The same, for an order that was first placed with an address that has been erased since. */
+  public void placeIfAbsent(NewOrder request, ErasedAddress first) {
+    if (findLocked(request.orderNumber()).isEmpty()) {
+      create(request).restoreFirstAddress(first);
+    }
+  }
+
+  private Order create(NewOrder request) {
+    Order order = new Order(ids.get(), request, clock);
+    events.requirePublishable(order);
+    return save(order, Optional.empty(), null).value();
+  }
+
+  /**
+   * Confirms the order of the request's number, creating it if necessary. Only a revision changes
+   * one that is already confirmed or paid. A higher one reopens a cancelled order.
+   */
+  public Recorded<Order> placeToPayLater(
+      NewOrder request,
+      @Nullable Instant orderedAt,
+      boolean silent,
+      @Nullable NewAttachments files) {
+    Order order = findLocked(request.orderNumber()).orElse(null);
+    Long revision = request.revision();
+    if (order == null) {
+      order = new Order(ids.get(), request, clock);
+    } else {
+      order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
+      if (order.changes().isHigher(revision)) {
+        reopenIfCancelled(order);
+      }
+      if (order.isPaidLater()
+          || order.status() == OrderStatus.PAID
+          || (revision != null && order.isCancelled())) {
+        return revise(events.recorded(order, false, order.confirmationEventId(), files), request);
+      }
+      if (revision == null) {
+        order.takeDetails(request);
+      } else if (!order.changes().isLower(revision)) {
+        order.revise(request, clock);
+      }
+    }
+    events.requirePublishable(order);
+    return save(order, order.confirm(orderedAt, silent, namespace(), clock), files);
+  }
+
+  public Recorded<Order> pay(UUID id, Payment payment, @Nullable NewAttachments files) {
+    return pay(visible.lockToPayOrCancel(id), payment, namespace(), files);
+  }
+
+  /** If a later cancellation has overtaken the payment, the order stays cancelled. */
+  private Recorded<Order> pay(
+      Order order, Payment payment, UUID installation, @Nullable NewAttachments files) {
+    Optional<Cancellation> later = order.changes().cancellationAfter(payment.revision());
+    if (payment.revision() != null) {
+      reopenIfCancelled(order);
+    }
+    Optional<OrderPaid> paid = order.pay(payment, installation, clock);
+    later.ifPresent(it -> order.recordCancellation(it, clock));
+    return save(order, paid, files);
+  }
+
+  /**
+   * Pays the order of the request's number, creating it if necessary. Of one that is already paid,
+   * a revision can only raise the refund limit.
+   */
+  public Recorded<Order> placeAndPay(
+      NewOrder request, Payment payment, @Nullable NewAttachments files) {
+    UUID installation = namespace();
+    Order order = findLocked(request.orderNumber()).orElse(null);
+    if (order == null) {
+      order = new Order(ids.get(), request, clock);
+    } else {
+      order.requireSameAs(request, Mismatch.Subject.PAYMENT);
+      if (order.status() == OrderStatus.PAID) {
+        return revise(events.recorded(order, false, order.paymentEventId(), files), request);
+      }
+      if (request.revision() == null) {
+        order.takeDetails(request);
+      } else {
+        order.reviseForPayment(request, clock);
+      }
+    }
+    events.requirePublishable(order);
+    return pay(order, payment, installation, files);
+  }
+
+  private void reopenIfCancelled(Order order) {
+    if (order.status() == OrderStatus.CANCELLED) {
+      events.keepCancellation(order);
+      order.reopen(clock);
+    }
+  }
+
+  /** Cancels a pending order, and rejects any other. */
+  public Recorded<Order> cancel(
+      UUID id, @Nullable String brand, Cancellation request, @Nullable NewAttachments files) {
+    Order order = visible.lockToPayOrCancel(id);
+    order.requireCustomerAndBrand(null, brand);
+    return request.revision() != null
+            && order.changes().isOutdatedCancellation(request.revision(), order.status())
+        ? outdated(repeatedCancellation(order, files))
+        : cancelUnpaid(order, request, !settings.cancellations(), files);
+  }
+
+  /** Cancels a pending or paid order. A repeated or outdated request changes nothing. */
+  public Recorded<Order> cancelOnce(
+      OrderSelector selector,
+      Cancellation request,
+      boolean silent,
+      @Nullable NewAttachments files) {
+    Order order = visible.lock(selector);
+    if (order.isCancelled()) {
+      order.changes().noteRepeatedCancellation(request.revision(), clock.instant());
+      return repeatedCancellation(order, files);
+    }
+    if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
+      return outdated(repeatedCancellation(order, files));
+    }
+    return order.status() == OrderStatus.PAID
+        ? save(order, order.cancelPaid(request, silent, clock), files)
+        : cancelUnpaid(order, request, silent, files);
+  }
+
+  /** An order has one such event, even if it is reopened and cancelled again. */
+  private Recorded<Order> cancelUnpaid(
+      Order order, Cancellation request, boolean silent, @Nullable NewAttachments files) {
+    boolean again = !silent && events.idOf(order, OrderCancelled.class) != null;
+    Recorded<Order> result =
+        save(order, order.cancel(request, silent || again, namespace(), clock), files);
+    return again
+        ? result.ignoring(
+            "notify", "has no effect, because the order already has a cancellation email")
+        : result;
+  }
+
+  private Recorded<Order> repeatedCancellation(Order order, @Nullable NewAttachments files) {
+    UUID event =
+        events.idOf(
+            order,
+            order.status() == OrderStatus.PAID ? PaidOrderCancelled.class : OrderCancelled.class);
+    return events.recorded(order, false, event, files);
+  }
+
+  private Optional<Order> findLocked(@Nullable String number) {
+    if (number == null) {
+      return Optional.empty();
+    }
+    orders.lockNumber(number);
+    return orders.findLockedByOrderNumber(number);
+  }
+
+  /** Called after the transition, so that a new order needs no update. */
+  private Recorded<Order> save(
+      Order order, Optional<? extends OrderEvent> event, @Nullable NewAttachments files) {
+    if (order.isNew()) {
+      orders.save(order);
+    }
+    event.ifPresent(it -> events.publish(order, it, files));
+    return events.recorded(order, true, event.map(OrderEvent::eventId).orElse(null), files);
+  }
+
+  private UUID namespace() {
+    UUID known = namespace;
+    if (known == null) {
+      known = orders.eventIdNamespace();
+      namespace = known;
+    }
+    return known;
+  }
+}

@@ -1,0 +1,54 @@
+package id.kabar.orders.order.request;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.Recorded;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the shop must know about a report that was accepted, through either entrance. */
+public final class Warnings {
+
+  private static final InvalidField ERASED =
+      new InvalidField(
+          "customerEmail", "was erased at the customer's request, so no email is sent");
+
+  /** A result of a use case that has warnings of its own. */
+  public interface Own {
+
+    @Nullable List<InvalidField> warnings();
+
+    boolean erased();
+  }
+
+  private Warnings() {}
+
+  public static List<InvalidField> of(Recorded<?> result) {
+    if (result.value() instanceof Warnings.Own own && own.warnings() != null) {
+      return own.warnings();
+    }
+    List<InvalidField> warnings = new ArrayList<>();
+    if (result.attachmentWarning() != null) {
+      warnings.add(new InvalidField("attachments", result.attachmentWarning()));
+    }
+    if (result.ignored() != null) {
+      warnings.add(new InvalidField(result.ignored().field(), result.ignored().message()));
+    }
+    if (isErased(result)) {
+      warnings.add(ERASED);
+    }
+    return warnings;
+  }
+
+  public static boolean isErased(Recorded<?> result) {
+    return switch (result.value()) {
+      case Order order -> order.isErased();
+      case OrderEvent event -> event.order().customerEmail().equals(EmailAddress.ERASED);
+      case Warnings.Own own -> own.erased();
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,86 @@
+package id.kabar.orders.report;
+
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.orders.order.request.CorrectAddress;
+import id.kabar.orders.order.request.OrderRequests;
+import id.kabar.orders.order.request.PlaceOrder;
+import id.kabar.orders.order.request.RefundOrder;
+import id.kabar.orders.order.request.ReportCancellation;
+import id.kabar.orders.order.request.ShipOrder;
+import id.kabar.orders.rejection.RejectedReports;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Makes the routes that take an order number available as rows of the shop's outbox. */
+@Configuration(proxyBeanMethods = false)
+class OrderReportTypes {
+
+  private final RejectedReports rejected;
+
+  OrderReportTypes(RejectedReports rejected) {
+    this.rejected = rejected;
+  }
+
+  @Bean
+  ReportType<PlaceOrder> orderReport(OrderRequests requests) {
+    return new ReportType<>("order", PlaceOrder.class, (body, _) -> requests.place(body, true));
+  }
+
+  @Bean
+  ReportType<PlaceOrder> paymentReport(OrderRequests requests) {
+    return new ReportType<>("payment", PlaceOrder.class, (body, _) -> requests.pay(body));
+  }
+
+  @Bean
+  ReportType<ReportCancellation> cancellationReport(OrderRequests requests) {
+    return new ReportType<>(
+        "cancellation",
+        ReportCancellation.class,
+        (body, _) -> {
+          requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          rejected.requireNoRejectedPayment(body.orderNumber());
+          return requests.cancel(body);
+        });
+  }
+
+  @Bean
+  ReportType<RefundOrder> refundReport(OrderRequests requests) {
+    return new ReportType<>(
+        "refund",
+        RefundOrder.class,
+        (body, _) -> {
+          requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          return requests.refund(null, body);
+        });
+  }
+
+  @Bean
+  ReportType<ShipOrder> shipmentReport(OrderRequests requests) {
+    return new ReportType<>(
+        "shipment",
+        ShipOrder.class,
+        (body, _) -> {
+          requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
+          return requests.ship(null, body);
+        });
+  }
+
+  @Bean
+  ReportType<CorrectAddress> correctionReport(OrderRequests requests) {
+    return new ReportType<>(
+        "correction",
+        CorrectAddress.class,
+        (body, row) -> {
+          requireKnownCustomer(body.orderNumber(), false);
+          return requests.correct(null, body, row);
+        });
+  }
+
+  private void requireKnownCustomer(@Nullable String orderNumber, boolean namesCustomer) {
+    if (!namesCustomer) {
+      rejected.requireUndisputed(requireNonNull(orderNumber));
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package id.kabar.orders.shopoutbox.connection;
+
+import id.kabar.support.database.SqlFile;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+
+/** All that differs between the supported databases. */
+enum Dialect {
+  POSTGRESQL(
+      "begin-postgresql.sql",
+      "clock_timestamp()",
+      "cast(floor(extract(epoch from $1) * 1000) as bigint)",
+      "convert_to($1, 'SQL_ASCII')",
+      // SQL_ASCII stores any bytes. Unconverted, invalid ones are rejected like those of a request.
+      "convert_to($1, case getdatabaseencoding() when 'SQL_ASCII' then 'SQL_ASCII' else 'UTF8' end)",
+      Map.of(
+          "ApplicationName", "kabar",
+          "connectTimeout", "3",
+          "loginTimeout", "5",
+          "socketTimeout", "10",
+          "prepareThreshold", "0", // for PgBouncer
+          "logServerErrorDetail", "false")), // it quotes rows
+
+  /** MySQL 8 and MariaDB. */
+  MYSQL(
+      "begin-mysql.sql",
+      "utc_timestamp(6)",
+      "(timestampdiff(microsecond, '1970-01-01', $1) div 1000)",
+      "cast(convert($1 using utf8mb4) as binary)",
+      "cast(convert($1 using utf8mb4) as binary)",
+      Map.of(
+          "connectTimeout", "5000",
+          "socketTimeout", "10000",
+          "socketFactory", GreetingSockets.class.getName(),
+          "allowLocalInfile", "false",
+          "initSql", "do 1", // MariaDB accepts an expired password until the first statement
+          "allowPublicKeyRetrieval", "true")); // for MySQL's default authentication without TLS
+
+  private final String begin;
+  private final String now;
+  private final String epochMillis;
+  private final String ascii;
+  private final String utf8;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Map.of
+  private final Map<String, String> driverDefaults;
+
+  Dialect(
+      String beginFile,
+      String now,
+      String epochMillis,
+      String ascii,
+      String utf8,
+      Map<String, String> driverDefaults) {
+    this.begin =
+        SqlFile.read(Dialect.class, beginFile).replaceAll("--.*\\R", ""); // sent with every poll
+    this.now = now;
+    this.epochMillis = epochMillis;
+    this.ascii = ascii;
+    this.utf8 = utf8;
+    this.driverDefaults = driverDefaults;
+  }
+
+  static Dialect of(String url) {
+    if (url.startsWith("jdbc:postgresql:")) {
+      return POSTGRESQL;
+    }
+    if (url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")) {
+      return MYSQL;
+    }
+    throw new IllegalArgumentException(
+        "orders.shop-outbox.url must start with jdbc:postgresql:, jdbc:mariadb: or jdbc:mysql:, as in jdbc:mysql://db:3306/shop");
+  }
+
+  /** Parameters of the URL override the defaults. */
+  Connection connect(ShopOutboxSettings settings) throws SQLException {
+    Properties properties = new Properties();
+    properties.putAll(driverDefaults);
+    if (!settings.username().isEmpty()) {
+      properties.put("user", settings.username());
+    }
+    properties.put("password", settings.password());
+    return DriverManager.getConnection(DriverUrl.of(settings.url()), properties);
+  }
+
+  /** The statements that start each transaction. PostgreSQL takes them in one round trip. */
+  List<String> begin() {
+    return this == POSTGRESQL ? List.of(begin) : List.of(begin.split(";"));
+  }
+
+  /**
+   * A whole transaction for autocommit mode. MySQL's session keeps the settings of the last one.
+   */
+  String asTransaction(String query) {
+    return expand(this == POSTGRESQL ? String.join(";", "begin", begin, query, "commit") : query);
+  }
+
+  /** Expands the macros of {@link ShopOutboxSql}. */
+  String expand(String statement) {
+    return statement
+        .replace("NOW", now)
+        .replaceAll("EPOCH_MS\\[(.*?)]", epochMillis)
+        .replaceAll("ASCII\\[(.*?)]", ascii)
+        .replaceAll("UTF8\\[(.*?)]", utf8);
+  }
+}

@@ -1,0 +1,176 @@
+package id.kabar.orders.shopoutbox.connection;
+
+import java.io.EOFException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.GeneralSecurityException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessResourceFailureException;
+
+/** Why the shop's outbox cannot be used, with the driver's message. */
+public record Fault(Kind kind, String detail) {
+
+  /** The names are the statuses of the health component. */
+  public enum Kind {
+    LOGIN_REJECTED(
+        "28...|1045|1130|1698|1820|1862|3118|4151",
+        "The shop's database rejects the login",
+        "Check orders.shop-outbox.username and orders.shop-outbox.password, that the password has not expired, and that the role may connect from this host, with or without TLS as the URL says."),
+    TLS_FAILED(
+        "3159",
+        "No TLS connection to the shop's database could be established",
+        "Check that the server has TLS enabled, and that orders.shop-outbox.url names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem. channel_binding=require needs a SCRAM password."),
+    STOPPED(
+        "",
+        "Kabar has stopped connecting, because more failed handshakes would make the shop's database block this host",
+        "Fix the cause, then restart order-service."),
+    HOST_BLOCKED(
+        "1129",
+        "The shop's database has blocked this host after too many failed handshakes",
+        "Check the TLS settings of every client on this host, then run mysqladmin flush-hosts."),
+    ROWS_HIDDEN(
+        "",
+        "Row-level security hides the rows of kabar_outbox from Kabar's role, which needs a policy",
+        "Run that statement as the table's owner, and exempt the role from restrictive policies."),
+    READ_ONLY(
+        "25006|1290|1792|1836",
+        "The shop's database is read-only",
+        "Finish the failover, or set orders.shop-outbox.url to the primary."),
+    TABLE_MISSING(
+        "3D000|42P01|42703|1046|1049|1054|1146",
+        "The table kabar_outbox or one of its columns is missing",
+        "Create it with the script in examples/sql, in the database that orders.shop-outbox.url names."),
+    ACCESS_DENIED(
+        "42501|1044|1142|1143",
+        "Kabar's role lacks a privilege on kabar_outbox",
+        "Make sure that the table exists, and grant the role select, update and delete on it."),
+    LOCKED(
+        "55P03|40...|1205",
+        "Another session has locked kabar_outbox",
+        "Let the shop's migration or transaction finish."),
+    UNAVAILABLE(
+        "08...|53...|57...|1021|1040|1114|1203|1226|1927",
+        "The shop's database is unavailable",
+        "Make sure that it runs and accepts connections, and check orders.shop-outbox.url."),
+    FAILING(
+        "",
+        "A statement on kabar_outbox failed",
+        "Compare the table with the script in examples/sql. MySQL and MariaDB need binlog_format ROW or MIXED.");
+
+    /** SQL states, and the error numbers of MySQL and MariaDB. */
+    private final String codes;
+
+    private final String cause;
+    private final String fix;
+
+    Kind(String codes, String cause, String fix) {
+      this.codes = codes;
+      this.cause = cause;
+      this.fix = fix;
+    }
+
+    private boolean matches(SQLException failure) {
+      return String.valueOf(failure.getSQLState()).matches(codes)
+          || Integer.toString(failure.getErrorCode()).matches(codes);
+    }
+  }
+
+  /** A failure whose fault is already known. */
+  static final class Diagnosed extends DataAccessResourceFailureException {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Fault fault;
+
+    Diagnosed(Fault fault) {
+      super(fault.toString());
+      this.fault = fault;
+    }
+  }
+
+  private static final Pattern ABOUT_TLS =
+      Pattern.compile(
+          "(?i)\\b(ssl|tls)|certificate|hostnameverifier|(key|trust)store|channel ?binding");
+
+  /** PgBouncer reports a rejected login as a protocol violation, and pgJDBC a missing password. */
+  private static final Pattern ABOUT_LOGIN =
+      Pattern.compile("authentication failed|no such user|server requested \\S+ authentication");
+
+  /** The drivers have no code for a TLS failure, and often no cause either. */
+  static Fault ofConnecting(SQLException failure) {
+    Fault fault = of(failure);
+    boolean unexplained = fault.kind == Kind.UNAVAILABLE || fault.kind == Kind.FAILING;
+    boolean tls =
+        switch (NestedExceptionUtils.getMostSpecificCause(failure)) {
+          case SocketException _,
+              SocketTimeoutException _,
+              UnknownHostException _,
+              EOFException _ ->
+              false;
+          case SSLException _, GeneralSecurityException _ -> true;
+          default -> ABOUT_TLS.matcher(fault.detail).find();
+        };
+    if (unexplained && tls) {
+      return new Fault(Kind.TLS_FAILED, fault.detail);
+    }
+    return unexplained && ABOUT_LOGIN.matcher(fault.detail).find()
+        ? new Fault(Kind.LOGIN_REJECTED, fault.detail)
+        : fault;
+  }
+
+  public static Fault of(Throwable failure) {
+    if (failure instanceof Diagnosed diagnosed) {
+      return diagnosed.fault;
+    }
+    List<SQLException> causes = sqlCauses(failure);
+    Kind kind =
+        Stream.of(Kind.values())
+            .filter(k -> causes.stream().anyMatch(k::matches))
+            .findFirst()
+            .orElse(Kind.FAILING);
+    Throwable cause = causes.isEmpty() ? failure : causes.getLast();
+    String message = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+    return new Fault(kind, withoutPasswords(message));
+  }
+
+  /** A URL may hold the password of a key store. */
+  static String withoutPasswords(String text) {
+    return text.replaceAll("(?i)(password=)[^&\\s]*", "$1***");
+  }
+
+  public static List<SQLException> sqlCauses(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(20)
+        .filter(SQLException.class::isInstance)
+        .map(SQLException.class::cast)
+        .toList();
+  }
+
+  /**
+   * Whether a statement failed because of its values: a data exception, a violated constraint or an
+   * exceeded limit.
+   */
+  public static boolean isCausedByData(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("(22|23|54)...");
+  }
+
+  public String cause() {
+    return kind.cause + " (" + detail + ").";
+  }
+
+  public String fix() {
+    return kind.fix;
+  }
+
+  @Override
+  public String toString() {
+    return cause() + " " + fix();
+  }
+}

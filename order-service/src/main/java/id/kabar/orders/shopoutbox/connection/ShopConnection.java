@@ -1,0 +1,180 @@
+package id.kabar.orders.shopoutbox.connection;
+
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/**
+ * One connection to the shop's database. It is no {@code DataSource} bean, so JPA, Flyway and the
+ * health component {@code db} never see it. Failures are {@link DataAccessException}s.
+ */
+public final class ShopConnection implements AutoCloseable {
+
+  private static final int IDS_PER_STATEMENT = 1000;
+  private static final Duration POLICY_CHECK_INTERVAL = Duration.ofSeconds(10);
+
+  /** Only a new connection notices a changed address, password or certificate. */
+  private static final Duration MAX_REUSE = Duration.ofMinutes(1);
+
+  private final Dialect dialect;
+  private final String dueCheck;
+  private final Connection connection;
+  private final SingleConnectionDataSource source;
+  private final NamedParameterJdbcTemplate jdbc;
+  private final long openedAt = System.nanoTime();
+  private long nextPolicyCheck = openedAt;
+
+  public ShopConnection(ShopOutboxSettings settings) {
+    dialect = Dialect.of(settings.url());
+    dueCheck = dialect.asTransaction(ShopOutboxSql.IS_ANY_DUE);
+    connection = HandshakeLimit.of(settings).connect(settings);
+    source = new SingleConnectionDataSource(connection, true);
+    jdbc = new NamedParameterJdbcTemplate(source);
+  }
+
+  /** Runs the work, which receives the database's time in epoch milliseconds. */
+  public <T> T inTransaction(Function<Long, T> work) {
+    run(() -> connection.setAutoCommit(false));
+    try {
+      dialect.begin().forEach(jdbc.getJdbcOperations()::execute);
+      checkPolicies();
+      T result = work.apply(sql(ShopOutboxSql.TIME).query(Long.class).single());
+      run(connection::commit);
+      return result;
+    } catch (RuntimeException failure) {
+      try {
+        connection.rollback();
+      } catch (SQLException alsoFailed) {
+        failure.addSuppressed(alsoFailed);
+      }
+      throw failure;
+    }
+  }
+
+  /** Needs one round trip, after a first transaction. After a failure, close the connection. */
+  public boolean hasDueRow() {
+    return unchecked(
+        () -> {
+          connection.setAutoCommit(true);
+          try (Statement statement = connection.createStatement()) {
+            boolean atQuery = statement.execute(dueCheck);
+            while (!atQuery) {
+              atQuery = statement.getMoreResults();
+            }
+            ResultSet first = statement.getResultSet();
+            return first.next() && first.getBoolean(1);
+          }
+        });
+  }
+
+  public List<Long> dueIds(long until, int limit) {
+    return ids(sql(ShopOutboxSql.DUE).param("now", until).param("limit", limit));
+  }
+
+  /** No caller may take hidden rows for an empty table. */
+  private void checkPolicies() {
+    if (System.nanoTime() - nextPolicyCheck >= 0) {
+      access().requireVisibleRows();
+      nextPolicyCheck = System.nanoTime() + POLICY_CHECK_INTERVAL.toNanos();
+    }
+  }
+
+  public TableAccess access() {
+    return new TableAccess(this, dialect);
+  }
+
+  boolean isReusable() {
+    return System.nanoTime() - openedAt < MAX_REUSE.toNanos()
+        && unchecked(() -> connection.isValid(1));
+  }
+
+  /** Runs a step whose failure leaves the transaction usable. */
+  public <T> T inSavepoint(Supplier<T> step) {
+    Savepoint savepoint = unchecked(connection::setSavepoint);
+    try {
+      T result = step.get();
+      run(() -> connection.releaseSavepoint(savepoint));
+      return result;
+    } catch (DataAccessException failure) {
+      if (Fault.of(failure).kind() == Fault.Kind.FAILING) {
+        run(() -> connection.rollback(savepoint));
+      }
+      throw failure;
+    }
+  }
+
+  public JdbcClient.StatementSpec sql(String statement) {
+    return JdbcClient.create(jdbc).sql(dialect.expand(statement));
+  }
+
+  /** Runs a statement for each set of parameters, in one JDBC batch. */
+  public int[] batch(String statement, List<? extends SqlParameterSource> parameters) {
+    return jdbc.batchUpdate(
+        dialect.expand(statement), parameters.toArray(SqlParameterSource[]::new));
+  }
+
+  /** Locks the rows that no other transaction holds, and returns their ids. */
+  public List<Long> lock(List<Long> ids) {
+    return inSlices(ids, slice -> ids(sql(ShopOutboxSql.LOCK).param("ids", slice)));
+  }
+
+  public static List<Long> ids(JdbcClient.StatementSpec query) {
+    return query.query((row, _) -> row.getLong("id")).list();
+  }
+
+  /** Keeps a query below the drivers' limit of parameters. */
+  public static <V, T> List<T> inSlices(List<V> values, Function<List<V>, List<T>> query) {
+    return values.stream()
+        .gather(Gatherers.windowFixed(IDS_PER_STATEMENT))
+        .flatMap(slice -> query.apply(slice).stream())
+        .toList();
+  }
+
+  /** Whether searching a large payload is faster than loading it. MariaDB takes twice as long. */
+  public boolean searchesQuickly() {
+    return dialect == Dialect.POSTGRESQL;
+  }
+
+  @Override
+  public void close() {
+    source.destroy();
+  }
+
+  private interface JdbcCall<T> {
+    T call() throws SQLException;
+  }
+
+  private interface JdbcAction {
+    void run() throws SQLException;
+  }
+
+  private static void run(JdbcAction action) {
+    unchecked(
+        () -> {
+          action.run();
+          return true;
+        });
+  }
+
+  private static <T> T unchecked(JdbcCall<T> call) {
+    try {
+      return call.call();
+    } catch (SQLException e) {
+      throw new UncategorizedSQLException("Shop's database", null, e);
+    }
+  }
+}

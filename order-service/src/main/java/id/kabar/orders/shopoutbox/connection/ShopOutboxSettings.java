@@ -1,0 +1,58 @@
+package id.kabar.orders.shopoutbox.connection;
+
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Settings of the reader of the shop's outbox.
+ *
+ * @param url JDBC URL of the shop's database, starting with jdbc:postgresql:, jdbc:mariadb: or
+ *     jdbc:mysql:. If it is empty, no table is read.
+ * @param username A role with select, update and delete on the table kabar_outbox.
+ * @param password That role's password.
+ * @param maxWait How long a row waits for its order or payment before it fails. Outages and
+ *     backlogs do not count.
+ * @param retention How long a done row is kept.
+ * @param payloadRetention How long a done row keeps its payload, from which Kabar recovers it after
+ *     a restore. It should exceed the interval between backups.
+ */
+@ConfigurationProperties("orders.shop-outbox")
+public record ShopOutboxSettings(
+    @DefaultValue("") String url,
+    @DefaultValue("") String username,
+    @DefaultValue("") String password,
+    @DefaultValue("1h") Duration maxWait,
+    @DefaultValue("7d") Duration retention,
+    @DefaultValue("2d") Duration payloadRetention) {
+
+  private static final Pattern CREDENTIALS = Pattern.compile("(?i)//[^/?]*@|[?&]password=");
+
+  public ShopOutboxSettings {
+    if (!url.isEmpty()) {
+      Dialect.of(url);
+    }
+    if (CREDENTIALS.matcher(url).find()) { // drivers quote the URL in their messages
+      throw new IllegalArgumentException(
+          "orders.shop-outbox.url must not contain credentials; set orders.shop-outbox.username and orders.shop-outbox.password");
+    }
+    if (payloadRetention.isNegative()) {
+      throw new IllegalArgumentException(
+          "orders.shop-outbox.payload-retention must not be negative; 0 erases payloads at once");
+    }
+    if (maxWait.isNegative() || retention.isNegative()) {
+      throw new IllegalArgumentException(
+          "orders.shop-outbox.max-wait and orders.shop-outbox.retention must not be negative");
+    }
+  }
+
+  public boolean isEnabled() {
+    return !url.isEmpty();
+  }
+
+  @Override
+  public String toString() {
+    return "ShopOutboxSettings[" + username + " at " + Fault.withoutPasswords(url) + "]";
+  }
+}

@@ -1,0 +1,78 @@
+package id.kabar.orders.shopoutbox.connection;
+
+import id.kabar.operators.diagnostics.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what no statement fails on: rows hidden from Kabar, and rows open to everyone. */
+public record TableAccess(ShopConnection shop, Dialect dialect) {
+
+  private record Policies(String role, boolean unconditional, boolean usable) {
+
+    String missing() {
+      return "create policy kabar on kabar_outbox to " + role + " using (true)";
+    }
+  }
+
+  void requireVisibleRows() {
+    Optional<Policies> hiding = policies().filter(it -> !it.usable());
+    if (hiding.isPresent()) {
+      throw new Fault.Diagnosed(new Fault(Fault.Kind.ROWS_HIDDEN, hiding.get().missing()));
+    }
+  }
+
+  public List<Finding> warnings() {
+    return Stream.concat(limitingPolicies().stream(), publicGrants().stream()).toList();
+  }
+
+  private Optional<Policies> policies() {
+    return dialect == Dialect.POSTGRESQL
+            && shop.sql(TableAccessSql.ROW_SECURITY_IS_ACTIVE).query(Boolean.class).single()
+        ? shop.sql(TableAccessSql.POLICIES).query(Policies.class).optional()
+        : Optional.empty();
+  }
+
+  private Optional<Finding> limitingPolicies() {
+    return policies()
+        .filter(it -> !it.unconditional())
+        .map(
+            it ->
+                Finding.warning(
+                    "Row-level security may keep Kabar from reading, updating or deleting some rows of kabar_outbox.",
+                    "Replace the policies for Kabar's role with: " + it.missing()));
+  }
+
+  private Optional<Finding> publicGrants() {
+    return Optional.of(String.join(", ", publicRoles()))
+        .filter(roles -> !roles.isEmpty())
+        .map(
+            roles ->
+                Finding.warning(
+                    "kabar_outbox is granted to %s. Others may be able to read customers' data, or to send emails in the shop's name."
+                        .formatted(roles),
+                    "Grant it to the roles of the shop and of Kabar only, and revoke the rest, as in: revoke all on kabar_outbox from "
+                        + roles));
+  }
+
+  /** MySQL has no PUBLIC, and MariaDB shows its grants to every user. */
+  private List<String> publicRoles() {
+    if (dialect == Dialect.POSTGRESQL) {
+      return texts(TableAccessSql.PUBLIC_ROLES);
+    }
+    var grant =
+        Pattern.compile(
+            "^GRANT (?!USAGE ).* ON (\\*|%s)\\.(\\*|kabar_outbox) TO PUBLIC\\b"
+                .formatted(Pattern.quote(texts(TableAccessSql.DATABASE).getFirst())));
+    return texts(TableAccessSql.GRANTS).stream()
+            .map(line -> line.replaceAll("[`\"\\\\]", ""))
+            .anyMatch(grant.asPredicate())
+        ? List.of("public")
+        : List.of();
+  }
+
+  private List<String> texts(String query) {
+    return shop.sql(query).query((row, _) -> row.getString(1)).list();
+  }
+}

@@ -1,0 +1,27 @@
+package id.kabar.orders.shopoutbox.connection;
+
+import id.kabar.support.database.SqlFile;
+
+/** The statements of {@link TableAccess}. */
+final class TableAccessSql {
+
+  static final String POLICIES = SqlFile.read(TableAccess.class, "policies.sql");
+
+  /** Supabase and PostgREST give anon and authenticated to the callers of their public API. */
+  static final String PUBLIC_ROLES =
+      """
+      select name
+      from (select 'public' union select rolname from pg_roles where rolname in ('anon', 'authenticated')) role (name)
+      where has_any_column_privilege(name, 'kabar_outbox', 'select, insert, update')
+         or has_table_privilege(name, 'kabar_outbox', 'delete, truncate')
+      order by name
+      """;
+
+  static final String ROW_SECURITY_IS_ACTIVE = "select row_security_active('kabar_outbox')";
+
+  static final String DATABASE = "select database()";
+
+  static final String GRANTS = "show grants";
+
+  private TableAccessSql() {}
+}

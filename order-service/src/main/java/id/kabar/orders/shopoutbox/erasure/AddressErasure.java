@@ -1,0 +1,172 @@
+package id.kabar.orders.shopoutbox.erasure;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
+
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Decides what becomes of each row of a pass, for one erased address. */
+final class AddressErasure {
+
+  /** A row of {@code shop_erasure}. */
+  record Request(UUID id, String digest, boolean formerOnly, long ageMs) {
+
+    boolean isFor(EmailAddress address) {
+      return ErasedAddress.matches(digest, address, id.toString());
+    }
+  }
+
+  /**
+   * A row that may have to change.
+   *
+   * @param mention the erased address, if the payload has it anywhere
+   * @param addressed whether it is, or may be meant as, the recipient or the customer
+   */
+  private record Candidate(Stored row, @Nullable EmailAddress mention, boolean addressed) {}
+
+  /** The order or redirected email that Kabar has recorded for a row. */
+  private record Owner(String salt, EmailAddress address, List<String> former) {
+
+    ErasedAddress remainsOf(EmailAddress erased) {
+      return former.stream()
+          .filter(it -> ErasedAddress.matches(it, erased, salt))
+          .flatMap(it -> ErasedAddress.parse(it).stream())
+          .findFirst()
+          .orElseGet(() -> ErasedAddress.of(erased, salt, List.of()));
+    }
+
+    boolean formerlyHad(EmailAddress erased) {
+      return !address.isSameMailbox(erased)
+          && former.stream().anyMatch(it -> ErasedAddress.matches(it, erased, salt));
+    }
+  }
+
+  private final Request request;
+  private final RowChanges changes;
+  private final JdbcClient kabar;
+  private final List<Candidate> candidates = new ArrayList<>();
+
+  /** The person's orders that Kabar has not recorded. */
+  private final Set<String> unrecorded = new HashSet<>();
+
+  /** By order number: the address of its last correction row, unless that is the erased one. */
+  private final Map<String, EmailAddress> correctedTo = new HashMap<>();
+
+  AddressErasure(Request request, RowChanges changes, JdbcClient kabar) {
+    this.request = request;
+    this.changes = changes;
+    this.kabar = kabar;
+  }
+
+  Request request() {
+    return request;
+  }
+
+  /** Takes the rows by id. */
+  void inspect(Stored row, PayloadAddresses payload, @Nullable EmailAddress mention) {
+    String number = row.report().orderNumber();
+    boolean setsAddress = row.is("order", "confirmation", "payment", "correction");
+    boolean addressed =
+        mention != null
+            && (payload.persons().anyMatch(request::isFor)
+                || (payload.recipient().isEmpty() && (setsAddress || !payload.omitsRecipient())));
+    if (number != null && row.is("correction")) {
+      payload
+          .recipient()
+          .ifPresent(to -> correctedTo.compute(number, (_, _) -> addressed ? null : to));
+    }
+    if (number != null && addressed && setsAddress && ownerOf(row).isEmpty()) {
+      unrecorded.add(number);
+    }
+    if (mention != null || (row.isDone() && unrecorded.contains(number))) {
+      candidates.add(new Candidate(row, mention, addressed));
+    }
+  }
+
+  /**
+   * Returns false if a row has changed meanwhile, or by an earlier erasure of this pass.
+   *
+   * @param unfinished the waiting and failed rows with an order number that this erasure covers
+   */
+  boolean erase(Stream<Stored> unfinished) {
+    Set<Stored> known = candidates.stream().map(Candidate::row).collect(toSet());
+    if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
+      return false;
+    }
+    unfinished
+        .filter(row -> unrecorded.contains(row.report().orderNumber()) && !known.contains(row))
+        .forEach(row -> candidates.add(new Candidate(row, null, false)));
+    // The rows with the address come last: after a failure, they lead to the others again.
+    candidates.sort(Comparator.comparing(Candidate::addressed));
+    return candidates.stream().allMatch(this::erase);
+  }
+
+  private boolean erase(Candidate candidate) {
+    Stored row = candidate.row();
+    EmailAddress mention = candidate.mention();
+    if (unrecorded.contains(row.report().orderNumber())) {
+      EmailAddress current = correctedTo.get(row.report().orderNumber());
+      return (request.formerOnly() && current != null)
+          ? (mention == null
+              || readdress(
+                  row,
+                  mention,
+                  new Owner(requireNonNull(row.report().orderNumber()), current, List.of())))
+          : changes.close(row);
+    }
+    if (mention == null) {
+      return true;
+    }
+    Owner owner = ownerOf(row).orElse(null);
+    boolean correctsToIt =
+        candidate.addressed()
+            && row.is("correction")
+            && !row.isDone()
+            && !correctedTo.containsKey(row.report().orderNumber());
+    if (owner != null
+        && !correctsToIt
+        && (owner.formerlyHad(mention)
+            || (!candidate.addressed() && row.is("correction", "refund")))) {
+      return readdress(row, mention, owner);
+    }
+    if (!candidate.addressed()) {
+      return true;
+    }
+    // The failed row keeps the order's emails from going to an address that may be wrong.
+    return (owner != null && !row.isDone() && !row.is("email"))
+        ? changes.blank(row, "failed")
+        : changes.close(row);
+  }
+
+  private boolean readdress(Stored row, EmailAddress former, Owner owner) {
+    return changes.readdress(row, former, owner.address(), owner.remainsOf(former));
+  }
+
+  private Optional<Owner> ownerOf(Stored row) {
+    return kabar
+        .sql(RowErasureSql.OWNER)
+        .param("email", row.email())
+        .param("number", row.report().orderNumber())
+        .query(
+            (it, _) ->
+                new Owner(
+                    it.getString("salt"),
+                    new EmailAddress(it.getString("address")),
+                    List.of((String[]) it.getArray("former_emails").getArray())))
+        .optional();
+  }
+}

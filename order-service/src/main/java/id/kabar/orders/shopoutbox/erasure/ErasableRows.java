@@ -1,0 +1,190 @@
+package id.kabar.orders.shopoutbox.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.orders.rejection.Report;
+import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.connection.Fault;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.Payload;
+import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.RowCallbackHandler;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Reads rows of any status and size, in short transactions without locks. */
+public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
+
+  private static final int SMALL_PAYLOAD = 16 * 1024;
+  private static final int PAGE_SIZE = 500;
+
+  /** One large payload is in memory at a time, however many jobs run. */
+  private static final ReentrantLock LARGE = new ReentrantLock(true);
+
+  public record Stored(long id, long createdAt, long dueAt, String status, Report report) {
+
+    boolean isDone() {
+      return status.equals("done");
+    }
+
+    boolean is(String... kinds) {
+      return List.of(kinds).contains(report.kind());
+    }
+
+    /** Its order's number, or else its id. The rows of one order decide on each other. */
+    Object subject() {
+      return Objects.requireNonNullElse(report.orderNumber(), id);
+    }
+
+    /** KIND/KEY, if it requests an email. */
+    @Nullable String email() {
+      return is("email") ? report.reference() : null;
+    }
+  }
+
+  /** Visits the rows that have a payload, by id. */
+  void forEach(BiConsumer<Stored, Payload> visitor) {
+    for (var ids = idsAfter(Long.MIN_VALUE); !ids.isEmpty(); ids = idsAfter(ids.getLast())) {
+      forEach(ids, visitor);
+    }
+  }
+
+  /** The same for some rows, whose ids are sorted. */
+  void forEach(List<Long> ids, BiConsumer<Stored, Payload> visitor) {
+    for (List<Long> page : ids.stream().gather(Gatherers.windowFixed(PAGE_SIZE)).toList()) {
+      read(page, SMALL_PAYLOAD)
+          .forEach(
+              (row, payload) -> {
+                if (payload.isInMemory()) {
+                  visitor.accept(row, payload);
+                } else {
+                  withPayload(
+                      row.id(),
+                      (large, whole) -> {
+                        visitor.accept(large, whole);
+                        return true;
+                      });
+                }
+              });
+    }
+  }
+
+  /** Returns nothing if the row has no payload. */
+  public <T> Optional<T> withPayload(long id, BiFunction<Stored, Payload, T> work) {
+    LARGE.lock();
+    try {
+      return read(List.of(id), maxPayloadBytes + 1).entrySet().stream()
+          .findAny()
+          .map(row -> work.apply(row.getKey(), row.getValue()));
+    } finally {
+      LARGE.unlock();
+    }
+  }
+
+  List<Long> unfinishedIds() {
+    return ids(shop.sql(RowErasureSql.UNFINISHED_IDS)).stream().sorted().toList();
+  }
+
+  List<Long> doneIdsOf(Set<String> orderNumbers) {
+    return ShopConnection.inSlices(
+        orderNumbers.stream().map(it -> Ascii.escape(it, Row.ORDER_NUMBER_LENGTH)).toList(),
+        slice -> ids(shop.sql(RowErasureSql.DONE_IDS_OF_ORDERS).param("numbers", slice)));
+  }
+
+  private List<Long> idsAfter(long id) {
+    return ids(shop.sql(RowErasureSql.NEXT_IDS).param("after", id).param("limit", PAGE_SIZE));
+  }
+
+  private List<Long> ids(JdbcClient.StatementSpec query) {
+    return shop.inTransaction(_ -> ShopConnection.ids(query));
+  }
+
+  private Map<Stored, Payload> read(List<Long> ids, int bytes) {
+    return convertedOrElse(
+        () -> query(ShopOutboxSql.READ, ids, bytes),
+        () -> {
+          if (ids.size() == 1) {
+            return query(RowErasureSql.READ_UNCONVERTED, ids, bytes);
+          }
+          Map<Stored, Payload> rows = new LinkedHashMap<>();
+          ids.forEach(id -> rows.putAll(read(List.of(id), bytes)));
+          return rows;
+        });
+  }
+
+  private static <T> T convertedOrElse(Supplier<T> converted, Supplier<T> unconverted) {
+    try {
+      return converted.get();
+    } catch (DataAccessException failure) {
+      if (Fault.sqlCauses(failure).stream().noneMatch(Fault::isCausedByData)) {
+        throw failure;
+      }
+      return unconverted.get();
+    }
+  }
+
+  private Map<Stored, Payload> query(String sql, List<Long> ids, int bytes) {
+    Map<Stored, Payload> rows = new LinkedHashMap<>();
+    RowCallbackHandler add =
+        row -> {
+          long id = row.getLong("id");
+          byte[] start = row.getBytes("payload");
+          if (start != null) {
+            rows.put(
+                stored(row, start),
+                new Payload(start, row.getLong("size"), bytes, offset -> part(id, offset, bytes)));
+          }
+        };
+    return shop.inTransaction(
+        _ -> {
+          shop.sql(sql + " order by id").param("ids", ids).param("bytes", bytes).query(add);
+          return rows;
+        });
+  }
+
+  private byte[] part(long id, int offset, int bytes) {
+    return convertedOrElse(
+        () -> part(RowErasureSql.READ_PART, id, offset, bytes),
+        () -> part(RowErasureSql.READ_PART_UNCONVERTED, id, offset, bytes));
+  }
+
+  /** Empty if the payload was removed meanwhile. */
+  private byte[] part(String sql, long id, int offset, int bytes) {
+    return shop.inTransaction(
+        _ ->
+            shop.sql(sql)
+                .param("id", id)
+                .param("from", offset + 1)
+                .param("bytes", bytes)
+                .query((row, _) -> Objects.requireNonNullElse(row.getBytes(1), new byte[0]))
+                .optional()
+                .orElse(new byte[0]));
+  }
+
+  private static Stored stored(ResultSet row, byte[] payload) throws SQLException {
+    String type = new String(Objects.requireNonNullElse(row.getBytes("type"), new byte[0]), UTF_8);
+    return new Stored(
+        row.getLong("id"),
+        row.getLong("created_ms"),
+        row.getLong("due_ms"),
+        row.getString("status").toLowerCase(Locale.ROOT),
+        Report.ofRow(Reports.nameOf(type), payload));
+  }
+}

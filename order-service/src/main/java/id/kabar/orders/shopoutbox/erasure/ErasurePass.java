@@ -1,0 +1,122 @@
+package id.kabar.orders.shopoutbox.erasure;
+
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.shopoutbox.erasure.AddressErasure.Request;
+import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
+import id.kabar.orders.shopoutbox.table.Payload;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Reads rows of the shop's outbox once for any number of erasures, and then changes them. */
+final class ErasurePass {
+
+  private final ErasableRows rows;
+  private final RowChanges changes;
+  private final JdbcClient kabar;
+  private final List<Request> requests;
+  private final long now;
+  private final Set<String> erasedOrders;
+  private final Set<String> erasedEmails;
+  private final List<Stored> ofErased = new ArrayList<>();
+  private final List<Stored> unfinishedOfOrders = new ArrayList<>(); // once for all erasures
+  private final Set<String> mentionedOrders = new HashSet<>();
+  private List<AddressErasure> erasures = List.of();
+
+  ErasurePass(List<Request> requests, ErasableRows rows, RowChanges changes, JdbcClient kabar) {
+    this.requests = requests;
+    this.rows = rows;
+    this.changes = changes;
+    this.kabar = kabar;
+    now = rows.shop().inTransaction(time -> time);
+    erasedOrders = kabar.sql(RowErasureSql.ERASED_ORDERS).query((row, _) -> row.getString(1)).set();
+    erasedEmails = kabar.sql(RowErasureSql.ERASED_EMAILS).query((row, _) -> row.getString(1)).set();
+  }
+
+  /** Returns the completed requests. The others need another pass, because a row has changed. */
+  List<Request> overAllRows() {
+    begin();
+    rows.forEach(this::inspect);
+    return erase();
+  }
+
+  /** The same for the waiting and failed rows. */
+  List<Request> overUnfinishedRows() {
+    List<Long> unfinished = rows.unfinishedIds();
+    begin();
+    rows.forEach(unfinished, this::inspect);
+    // A done row of the same order, such as a correction, can decide what becomes of them.
+    List<Long> done = rows.doneIdsOf(mentionedOrders);
+    if (!done.isEmpty()) {
+      begin();
+      rows.forEach(
+          Stream.concat(unfinished.stream(), done.stream()).sorted().distinct().toList(),
+          this::inspect);
+    }
+    return erase();
+  }
+
+  private void begin() {
+    ofErased.clear();
+    unfinishedOfOrders.clear();
+    erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
+  }
+
+  private void inspect(Stored row, Payload payload) {
+    String number = row.report().orderNumber();
+    if (erasedOrders.contains(number) || erasedEmails.contains(row.email())) {
+      if (!isAnotherPersons(row, payload)) {
+        ofErased.add(row);
+      }
+      return;
+    }
+    List<AddressErasure> applicable = erasures.stream().filter(it -> covers(it, row)).toList();
+    if (applicable.isEmpty()) {
+      return;
+    }
+    if (number != null && !row.isDone()) {
+      unfinishedOfOrders.add(row);
+    }
+    var addresses = new PayloadAddresses(payload);
+    Map<AddressErasure, EmailAddress> mentions = new HashMap<>();
+    addresses.forEach(
+        address ->
+            applicable.stream()
+                .filter(it -> it.request().isFor(address))
+                .forEach(it -> mentions.putIfAbsent(it, address)));
+    applicable.forEach(it -> it.inspect(row, addresses, mentions.get(it)));
+    if (number != null && !mentions.isEmpty()) {
+      mentionedOrders.add(number);
+    }
+  }
+
+  /** A person's later orders are not erased. */
+  private boolean covers(AddressErasure erasure, Stored row) {
+    return row.createdAt() <= now - erasure.request().ageMs();
+  }
+
+  /** A report that failed because it reused the erased person's order number or key. */
+  private boolean isAnotherPersons(Stored row, Payload payload) {
+    if (!row.status().equals("failed") || row.is("correction")) {
+      return false;
+    }
+    var addresses = new PayloadAddresses(payload);
+    return addresses.recipient().isPresent()
+        && addresses.persons().noneMatch(it -> requests.stream().anyMatch(r -> r.isFor(it)));
+  }
+
+  private List<Request> erase() {
+    long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
+    List<Request> completed =
+        erasures.stream()
+            .filter(it -> it.erase(unfinishedOfOrders.stream().filter(row -> covers(it, row))))
+            .map(AddressErasure::request)
+            .toList();
+    return missed == 0 ? completed : List.of();
+  }
+}

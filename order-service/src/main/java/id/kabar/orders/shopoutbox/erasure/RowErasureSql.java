@@ -1,0 +1,75 @@
+package id.kabar.orders.shopoutbox.erasure;
+
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+
+/** The statements of an erasure: first for Kabar's database, then for the shop's. */
+final class RowErasureSql {
+
+  static final String ADD = "insert into shop_erasure (id, digest, former_only) values (?, ?, ?)";
+
+  /** With an age, because the shop's database has another clock. */
+  static final String PENDING =
+      """
+      select id, digest, former_only, cast(extract(epoch from now() - requested_at) * 1000 as bigint) as age_ms
+      from shop_erasure
+      order by requested_at
+      """;
+
+  static final String FINISH = "delete from shop_erasure where id = ?";
+
+  static final String ERASED_ORDERS =
+      "select order_number from erased_order join orders on id = order_id where order_number is not null";
+
+  static final String ERASED_EMAILS =
+      "select kind || '/' || key from erased_order x join email_request e on e.id = x.order_id";
+
+  /** A redirected email comes before its order. */
+  static final String OWNER =
+      """
+      select 1 as rank, id::text as salt, e.recipient as address, former_emails
+      from email_redirect join email_request e on id = email_id
+      where kind || '/' || key = cast(:email as text)
+      union all
+      select 2, order_number, customer_email, coalesce(former_emails, '{}')
+      from orders
+      where order_number = cast(:number as text)
+      order by rank
+      limit 1
+      """;
+
+  static final String NEXT_IDS =
+      "select id from kabar_outbox where id > :after order by id limit :limit";
+
+  static final String UNFINISHED_IDS =
+      "select id from kabar_outbox where status in ('waiting', 'failed') and payload is not null";
+
+  static final String DONE_IDS_OF_ORDERS =
+      "select id from kabar_outbox where status = 'done' and order_number in (:numbers)";
+
+  static final String READ_PART =
+      "select substring(UTF8[payload] from :from for :bytes) from kabar_outbox where id = :id";
+
+  /** For a row with bytes that the database cannot convert. */
+  static final String READ_UNCONVERTED = ShopOutboxSql.READ.replace("UTF8[", "ASCII[");
+
+  static final String READ_PART_UNCONVERTED = READ_PART.replace("UTF8[", "ASCII[");
+
+  /** Here and below, a row whose status has changed since it was read is left for the next pass. */
+  static final String BLANK =
+      """
+      update kabar_outbox
+      set payload = null, status = :newStatus, error = :error, order_number = :number,
+          warnings = case when :newStatus = 'failed' then warnings end,
+          due_ms = :due, waited_ms = 0, processed_at = coalesce(processed_at, NOW)
+      where id = :id and lower(status) = :status
+      """;
+
+  static final String REWRITE =
+      """
+      update kabar_outbox
+      set payload = :payload
+      where id = :id and lower(status) = :status and payload is not null
+      """;
+
+  private RowErasureSql() {}
+}

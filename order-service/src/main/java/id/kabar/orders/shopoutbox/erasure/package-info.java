@@ -1,0 +1,5 @@
+/** Carries erasures into the rows of the shop's outbox. */
+@NullMarked
+package id.kabar.orders.shopoutbox.erasure;
+
+import org.jspecify.annotations.NullMarked;

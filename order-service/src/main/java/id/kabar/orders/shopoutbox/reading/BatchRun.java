@@ -1,0 +1,231 @@
+package id.kabar.orders.shopoutbox.reading;
+
+import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.RelatedRow;
+import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.connection.Fault;
+import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.Mark;
+import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.Taken;
+import id.kabar.support.logging.StackTraces;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.TransactionException;
+
+/** Applies a batch: its orders concurrently, and the rows of each order one after the other. */
+final class BatchRun {
+
+  private static final Logger log = LoggerFactory.getLogger(BatchRun.class);
+
+  /** No row is started after this time, because the shop's schema changes wait for the batch. */
+  private static final Duration BUDGET = Duration.ofSeconds(2);
+
+  /** Then running rows are interrupted, well before the shop's database ends the session. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private enum Result {
+    FINISHED,
+    EARLY,
+    FAULTY
+  }
+
+  private final Reports reports;
+  private final WaitClock clock;
+  private final Map<String, List<RelatedRow>> corrections;
+  private final boolean tableHasAllReports;
+  private final long deadline = System.nanoTime() + BUDGET.toNanos();
+  private final Map<Long, Mark> marks = new ConcurrentHashMap<>();
+  private volatile @Nullable String outage;
+
+  BatchRun(
+      Reports reports,
+      WaitClock clock,
+      Map<String, List<RelatedRow>> corrections,
+      boolean tableHasAllReports) {
+    this.tableHasAllReports = tableHasAllReports;
+    this.reports = reports;
+    this.clock = clock;
+    this.corrections = corrections;
+  }
+
+  /** A row without a mark stays as it is, for the next batch. */
+  List<Mark> apply(List<Claim.Sequence> sequences, int workers) {
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(workers, Thread.ofVirtual().factory())) {
+      threads.invokeAll(
+          tasks(sequences).map(Executors::callable).toList(),
+          TIMEOUT.toMillis(),
+          TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return List.copyOf(marks.values());
+  }
+
+  /**
+   * The orders with large rows share one task, which bounds memory and leaves workers for the rest.
+   */
+  private Stream<Runnable> tasks(List<Claim.Sequence> sequences) {
+    Runnable large =
+        () -> sequences.stream().filter(Claim.Sequence::hasLargeRow).forEach(this::apply);
+    return Stream.concat(
+        Stream.of(large),
+        sequences.stream()
+            .filter(sequence -> !sequence.hasLargeRow())
+            .<Runnable>map(sequence -> () -> apply(sequence)));
+  }
+
+  /** The message of a database that failed during this batch. */
+  Optional<String> outage() {
+    return Optional.ofNullable(outage);
+  }
+
+  private void apply(Claim.Sequence sequence) {
+    List<Row> pending = new ArrayList<>(sequence.rows());
+    while (!pending.isEmpty() && System.nanoTime() - deadline < 0) {
+      Row row = pending.getFirst();
+      Optional<Row> awaited = pending.stream().skip(1).filter(Row::isOrderOrPayment).findFirst();
+      Result result = attempt(row, pending, awaited.isPresent() || !sequence.complete());
+      if (result == Result.EARLY && awaited.isPresent()) {
+        row = awaited.get(); // the only case in which a row overtakes another
+        result = attempt(row, pending, false);
+      }
+      pending.remove(row);
+      if (result != Result.FINISHED) {
+        if (marks.containsKey(row.id())) { // otherwise all stay as they are
+          holdBehind(row, pending);
+        }
+        return;
+      }
+    }
+  }
+
+  private void holdBehind(Row blocker, List<Row> rows) {
+    for (Row row : rows) {
+      if (row.dueAt() <= clock.now()) {
+        mark(clock.postpone(row, "Waits for row " + blocker.id() + " of the same order."));
+      }
+    }
+  }
+
+  private Result attempt(Row row, List<Row> pending, boolean mustWait) {
+    if (row.payload() == null) {
+      mark(Mark.failed(row, "The payload has bytes that the database cannot convert to UTF-8."));
+      return Result.FINISHED;
+    }
+    try {
+      byte[] payload = row.payload().get();
+      Outcome outcome =
+          originOf(row)
+              .during(
+                  () ->
+                      reports.apply(
+                          row.type(),
+                          payload,
+                          row.key(),
+                          mustWait || !clock.isExpired(row),
+                          relatedTo(row, pending)));
+      mark(markFor(row, outcome));
+      return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
+    } catch (RuntimeException | Error failure) {
+      if (Fault.of(failure).kind() == Fault.Kind.LOCKED) {
+        return postponeForLock(row);
+      }
+      return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
+    }
+  }
+
+  private RowOrigin originOf(Row row) {
+    Taken taken = Objects.requireNonNull(row.taken());
+    return new RowOrigin(
+        Instant.ofEpochMilli(row.createdAt()),
+        Instant.ofEpochMilli(taken.at()),
+        taken.lost(),
+        tableHasAllReports);
+  }
+
+  private RelatedRow[] relatedTo(Row row, List<Row> pending) {
+    List<RelatedRow> open =
+        row.orderNumber() == null ? null : corrections.get(Ascii.unescape(row.orderNumber()));
+    if (open == null) {
+      return new RelatedRow[0];
+    }
+    Stream<RelatedRow> orders =
+        pending.stream()
+            .filter(other -> other.isOrderOrPayment() && other.id() != row.id())
+            .flatMap(other -> other.as(RelatedRow.Kind.ORDER_OR_PAYMENT).stream());
+    return Stream.concat(open.stream(), orders)
+        .sorted(Comparator.comparingLong(RelatedRow::id))
+        .toArray(RelatedRow[]::new);
+  }
+
+  private Mark markFor(Row row, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Accepted(List<String> warnings, boolean erased) ->
+          erased ? Mark.erased(row, warnings, clock.now()) : Mark.done(row, warnings, clock.now());
+      case Outcome.Rejected(String error) -> Mark.failed(row, error);
+      case Outcome.Early(String reason) -> clock.postpone(row, reason);
+    };
+  }
+
+  /** Any failure of a database that the row's values do not explain. It never fails a row. */
+  private static boolean isOutage(Throwable failure) {
+    List<SQLException> causes = Fault.sqlCauses(failure);
+    return causes.isEmpty()
+        ? failure instanceof TransactionException
+        : causes.stream().noneMatch(Fault::isCausedByData);
+  }
+
+  /** The repeats of a lost row wait behind it only if they share an order with it. */
+  private Result postponeForLock(Row row) {
+    if (row.orderNumber() != null || !row.holdsBackNewRows()) {
+      mark(
+          clock.postpone(
+              row, "The order is locked in Kabar's database. Kabar retries automatically."));
+    }
+    return Result.FAULTY;
+  }
+
+  private Result postponeForOutage(Row row, Throwable failure) {
+    outage = Fault.of(failure).detail();
+    clock.fellBehind();
+    if (!row.holdsBackNewRows()) {
+      mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
+    }
+    return Result.FAULTY;
+  }
+
+  private Result retryOrFail(Row row, Throwable failure) {
+    boolean expired = clock.isExpired(row);
+    if (expired || row.postponedAt() == 0) {
+      log.error(
+          "Row {} of the shop's outbox failed unexpectedly",
+          row.id(),
+          StackTraces.withoutMessage(failure));
+    }
+    String error = "Kabar failed unexpectedly on this row. See order-service's log for the cause.";
+    mark(expired ? Mark.failed(row, error) : clock.postpone(row, error));
+    return expired ? Result.FINISHED : Result.FAULTY;
+  }
+
+  private void mark(Mark mark) {
+    marks.put(mark.row().id(), mark);
+  }
+}

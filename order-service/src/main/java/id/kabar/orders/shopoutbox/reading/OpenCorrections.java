@@ -1,0 +1,81 @@
+package id.kabar.orders.shopoutbox.reading;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.orders.report.RelatedRow;
+import id.kabar.orders.report.RelatedRow.Kind;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
+
+/**
+ * Finds the waiting and failed corrections in the whole table, without locks: applying one twice
+ * changes nothing. Only the reader's thread uses it.
+ */
+final class OpenCorrections {
+
+  private record Open(
+      long id,
+      long createdMs,
+      @Nullable Long processedMs,
+      boolean failed,
+      @Nullable String orderNumber) {}
+
+  /** The {@link Row#sequence} of each waiting one, so that not every batch loads all payloads. */
+  private final Map<Open, Object> sequences = new HashMap<>();
+
+  /** Has at least the corrections of the given sequences, by order number. */
+  Map<String, List<RelatedRow>> of(Set<Object> wanted, ShopConnection shop, WaitingRows rows) {
+    List<Open> open = read(shop);
+    sequences.keySet().retainAll(Set.copyOf(open));
+    Map<Long, Open> toLoad =
+        open.stream()
+            .filter(
+                it ->
+                    !it.failed()
+                        && (!sequences.containsKey(it) || wanted.contains(sequences.get(it))))
+            .collect(toMap(Open::id, it -> it));
+    List<RelatedRow> found = new ArrayList<>(failed(open));
+    for (Row row : rows.read(List.copyOf(toLoad.keySet()))) {
+      sequences.put(requireNonNull(toLoad.get(row.id())), row.sequence());
+      // A misspelt type fails at its turn.
+      row.as(row.hasType("correction") ? Kind.WAITING_CORRECTION : Kind.FAILED_CORRECTION)
+          .ifPresent(found::add);
+    }
+    return found.stream().collect(groupingBy(RelatedRow::orderNumber));
+  }
+
+  static List<RelatedRow> failed(ShopConnection shop) {
+    return failed(read(shop));
+  }
+
+  private static List<RelatedRow> failed(List<Open> open) {
+    return open.stream()
+        .filter(it -> it.failed() && it.orderNumber() != null)
+        .map(
+            it ->
+                new RelatedRow(
+                    it.id(),
+                    Row.key(it.id(), it.createdMs()),
+                    Ascii.unescape(requireNonNull(it.orderNumber())),
+                    Kind.FAILED_CORRECTION,
+                    () -> null))
+        .toList();
+  }
+
+  private static List<Open> read(ShopConnection shop) {
+    return shop.sql(ShopOutboxSql.OPEN_CORRECTIONS)
+        .query(new DataClassRowMapper<>(Open.class))
+        .list();
+  }
+}

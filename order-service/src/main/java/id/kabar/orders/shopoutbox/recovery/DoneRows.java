@@ -1,0 +1,54 @@
+package id.kabar.orders.shopoutbox.recovery;
+
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
+
+/** A cursor over the done rows, by the time of their completion. */
+public final class DoneRows {
+
+  static final int PAGE_SIZE = 500;
+
+  public record Done(
+      long id,
+      long dueMs,
+      long createdMs,
+      String type,
+      @Nullable String orderNumber,
+      boolean recorded,
+      boolean hasPayload) {
+
+    String key() {
+      return Row.key(id, createdMs);
+    }
+  }
+
+  private long due;
+  private long id = Long.MIN_VALUE;
+
+  public DoneRows(long from) {
+    due = from;
+  }
+
+  public List<Done> page(ShopConnection shop, long until) {
+    return shop.sql(ShopOutboxSql.DONE_AFTER)
+        .param("due", due)
+        .param("id", id)
+        .param("until", until)
+        .param("limit", PAGE_SIZE)
+        .query(new DataClassRowMapper<>(Done.class))
+        .list();
+  }
+
+  /** Returns whether more rows may follow. */
+  public boolean advancePast(List<Done> page) {
+    if (!page.isEmpty()) {
+      due = page.getLast().dueMs();
+      id = page.getLast().id();
+    }
+    return page.size() == PAGE_SIZE;
+  }
+}

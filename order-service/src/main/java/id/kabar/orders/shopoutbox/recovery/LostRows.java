@@ -1,0 +1,165 @@
+package id.kabar.orders.shopoutbox.recovery;
+
+import static id.kabar.orders.shopoutbox.connection.KabarUnavailable.inKabar;
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.erasure.RowErasures;
+import id.kabar.orders.shopoutbox.recovery.DoneRows.Done;
+import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.Mark;
+import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import id.kabar.orders.shopoutbox.table.Taken;
+import java.sql.Types;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Lets the done rows that Kabar's database has lost wait again, ahead of all others. It compares at
+ * the start and whenever that database's server has changed. Only the reader's thread uses it.
+ */
+public final class LostRows {
+
+  private static final Logger log = LoggerFactory.getLogger(LostRows.class);
+
+  /** Covers the batches that were in flight at the last comparison. */
+  private static final long OVERLAP = Duration.ofMinutes(5).toMillis();
+
+  /** Covers a shop whose clock was set back. */
+  private static final long DAY = Duration.ofDays(1).toMillis();
+
+  private final RecoveryState state;
+  private final Reports reports;
+  private final RowErasures erasures;
+  private final long retention;
+  private String comparedServer = "";
+  private boolean recovering;
+  private long comparedAt;
+  private boolean appliedSinceComparison;
+
+  public LostRows(RecoveryState state, Reports reports, RowErasures erasures, Duration retention) {
+    this.state = state;
+    this.reports = reports;
+    this.erasures = erasures;
+    this.retention = retention.toMillis();
+  }
+
+  /** Precedes every batch. Returns whether the table has every report that Kabar may have lost. */
+  public boolean reopen(ShopConnection shop) {
+    while (true) {
+      RecoveryState.Server server = inKabar(state::server);
+      if (server.id().equals(comparedServer)) {
+        return server.tableHasAllReports();
+      }
+      state.noteServerChange();
+      compare(shop, server);
+      comparedServer = server.id();
+      recovering = true; // another instance may have reopened them
+    }
+  }
+
+  private void compare(ShopConnection shop, RecoveryState.Server server) {
+    long now = shop.inTransaction(time -> time);
+    long since = requireNonNullElse(server.comparedMs(), 0L);
+    if (since > 0 && since < now - retention) {
+      runInKabar(state::recordUntracedReport); // a lost server may have deleted done rows
+    }
+    var rows = new DoneRows(Math.min(since, now) - OVERLAP);
+    boolean olderVersion = false;
+    List<Done> page;
+    do {
+      page = shop.inTransaction(_ -> rows.page(shop, now + DAY));
+      olderVersion |= page.stream().anyMatch(row -> !row.recorded() && row.dueMs() > since);
+      // A new installation on an old table would otherwise fail a week of rows.
+      List<Done> recorded = page.stream().filter(Done::recorded).toList();
+      List<Done> compared = recorded.stream().filter(row -> since > 0 || row.hasPayload()).toList();
+      olderVersion |= compared.size() < recorded.size();
+      reopenLost(shop, compared);
+    } while (rows.advancePast(page));
+    recordComparison(server.id(), now, olderVersion);
+  }
+
+  private void reopenLost(ShopConnection shop, List<Done> rows) {
+    Set<String> known = inKabar(() -> state.appliedAmong(rows.stream().map(Done::key).toList()));
+    List<Done> lost = rows.stream().filter(row -> !known.contains(row.key())).toList();
+    if (!lost.isEmpty()) {
+      erasures.finish(shop); // a lost row would bring an erased person's data back
+      var marks = inKabar(() -> lost.stream().map(this::reopened).toList());
+      shop.inTransaction(_ -> shop.batch(ShopOutboxSql.REOPEN, marks));
+      log.warn("Recovering {} done rows of the shop's outbox that Kabar has lost", lost.size());
+    }
+  }
+
+  private MapSqlParameterSource reopened(Done row) {
+    String error = null;
+    if (!row.hasPayload()) {
+      state.recordUntracedReport();
+      String number = row.orderNumber() == null ? null : Ascii.unescape(row.orderNumber());
+      error = reports.rejectLost(row.type(), number, row.key());
+    }
+    return new MapSqlParameterSource("id", row.id())
+        .addValue("status", error == null ? "waiting" : "failed")
+        .addValue("error", error, Types.VARCHAR)
+        .addValue("due", error == null ? Row.FIRST : 0)
+        .addValue(
+            "warnings", new Taken(Math.clamp(row.createdMs(), 0, row.dueMs()), true).stored());
+  }
+
+  /** The time up to which rows are due. New rows wait, because they may repeat a lost one. */
+  public long dueUntil(ShopConnection shop, long now, Set<Long> skipped) {
+    recovering = recovering && !skipped.containsAll(shop.dueIds(Row.FIRST, skipped.size() + 1));
+    return recovering ? Row.FIRST : now;
+  }
+
+  /** Precedes the marks, so that a done row without a record is a lost one. */
+  public void recordDone(List<Mark> marks, long now) {
+    List<String> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
+    if (!keys.isEmpty()) {
+      requireSameServer(() -> state.recordApplied(comparedServer, keys, now));
+      appliedSinceComparison = true;
+    }
+  }
+
+  /** Precedes the pruning: throws unless Kabar's database still has every done row. */
+  public void confirm(ShopConnection shop) {
+    long now = shop.inTransaction(time -> time);
+    // An idle reader writes rarely, but a record that is older than the retention counts as a gap.
+    if (appliedSinceComparison
+        || Math.abs(now - comparedAt) >= retention / 100
+        || !inKabar(state::isCompared)) {
+      recordComparison(comparedServer, now, false);
+    } else {
+      requireSameServer(() -> state.server().id().equals(comparedServer));
+    }
+    runInKabar(() -> state.prune(now - retention - DAY));
+  }
+
+  private void recordComparison(String server, long now, boolean olderVersion) {
+    requireSameServer(() -> state.recordComparison(server, now, olderVersion));
+    comparedAt = now;
+    appliedSinceComparison = false;
+  }
+
+  private static void requireSameServer(Supplier<Boolean> statement) {
+    if (!inKabar(statement)) {
+      throw new KabarUnavailable("it was restarted or has failed over");
+    }
+  }
+
+  private static void runInKabar(Runnable statement) {
+    inKabar(
+        () -> {
+          statement.run();
+          return true;
+        });
+  }
+}

@@ -1,0 +1,65 @@
+package id.kabar.orders.shopoutbox.table;
+
+import java.sql.Types;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+
+/** What is written to a row after an attempt. */
+public record Mark(
+    Row row,
+    String status,
+    @Nullable String error,
+    @Nullable String warnings,
+    long dueAt,
+    long waited) {
+
+  /** The {@code error} of a row that an erasure has blanked. */
+  public static final String ERASED = "erased";
+
+  private static final int TEXT_LENGTH = 4000;
+
+  public static Mark done(Row row, List<String> warnings, long now) {
+    return new Mark(
+        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, 1);
+  }
+
+  /** Done, without a payload from which a recovery could bring the person's data back. */
+  public static Mark erased(Row row, List<String> warnings, long now) {
+    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, 0);
+  }
+
+  /** Resets the schedule, so that setting the status is all that a retry needs. */
+  public static Mark failed(Row row, String error) {
+    return new Mark(row, "failed", error, takenOf(row), 0, 0);
+  }
+
+  public static Mark postponed(Row row, String reason, long dueAt, long waited) {
+    return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited);
+  }
+
+  private static @Nullable String takenOf(Row row) {
+    return row.taken() == null ? null : row.taken().stored();
+  }
+
+  public boolean isDone() {
+    return status.equals("done");
+  }
+
+  public boolean isFinal() {
+    return !status.equals("waiting");
+  }
+
+  public SqlParameterSource parameters(boolean keepPayload) {
+    return new MapSqlParameterSource()
+        .addValue("id", row.id())
+        .addValue("status", status)
+        .addValue("error", Ascii.escape(error, TEXT_LENGTH), Types.VARCHAR)
+        .addValue("warnings", Ascii.escape(warnings, TEXT_LENGTH), Types.VARCHAR)
+        .addValue("orderNumber", row.orderNumber(), Types.VARCHAR)
+        .addValue("keepPayload", keepPayload && error == null)
+        .addValue("due", dueAt)
+        .addValue("waited", waited);
+  }
+}

@@ -1,0 +1,194 @@
+package id.kabar.orders.shopoutbox.table;
+
+/**
+ * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code EPOCH_MS[time]},
+ * and two macros that return bytes: {@code UTF8[text]}, and {@code ASCII[text]}, which never fails
+ * but may garble other characters.
+ *
+ * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
+ * of the secondary index whose rows it skipped, and replicas would deadlock.
+ *
+ * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
+ * is the time of the next attempt, and for a done row the time of completion. It is -1 for a row
+ * that is being recovered. A done row has {@code waited_ms} 1 if Kabar's database has recorded it,
+ * which version 0.3.0 did not.
+ */
+public final class ShopOutboxSql {
+
+  public static final String TIME = "select EPOCH_MS[NOW]";
+
+  /** Matches no row, but needs every column, the privileges and a writable database. */
+  public static final String PROBE =
+      """
+      update kabar_outbox
+      set status = status, payload = payload, error = error, warnings = warnings, order_number = order_number,
+          processed_at = processed_at, due_ms = due_ms, waited_ms = waited_ms
+      where id = -1 and type is null and created_at is null
+      """;
+
+  /** There is no cursor, so a row that commits late is found by the next poll. */
+  public static final String DUE =
+      """
+      select id, due_ms = 0 as is_new
+      from kabar_outbox
+      where status = 'waiting' and due_ms <= :now
+      order by due_ms, id
+      limit :limit
+      """;
+
+  /** The clock is not in the condition, where it would make this read all postponed rows. */
+  public static final String IS_ANY_DUE =
+      "select due_ms <= EPOCH_MS[NOW] from kabar_outbox where status = 'waiting' order by due_ms, id limit 1";
+
+  public static final String POSTPONED =
+      """
+      select id
+      from kabar_outbox
+      where status = 'waiting' and order_number in (:orderNumbers) and due_ms > 0
+        and (id < :firstUnread or warnings like 'lost:%')
+      """;
+
+  /**
+   * The type "correction" sorts outside the other types in any case and with any padding, which
+   * lets MySQL use kabar_outbox_correction. Without that index, this reads all waiting and failed
+   * rows.
+   */
+  public static final String OPEN_CORRECTIONS =
+      """
+      select id, EPOCH_MS[created_at] as created_ms, EPOCH_MS[processed_at] as processed_ms,
+             status = 'failed' as failed, order_number
+      from kabar_outbox
+      where status in ('waiting', 'failed') and (type < 'e' or type > 't') and lower(type) like '%correction%'
+      """;
+
+  public static final String LOCK =
+      "select id from kabar_outbox where id in (:ids) for update skip locked";
+
+  public static final String LOCK_FOR_TAKING =
+      "select id, status, warnings from kabar_outbox where id in (:ids) for update skip locked";
+
+  private static final String READ_WITHOUT_PAYLOAD =
+      """
+      select id, status, due_ms, waited_ms, order_number, warnings,
+             EPOCH_MS[created_at] as created_ms,
+             case when due_ms > 0 and error is not null then EPOCH_MS[processed_at] end as postponed_ms,
+             ASCII[left(type, 100)] as type
+      """;
+
+  public static final String READ =
+      READ_WITHOUT_PAYLOAD
+          + """
+          , octet_length(payload) as size, substring(UTF8[left(payload, :bytes)] from 1 for :bytes) as payload
+          from kabar_outbox
+          where id in (:ids)
+          """;
+
+  /** InnoDB reads the whole payload for any function of it. */
+  public static final String READ_LARGE =
+      READ_WITHOUT_PAYLOAD + "from kabar_outbox where id in (:ids)";
+
+  /** The payload from the first mention of the field orderNumber; null if there is none. */
+  public static final String READ_FROM_ORDER_NUMBER =
+      """
+      select substring(UTF8[payload] from nullif(position('"orderNumber"' in UTF8[payload]), 0) for :bytes)
+      from kabar_outbox
+      where id = :id and octet_length(payload) <= :maxBytes
+      """;
+
+  public static final String MARK =
+      """
+      update kabar_outbox
+      set status = :status, error = :error, warnings = :warnings, order_number = :orderNumber,
+          processed_at = NOW, due_ms = :due, waited_ms = :waited,
+          payload = case when :status <> 'done' or :keepPayload then payload end
+      where id = :id
+      """;
+
+  public static final String TAKE = "update kabar_outbox set warnings = :warnings where id = :id";
+
+  /** An erased or expired row has an error. */
+  public static final String DONE_AFTER =
+      """
+      select id, due_ms, EPOCH_MS[created_at] as created_ms, left(type, 100) as type, order_number,
+             waited_ms = 1 as recorded, payload is not null as has_payload
+      from kabar_outbox
+      where status = 'done' and due_ms between :due and :until and (due_ms > :due or id > :id) and error is null
+      order by due_ms, id
+      limit :limit
+      """;
+
+  public static final String REOPEN =
+      """
+      update kabar_outbox
+      set status = :status, error = :error, warnings = :warnings, due_ms = :due, waited_ms = 0
+      where id = :id and lower(status) = 'done' and error is null
+      """;
+
+  public static final String EXPIRED_DONE =
+      """
+      select id
+      from kabar_outbox
+      where status = 'done' and due_ms <= :before
+      order by due_ms, id
+      limit :limit
+      """;
+
+  public static final String EXPIRED_FAILED =
+      """
+      select id
+      from kabar_outbox
+      where status = 'failed' and payload is not null and EPOCH_MS[coalesce(processed_at, created_at)] <= :before
+      limit :limit
+      """;
+
+  /** Rows that were postponed before the database's clock was set back. */
+  public static final String DUE_TOO_LATE =
+      "select id from kabar_outbox where status = 'waiting' and due_ms > :before limit :limit";
+
+  /** Here and below, lower() keeps the planner on the primary key. */
+  public static final String DELETE =
+      "delete from kabar_outbox where id = :id and lower(status) = :status";
+
+  public static final String ERASE_PAYLOAD =
+      "update kabar_outbox set payload = null where id = :id and lower(status) = :status";
+
+  public static final String MAKE_DUE =
+      "update kabar_outbox set due_ms = 1 where id = :id and lower(status) = :status";
+
+  public static final String TOTAL =
+      """
+      select count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms,
+             min(case when due_ms = 0 then EPOCH_MS[created_at] else due_ms end) as first_due_ms
+      from kabar_outbox
+      where status = :status
+      """;
+
+  public static final String OLDEST =
+      """
+      select id, ASCII[left(type, 100)] as type, order_number, status, EPOCH_MS[created_at] as created_ms, error
+      from kabar_outbox
+      where status = :status
+      order by created_at, id
+      limit :limit
+      """;
+
+  public static final String FAILED_ROW =
+      "select EPOCH_MS[created_at] as created_ms from kabar_outbox where id = :id and status = 'failed'";
+
+  /** An old correction could undo a newer one, so it is retried only by its id. */
+  public static final String RETRIABLE =
+      """
+      select id
+      from kabar_outbox
+      where status = 'failed' and payload is not null and lower(coalesce(type, '')) not like '%correction%'
+      """;
+
+  public static final String RETRY =
+      """
+      update kabar_outbox
+      set status = 'waiting', payload = coalesce(:payload, payload)
+      where id = :id and lower(status) = 'failed'
+      """;
+
+  private ShopOutboxSql() {}
+}

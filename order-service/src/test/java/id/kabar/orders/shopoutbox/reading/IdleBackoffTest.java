@@ -1,0 +1,25 @@
+package id.kabar.orders.shopoutbox.reading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class IdleBackoffTest {
+
+  private static final Duration SHORTEST = Duration.ofMillis(200);
+
+  @Test
+  void pauseGrowsToItsMaximumUntilARowArrives() {
+    var idle = new IdleBackoff();
+
+    List<Duration> pauses = Stream.generate(() -> idle.lengthen(SHORTEST)).limit(1000).toList();
+
+    assertThat(pauses).isSorted().startsWith(SHORTEST);
+    assertThat(pauses.subList(150, 1000)).containsOnly(Duration.ofMillis(1500));
+    assertThat(idle.lengthen(Duration.ZERO)).isZero();
+    assertThat(idle.lengthen(SHORTEST)).isEqualTo(SHORTEST);
+  }
+}

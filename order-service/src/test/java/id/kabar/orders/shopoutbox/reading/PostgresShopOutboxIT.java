@@ -1,0 +1,289 @@
+package id.kabar.orders.shopoutbox.reading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
+import id.kabar.orders.shopoutbox.connection.Fault;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.testservers.Database;
+import id.kabar.testservers.PgBouncer;
+import id.kabar.testservers.TestPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The contract on a PostgreSQL database in LATIN1, and what only PostgreSQL has. */
+@Tag("slow")
+@Tag("sql")
+class PostgresShopOutboxIT extends ShopOutboxContract {
+
+  private static final String ROLE = "shop_outbox_reader";
+
+  private final Database admin = TestPostgres.shared().admin();
+
+  @BeforeAll
+  void createDatabase() {
+    admin.execute("create role %1$s login password '%1$s'".formatted(ROLE));
+    shop = database("shop_latin1", "LATIN1");
+    kabar = shop.as(ROLE);
+    admin.execute("alter database shop_latin1 set default_transaction_isolation = serializable");
+  }
+
+  @AfterAll
+  void dropDatabases() {
+    admin
+        .texts(
+            "select datname from pg_database where datname in ('shop_latin1', 'shop_sql_ascii', 'shop_win1252')")
+        .forEach(name -> admin.execute("drop database " + name + " with (force)"));
+    admin.execute("drop role " + ROLE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SQL_ASCII", "WIN1252"})
+  void rowWithInvalidBytesFailsAlone(String encoding) throws IOException {
+    Database other = database("shop_" + encoding.toLowerCase(Locale.ROOT), encoding);
+    other.execute(Files.readString(Path.of("../examples/sql", script())));
+    other.execute(
+        """
+        grant select, update, delete on kabar_outbox to %1$s;
+        insert into kabar_outbox (type, payload)
+        values ('payment', '{"' || convert_from('\\x81', '%2$s')), (convert_from('\\x81', '%2$s'), '{}'), ('payment', '%3$s')
+        """
+            .formatted(ROLE, encoding, json("A", PAID)));
+    ShopOutboxSettings settings = settings(other.as(ROLE));
+
+    reader(other.as(ROLE)).poll(closing(new ShopConnection(settings)));
+
+    assertThat(other.texts("select status from kabar_outbox order by id"))
+        .containsExactly("failed", "failed", "done");
+    assertThat(erase(other.as(ROLE), false).pending()).isNull();
+    assertThat(outbox(other.as(ROLE)).oldest(10)).hasSize(2);
+  }
+
+  @Test
+  void worksThroughPgBouncerAndLeavesNoSettingBehind() {
+    Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
+    ShopConnection connection = closing(new ShopConnection(settings(pooled)));
+    ShopOutboxReader reader = reader(pooled);
+
+    for (int i = 0; i < 8; i++) { // more often than the driver's threshold for prepared statements
+      insert("payment", "O" + i, PAID);
+      reader.poll(connection);
+    }
+
+    assertThat(column("status")).containsOnly("done");
+    assertThat(pooled.texts("show enable_seqscan")).containsExactly("on");
+    assertThat(pooled.texts("select name from pg_prepared_statements")).isEmpty();
+  }
+
+  @Test
+  void passwordThatIsCorrectedInTheDatabaseWorksAfterThePause() {
+    admin.execute("alter role " + ROLE + " password 'another'");
+    Runnable correct = () -> admin.execute("alter role %1$s password '%1$s'".formatted(ROLE));
+    closing(correct::run);
+
+    assertLoginIsRejectedUntil(kabar, correct);
+  }
+
+  @Test
+  void pgBouncersRejectionAndAMissingPasswordAreRejectedLogins() {
+    Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
+
+    assertThat(List.of(pooled.as("nobody"), new Database(kabar.jdbcUrl(), ROLE, "")))
+        .allSatisfy(it -> assertThat(doctor(it).toString()).contains("rejects the login", "pause"));
+  }
+
+  @Test
+  void payloadThatIsTooLargeToSearchCountsAsSecret() {
+    shop.execute(
+        """
+        insert into kabar_outbox (status, created_at, payload)
+        values ('failed', now() - interval '61 minutes', repeat('a', 70000000))
+        """);
+
+    secrets().eraseExpired(closing(new ShopConnection(settings(kabar))));
+
+    assertThat(column("left(payload, 1)")).containsOnlyNulls();
+  }
+
+  @Test
+  void runningReaderNoticesRowLevelSecurityAndRecoversWithThePolicyThatItNames() {
+    String policy = "create policy kabar on kabar_outbox to " + ROLE + " using (true)";
+    ShopOutboxReader reader = reader(kabar);
+    insert("payment", "A", PAID);
+    reader.start();
+    await().until(() -> column("status").equals(List.of("done")));
+
+    administer("alter table kabar_outbox enable row level security");
+    insert("payment", "B", PAID);
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> reader.fault().isPresent());
+    assertThat(reader.fault().map(Fault::kind)).contains(Fault.Kind.ROWS_HIDDEN);
+    assertThat(outbox(kabar).backlog().problem()).contains(policy);
+    administer(policy);
+    await()
+        .until(() -> column("status").equals(List.of("done", "done")) && reader.fault().isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "using (true), OK",
+    "for select using (true); for update using (true); for delete using (true), OK",
+    "for select using (true); for update using (true), WARNING",
+    "using (type = 'payment'), WARNING",
+    "using (current_user = 'service_role'), ERROR",
+    "to order_service using (true), ERROR",
+    "for select using (true), ERROR",
+    "with check (true), ERROR",
+    "using (true); as restrictive using (false), ERROR"
+  })
+  void doctorRatesThePolicies(String policies, Severity expected) {
+    insert("payment", "A", PAID);
+    administer("alter table kabar_outbox enable row level security");
+    for (String policy : policies.split(";", -1)) {
+      administer("create policy \"%1$s\" on kabar_outbox %1$s".formatted(policy));
+    }
+
+    assertThat(doctor(kabar)).extracting(Finding::severity).containsExactly(expected);
+  }
+
+  @Test
+  void pruningEndsIfNoPolicyAllowsDeleting() {
+    administer(
+        """
+        insert into kabar_outbox (status, due_ms) select 'done', 1 from generate_series(1, 600);
+        alter table kabar_outbox enable row level security;
+        create policy reading on kabar_outbox for select using (true);
+        create policy marking on kabar_outbox for update using (true)
+        """);
+
+    assertThat(Pruner.prune(closing(new ShopConnection(settings(kabar))), Duration.ZERO)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"select, public", "all, anon", "insert (payload), anon"})
+  void doctorReportsAPublicGrantWithTheStatementThatRevokesIt(String privilege, String role) {
+    administer("create role anon; grant %s on kabar_outbox to %s".formatted(privilege, role));
+    closing(() -> administer("drop owned by anon; drop role anon"));
+
+    Finding finding = doctor(kabar).getFirst();
+
+    assertThat(finding.message()).contains("is granted to", role);
+    administer(finding.fix().replaceFirst(".*: ", ""));
+    assertThat(doctor(kabar)).extracting(Finding::severity).containsExactly(Severity.OK);
+  }
+
+  @Test
+  void documentedUrlsEncryptAndFailuresNameTls(@TempDir Path folder) throws Exception {
+    var certificate = ServerCertificate.in(folder);
+    String verified = "sslmode=verify-full&sslrootcert=" + certificate.file();
+    assertTlsFails(at("localhost", "ssl-mode=REQUIRED"));
+    assertTlsFails(at("localhost", "channel_binding=require"));
+    upload(certificate.file(), "server.crt");
+    upload(certificate.key(), "server.key");
+    closing(() -> switchTls("off"));
+    switchTls("on");
+
+    assertTlsFails(at("127.0.0.1", verified));
+    assertTlsFails(at("localhost", verified + ".missing"));
+    assertTlsFails(at("localhost", "sslmode=verify-full"));
+
+    String version = "select version from pg_stat_ssl where pid = pg_backend_pid()";
+    assertThat(List.of(verified, "sslmode=require"))
+        .allSatisfy(it -> assertThat(queryAs(at("localhost", it), version)).contains("TLS"));
+    String required = "sslmode=require&channel_binding=require&sslrootcert=";
+    Path otherAuthority =
+        ServerCertificate.in(Files.createDirectory(folder.resolve("other"))).file();
+    assertThat(queryAs(at("127.0.0.1", required + certificate.file()), version)).contains("TLS");
+    assertTlsFails(at("localhost", required + otherAuthority));
+    assertTlsFails(at("localhost", required + certificate.file() + ".missing"));
+    closing(certificate.trustByDefault());
+    assertThat(queryAs(at("localhost", "sslmode=verify-full"), version)).contains("TLS");
+    assertTlsFails(at("127.0.0.1", "sslmode=verify-full"));
+  }
+
+  /** Into the data folder, which may be in a container. */
+  private void upload(Path file, String name) throws IOException {
+    admin.execute(
+        "copy (select string_to_table('%s', chr(10))) to program 'umask 077; cat > %s'"
+            .formatted(Files.readString(file), name));
+  }
+
+  private void switchTls(String value) {
+    admin.execute("alter system set ssl = " + value);
+    admin.execute("select pg_reload_conf()");
+    await().until(() -> admin.texts("show ssl").equals(List.of(value)));
+  }
+
+  private Database database(String name, String encoding) {
+    admin.execute(
+        "create database %s template template0 encoding '%s' locale_provider libc locale 'C'"
+            .formatted(name, encoding));
+    return new Database(
+        admin.jdbcUrl().replaceFirst("/postgres(?=$|\\?)", "/" + name),
+        admin.user(),
+        admin.password());
+  }
+
+  @Override
+  String script() {
+    return "postgresql.sql";
+  }
+
+  @Override
+  void administer(String sql) {
+    shop.execute(sql);
+  }
+
+  @Override
+  void setReadOnly(boolean readOnly) {
+    admin.execute("alter role " + ROLE + " set default_transaction_read_only = " + readOnly);
+  }
+
+  @Override
+  void terminateKabarSessions() {
+    admin.execute(
+        "select pg_terminate_backend(pid, 10000) from pg_stat_activity where usename = '"
+            + ROLE
+            + "'");
+  }
+
+  @Override
+  void useLatin1() {
+    assertThat(shop.texts("show server_encoding")).containsExactly("LATIN1");
+  }
+
+  @Override
+  long rowsRead(ShopConnection connection) {
+    connection.inTransaction(
+        _ -> connection.sql("select pg_stat_force_next_flush()").query().listOfRows());
+    return connection.inTransaction(
+        _ ->
+            connection
+                .sql(
+                    """
+                select sum(pg_stat_get_tuples_returned(oid)) from pg_class where relname like 'kabar_outbox%'
+                """)
+                .query(Long.class)
+                .single());
+  }
+
+  @Override
+  String idleTimeoutQuery() {
+    return "select setting::int / 1000 from pg_settings where name = 'idle_in_transaction_session_timeout'";
+  }
+}
