@@ -100,6 +100,7 @@ public class EmailComposer {
       return Optional.empty();
     }
     var stored = new StoredEvent(json);
+    boolean confidential = stored.isConfidential();
     // An older version may have queued a copy.
     if (stored.isSecret()
         ? !original.equals(envelope.eventId())
@@ -122,9 +123,19 @@ public class EmailComposer {
     if (isErased(event)) {
       return Optional.empty();
     }
-    return stored.isMessage()
-        ? messages.compose(event, original)
-        : Optional.of(renderer.render(kind, event));
+    Optional<Email> email =
+        stored.isMessage()
+            ? messages.compose(event, original)
+            : Optional.of(renderer.render(kind, event));
+    return confidential ? email.map(it -> asConfidential(it, envelope.eventId())) : email;
+  }
+
+  /**
+   * Gmail folds emails with equal subjects, which hides the newer link, unless their {@code
+   * X-Entity-Ref-ID} differs. The event id is the same for every attempt.
+   */
+  private static Email asConfidential(Email email, UUID eventId) {
+    return email.withConfidential(true).withHeader("X-Entity-Ref-ID", eventId.toString());
   }
 
   private static boolean isErased(EventData event) {

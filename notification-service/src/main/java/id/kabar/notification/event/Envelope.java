@@ -13,8 +13,4 @@ import java.util.UUID;
  * @param data the event as JSON
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Envelope(UUID eventId, UUID orderId, String type, byte[] data) {
-  public boolean isConfidential() {
-    return StoredEvent.of(data).isConfidential();
-  }
-}
+public record Envelope(UUID eventId, UUID orderId, String type, byte[] data) {}

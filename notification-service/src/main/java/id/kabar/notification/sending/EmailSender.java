@@ -6,6 +6,7 @@ import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Erased;
@@ -131,19 +132,7 @@ class EmailSender {
     } catch (RuntimeException e) {
       return notComposed(email, route, e);
     }
-    return content.isEmpty()
-        ? erased(email)
-        : attachAndCall(email, marked(email, content.get()), route);
-  }
-
-  /**
-   * Gmail folds emails with equal subjects, which hides the newer link, unless their {@code
-   * X-Entity-Ref-ID} differs. The event id is the same for every attempt.
-   */
-  private static Email marked(ClaimedEmail email, Email content) {
-    return email.envelope().isConfidential()
-        ? content.withConfidential(true).withHeader("X-Entity-Ref-ID", email.eventId().toString())
-        : content;
+    return content.isEmpty() ? erased(email) : attachAndCall(email, content.get(), route);
   }
 
   private static Outcome erased(ClaimedEmail email) {
@@ -287,7 +276,9 @@ class EmailSender {
     log.error(
         "Unexpected error while sending event {}",
         email.eventId(),
-        email.envelope().isConfidential() ? StackTraces.withoutMessage(e) : e);
+        StoredEvent.of(email.envelope().data()).isConfidential()
+            ? StackTraces.withoutMessage(e)
+            : e);
     String detail =
         "Internal error ("
             + e.getClass().getSimpleName()

@@ -445,6 +445,8 @@ class FolderKindTest {
 
     Email email = content.composer(orders).compose(secret).orElseThrow();
 
+    assertThat(email.confidential()).isTrue();
+    assertThat(email.headers()).containsEntry("X-Entity-Ref-ID", secret.eventId().toString());
     assertThat(email.to()).isEqualTo("ani@example.com");
     assertThat(email.text()).contains(link);
     assertThat(email.html()).contains("href=\"" + link);

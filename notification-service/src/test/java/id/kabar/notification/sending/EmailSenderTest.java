@@ -45,7 +45,6 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -137,23 +136,19 @@ class EmailSenderTest {
         };
 
     assertThat(((Failed) send(quoting)).attempt().detail()).endsWith("listed: c0de");
+    givenConfidentialEmail();
     assertThat(((Failed) send(quoting, GivenEmails.secret())).attempt().detail())
         .endsWith("listed: ***");
   }
 
   @Test
-  void onlyASecretIsConfidentialAndEveryAttemptHasTheSameReferenceId() {
-    ClaimedEmail secret = GivenEmails.secret();
-    givenFixedAttachment();
+  void emailStaysConfidentialWhenItsFilesAreAttached() {
+    givenConfidentialEmail();
     when(downloads.download(any(), any())).thenReturn(new Download.Complete(List.of()));
 
-    send(withAttachments, secret);
-    send(withAttachments, secret);
-    send(withAttachments);
+    send(withAttachments, withFile(null));
 
-    var reference = Map.of("X-Entity-Ref-ID", secret.eventId().toString());
-    assertThat(received).extracting(Email::confidential).containsExactly(true, true, false);
-    assertThat(received).extracting(Email::headers).containsExactly(reference, reference, Map.of());
+    assertThat(received).extracting(Email::confidential).containsExactly(true);
   }
 
   @Test
@@ -344,6 +339,11 @@ class EmailSenderTest {
 
     assertThat(given.duringOutage(providers).choose(GivenEmails.message()).provider().name())
         .isEqualTo(chosen);
+  }
+
+  private void givenConfidentialEmail() {
+    var email = new Email("a@example.com", "b@example.com", "s", "t", "h");
+    when(composer.compose(any())).thenReturn(Optional.of(email.withConfidential(true)));
   }
 
   private void givenFixedAttachment() {
