@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
@@ -76,8 +77,39 @@ class MessageEmailsTest {
   void unclosedTagsDoNotMultiplyTheDerivedText() {
     String link = "<p><a href=https://s.example/" + "a".repeat(1000) + "><b><i><u>";
     given("'subject': 'a', 'html': '" + link + "<p>b".repeat(100_000) + "'");
+    var warnings = new RenderWarnings();
 
-    assertThat(compose(event()).text().length()).isBetween(100_000, 1_200_000);
+    Email email = warnings.during(() -> compose(event()));
+
+    assertThat(email.text().length()).isBetween(100_000, 1_200_000);
+    assertThat(warnings.list())
+        .containsExactly(
+            "its derived text ends after 100000 HTML elements",
+            "its derived text omits the links after the first 1 MiB");
+  }
+
+  @Test
+  void derivedTextKeepsWhitespaceOnlyInsidePreAndCausesNoWarning() {
+    given(
+        "'subject': 'a', 'html': 'a  b<pre>c  <b>d  e</b><pre>f</pre>g  h</pre>i  j"
+            + " <a href=#top>k</a> <a href=tel:12>l</a>'");
+    var warnings = new RenderWarnings();
+
+    assertThat(warnings.during(() -> compose(event())).text())
+        .isEqualTo("a b\nc  d  e\nf\ng  h\ni j k l <12>\n");
+    assertThat(warnings.list()).isEmpty();
+  }
+
+  @Test
+  void onlyAPrivateMessageIsConfidentialAndEveryAttemptHasTheSameReferenceId() {
+    given("'subject': 'a', 'text': 'b'");
+    Envelope ofPrivate = event("'kind': 'message', 'private': true");
+
+    assertThat(compose(ofPrivate).confidential()).isTrue();
+    assertThat(compose(ofPrivate).headers()).contains(entry("X-Entity-Ref-ID", id.toString()));
+    assertThat(compose(ofPrivate)).isEqualTo(compose(ofPrivate));
+    assertThat(compose(event()).confidential()).isFalse();
+    assertThat(compose(event()).headers()).doesNotContainKey("X-Entity-Ref-ID");
   }
 
   @Test

@@ -17,9 +17,8 @@ public final class DerivedBodies {
    */
   public static synchronized String textOf(String html) {
     try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
-      var elements = parser.iterator();
-      for (int count = 0; count < MAX_ELEMENTS && elements.hasNext(); count++) {
-        elements.next();
+      if (parser.stream().limit(MAX_ELEMENTS).count() == MAX_ELEMENTS) {
+        RenderWarnings.add("its derived text ends after " + MAX_ELEMENTS + " HTML elements");
       }
       return TextFromHtml.text(parser.document().body());
     }
