@@ -9,11 +9,14 @@ import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -240,6 +243,23 @@ class LinksTest {
     assertThat(hrefs(kind.email(Map.of("url", "https://s.example/r"))))
         .hasSize(3)
         .containsOnly("https://s.example/r");
+  }
+
+  @Test
+  void examplesOfTheManualHaveTheirResults() throws IOException {
+    var row =
+        Pattern.compile("`([^`]*\\{\\{data\\.(\\w+)}}[^`]*)` \\| `([^`]+)` \\| `(https:[^`]+)`");
+    List<MatchResult> rows =
+        row.matcher(Files.readString(Path.of("../docs/reference/templates.md"))).results().toList();
+
+    assertThat(rows).hasSizeGreaterThan(5);
+    for (MatchResult example : rows) {
+      String file = example.group(1).startsWith("<a") ? "body.html" : "body.txt";
+      var kind = new GivenKind(folder.resolve("row" + example.start()), file, example.group(1));
+
+      assertThat(hrefs(kind.email(Map.of(example.group(2), example.group(3)))))
+          .containsExactly(example.group(4));
+    }
   }
 
   @Test
