@@ -2,13 +2,21 @@ package id.kabar.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
+import id.kabar.serviceclient.ServiceClient.Response;
 import id.kabar.testservers.TestPostgres;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
@@ -32,7 +40,9 @@ class OutageIT extends ServiceWithShortTimeouts {
       events = pay(5);
       eventually().until(() -> health("readiness") == 503);
       assertThat(health("liveness")).isEqualTo(200);
-      assertThat(operator().call("GET", "/dead-letters", null).status()).isEqualTo(503);
+      Response response = operator().call("GET", "/dead-letters", null);
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.text()).contains("The database is unavailable");
       eventually().until(() -> Double.isNaN(meters.get("notification.stuck").gauge().value()));
     } finally {
       TestPostgres.shared().start();
@@ -43,6 +53,40 @@ class OutageIT extends ServiceWithShortTimeouts {
     assertThat(events).allSatisfy(event -> assertThat(PROVIDER.callsFor(event)).isEqualTo(1));
     assertThat(events).allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("NONE"));
     awaitDeadLetter(rejection, "OPEN REJECTED");
+    eventually().until(() -> health("readiness") == 200);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void busyPoolIsNotReportedAsAnOutage(@Autowired HikariDataSource pool, CapturedOutput output)
+      throws SQLException {
+    long usual = pool.getConnectionTimeout();
+    List<Connection> held = new ArrayList<>();
+    try {
+      while (held.size() < pool.getMaximumPoolSize()) {
+        held.add(pool.getConnection());
+      }
+      pool.setConnectionTimeout(250);
+
+      assertThat(
+              List.of(
+                  operator().call("GET", "/dead-letters", null),
+                  anonymous()
+                      .with("Content-Type", "application/x-www-form-urlencoded")
+                      .call("POST", "/login?username=agent&password=secret", null)))
+          .allSatisfy(
+              response -> {
+                assertThat(response.status()).isEqualTo(503);
+                assertThat(response.text())
+                    .contains("database-unavailable", "No database connection was free");
+              });
+      assertThat(output).contains("request failed on the database: No connection was free");
+    } finally {
+      pool.setConnectionTimeout(usual);
+      for (Connection connection : held) {
+        connection.close();
+      }
+    }
     eventually().until(() -> health("readiness") == 200);
   }
 

@@ -27,12 +27,6 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 @RestControllerAdvice
 class ProblemAdvice extends ResponseEntityExceptionHandler {
 
-  static final Rejection DATABASE_UNAVAILABLE =
-      new Rejection(
-          HttpStatus.SERVICE_UNAVAILABLE,
-          "database-unavailable",
-          "The database is unavailable. Retry later.");
-
   private static final Logger log = LoggerFactory.getLogger(ProblemAdvice.class);
 
   @ExceptionHandler(MethodArgumentTypeMismatchException.class)
@@ -46,8 +40,16 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
   @ExceptionHandler({DataAccessException.class, TransactionException.class})
   ResponseEntity<ProblemDetail> database(RuntimeException e) {
     log.warn("An operator request failed on the database: {}", DatabaseErrors.describe(e));
-    return problem(
-        DATABASE_UNAVAILABLE.status(), DATABASE_UNAVAILABLE.type(), DATABASE_UNAVAILABLE.detail());
+    Rejection rejection = ofDatabase(e);
+    return problem(rejection.status(), rejection.type(), rejection.detail());
+  }
+
+  static Rejection ofDatabase(RuntimeException failure) {
+    String detail =
+        DatabaseErrors.isPoolBusy(failure)
+            ? "No database connection was free in time. Retry shortly."
+            : "The database is unavailable. Retry later.";
+    return new Rejection(HttpStatus.SERVICE_UNAVAILABLE, "database-unavailable", detail);
   }
 
   @ExceptionHandler(Exception.class)

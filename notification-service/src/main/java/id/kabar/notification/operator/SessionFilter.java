@@ -57,8 +57,8 @@ final class SessionFilter extends OncePerRequestFilter {
       chain.doFilter(request, response);
     } catch (DataAccessException | TransactionException e) {
       log.warn("Failed to access the sessions: {}", DatabaseErrors.describe(e));
-      if (!signIn.reject(request, response, ProblemAdvice.DATABASE_UNAVAILABLE)) {
-        ProblemAdvice.DATABASE_UNAVAILABLE.writeTo(response);
+      if (!signIn.reject(request, response, ProblemAdvice.ofDatabase(e))) {
+        ProblemAdvice.ofDatabase(e).writeTo(response);
       }
     }
   }

@@ -1,9 +1,11 @@
 package id.kabar.notification.store;
 
+import static org.springframework.core.NestedExceptionUtils.getMostSpecificCause;
+
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 import java.util.Optional;
-import org.springframework.core.NestedExceptionUtils;
 
 /** Describes database failures for the log. */
 public final class DatabaseErrors {
@@ -12,10 +14,16 @@ public final class DatabaseErrors {
 
   /** The root cause's first line: PostgreSQL's further lines can quote customer data. */
   public static String describe(Exception failure) {
-    Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+    Throwable cause = getMostSpecificCause(failure);
     String message = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
-    return message.lines().findFirst().orElse("")
+    return (isPoolBusy(failure) ? "No connection was free: " : "")
+        + message.lines().findFirst().orElse("")
         + sqlState(failure).map(state -> " (SQL state " + state + ")").orElse("");
+  }
+
+  /** The pool's timeout has the driver's failure as its cause, unless the pool was only busy. */
+  public static boolean isPoolBusy(Exception failure) {
+    return getMostSpecificCause(failure) instanceof SQLTransientConnectionException;
   }
 
   public static Optional<String> sqlState(Throwable failure) {
