@@ -15,6 +15,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.web.Customer;
 import id.kabar.orders.order.web.EventViews;
 import id.kabar.orders.order.web.RecordedResponse;
+import id.kabar.orders.recovery.Origin;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -70,7 +71,7 @@ class EmailController {
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
     Recorded<AcceptedEmail> email =
-        requested.request(request, requireNonNullElse(warnings, List.of()));
+        requested.request(request, Origin.Http.REQUEST, requireNonNullElse(warnings, List.of()));
     return RecordedResponse.of(email)
         .location(URI.create("/emails/" + email.value().id()))
         .body(email.value());

@@ -15,11 +15,11 @@ class EmailReportType {
         "email",
         SendEmail.class,
         /* needsOrder= */ false,
-        (body, rowKey) -> {
+        (body, row) -> {
           if (body.orderNumber() != null) { // it shows the order's data to any recipient
             rejected.requireUndisputed(body.orderNumber());
           }
-          return emails.requestByRow(body, rowKey);
+          return emails.requestByRow(body, row);
         });
   }
 }

@@ -16,7 +16,9 @@ import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.order.history.EventPublisher;
 import id.kabar.orders.order.history.OrderEvents;
+import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.time.Instant;
@@ -65,6 +67,7 @@ class RequestedEmails {
   private final EmailRequests emails;
   private final VisibleOrders orders;
   private final OrderEvents events;
+  private final EventPublisher publisher;
   private final Attachments attachments;
   private final EmailSettings settings;
   private final Clock clock;
@@ -73,37 +76,40 @@ class RequestedEmails {
       EmailRequests emails,
       VisibleOrders orders,
       OrderEvents events,
+      EventPublisher publisher,
       Attachments attachments,
       EmailSettings settings,
       Clock clock) {
     this.emails = emails;
     this.orders = orders;
     this.events = events;
+    this.publisher = publisher;
     this.attachments = attachments;
     this.settings = settings;
     this.clock = clock;
   }
 
   /** Also records when a row with a secret must lose its payload. */
-  Recorded<AcceptedEmail> requestByRow(SendEmail request, String rowKey) {
-    Recorded<AcceptedEmail> email = request(request, List.of());
+  Recorded<AcceptedEmail> requestByRow(SendEmail request, RowOrigin row) {
+    Recorded<AcceptedEmail> email = request(request, row, List.of());
     if (request.isSecret()) {
-      emails.addSecretRow(rowKey, secretExpiry(request, clock.instant()));
+      emails.addSecretRow(row.key(), secretExpiry(request, row, clock.instant()));
     }
     return email;
   }
 
   /** The response lists the given repairs before its own warnings. */
-  Recorded<AcceptedEmail> request(SendEmail request, List<InvalidField> repairs) {
+  Recorded<AcceptedEmail> request(SendEmail request, Origin origin, List<InvalidField> repairs) {
     UUID namespace = emails.lockKey(request.kindName(), request.key());
     List<InvalidField> warnings = new ArrayList<>(repairs);
     return emails
         .findByKindAndKey(request.kindName(), request.key())
         .map(earlier -> repeat(earlier, request, namespace, warnings))
-        .orElseGet(() -> new Recorded<>(create(request, namespace, warnings), true));
+        .orElseGet(() -> new Recorded<>(create(request, origin, namespace, warnings), true));
   }
 
-  private AcceptedEmail create(SendEmail request, UUID namespace, List<InvalidField> warnings) {
+  private AcceptedEmail create(
+      SendEmail request, Origin origin, UUID namespace, List<InvalidField> warnings) {
     Order order =
         request.orderNumber() == null
             ? null
@@ -117,7 +123,7 @@ class RequestedEmails {
     var email =
         new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
     if (request.isSecret()) {
-      email.keepSecretUntil(secretExpiry(request, email.createdAt));
+      email.keepSecretUntil(secretExpiry(request, origin, email.createdAt));
     }
     if (order != null) {
       email.joinOrder(order, events.advance(order, email.eventId, email.createdAt));
@@ -138,15 +144,16 @@ class RequestedEmails {
       warnings.add(EXPIRED);
     }
     emails.save(email);
-    events.append(
+    publisher.append(
         email.toEvent(order),
+        origin,
         (email.isErased(order) || (email.secret && expired)) ? null : request.content());
     return AcceptedEmail.of(email, order, warnings);
   }
 
   /** No secret is kept for longer than other data. */
-  private Instant secretExpiry(SendEmail request, Instant now) {
-    Instant createdAt = requireNonNullElse(RowOrigin.timeOf(null), now);
+  private Instant secretExpiry(SendEmail request, Origin origin, Instant now) {
+    Instant createdAt = requireNonNullElse(origin.timeOf(null), now);
     return Collections.min(
         List.of(
             SecretBodies.expiry(request.expiresAt(), createdAt), now.plus(settings.retention())));

@@ -2,6 +2,7 @@ package id.kabar.orders.feed;
 
 import id.kabar.orders.email.RecordedEmails;
 import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.order.history.EventPublisher;
 import id.kabar.orders.order.history.OrderEvents;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,6 +30,7 @@ class EventFeed {
   private final JdbcClient jdbc;
   private final TransactionTemplate transaction;
   private final OrderEvents orderEvents;
+  private final EventPublisher publisher;
   private final RecordedEmails emails;
   private final FeedSettings settings;
 
@@ -36,11 +38,13 @@ class EventFeed {
       JdbcClient jdbc,
       TransactionTemplate transaction,
       OrderEvents orderEvents,
+      EventPublisher publisher,
       RecordedEmails emails,
       FeedSettings settings) {
     this.jdbc = jdbc;
     this.transaction = transaction;
     this.orderEvents = orderEvents;
+    this.publisher = publisher;
     this.emails = emails;
     this.settings = settings;
   }
@@ -97,7 +101,7 @@ class EventFeed {
         .flatMap(
             source ->
                 source.eventType().equals(EmailRequested.TYPE)
-                    ? emails.event(id).map(orderEvents::rebuild)
+                    ? emails.event(id).map(publisher::rebuild)
                     : orderEvents.rebuild(source.orderId(), id, source.eventType()))
         .map(event -> new FeedRecord(event.payload(), event.headers()));
   }

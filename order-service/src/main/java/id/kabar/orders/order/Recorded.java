@@ -24,6 +24,12 @@ public record Recorded<T>(
     this(value, created, attachmentWarning, null);
   }
 
+  public Recorded<T> outdated(Order order) {
+    return ignoring(
+        "revision",
+        "does not exceed the order's, " + order.changes().revision() + ", so nothing was changed");
+  }
+
   public Recorded<T> ignoring(String field, String message) {
     return new Recorded<>(
         value, created, attachmentWarning, new Mismatch.Difference(field, message));

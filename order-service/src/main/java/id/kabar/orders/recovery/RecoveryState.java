@@ -63,8 +63,8 @@ public class RecoveryState {
   }
 
   /** Notes a report that arrived over HTTP. */
-  public void noteReport() {
-    if (RowOrigin.current().isEmpty()) {
+  public void noteReport(Origin origin) {
+    if (origin == Origin.Http.REQUEST) {
       reportedOverHttp = true;
     }
   }
@@ -105,15 +105,14 @@ public class RecoveryState {
     jdbc.sql(RecoverySql.PRUNE_ORIGINS).update();
   }
 
-  /** Adds the headers of the current row to a new event, in its transaction. */
-  public Outbox.Event withOrigin(Outbox.Event event) {
-    noteReport();
-    RowOrigin row = RowOrigin.current().orElse(null);
-    if (row == null) {
+  /** Adds the headers of its row to a new event, in its transaction. */
+  public Outbox.Event withOrigin(Outbox.Event event, Origin origin) {
+    noteReport(origin);
+    if (!(origin instanceof RowOrigin row)) {
       return event;
     }
     Map<String, String> headers = row.headers();
-    if (RowOrigin.isRecovering() || row.createdAt().isBefore(serverChangedAt)) {
+    if (row.recovered() || row.createdAt().isBefore(serverChangedAt)) {
       jdbc.sql(RecoverySql.ADD_ORIGIN)
           .param(event.id())
           .param(headers.keySet().toArray(String[]::new))

@@ -1,64 +1,43 @@
 package id.kabar.orders.recovery;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row that this thread applies. Like the trace, it reaches the event's headers without passing
- * through the use cases, and shows notification-service whether a lost server can have mailed it.
+ * A row of the shop's outbox. Its times reach the event's headers, and show notification-service
+ * whether a lost server can have mailed it.
+ *
+ * @param key identifies the row across restores of the shop's database
+ * @param takenAt no server has applied it earlier
+ * @param recovered whether it was done, and this database had lost it
+ * @param timeIsNoEvidence whether the reported time cannot reveal a repeated report: the table has
+ *     all reports, or the time is only that of the row
  */
-public final class RowOrigin {
+public record RowOrigin(
+    String key, Instant createdAt, Instant takenAt, boolean recovered, boolean timeIsNoEvidence)
+    implements Origin {
 
-  private static final ScopedValue<RowOrigin> CURRENT = ScopedValue.newInstance();
-
-  private final Instant createdAt;
-  private final Instant takenAt;
-  private final boolean recovered;
-  private boolean timeIsNoEvidence;
-
-  /**
-   * Describes a row.
-   *
-   * @param takenAt no server has applied it earlier
-   * @param recovered whether it was done, and this database had lost it
-   * @param tableHasAllReports whether it cannot repeat a report that is lost without a trace
-   */
-  public RowOrigin(
-      Instant createdAt, Instant takenAt, boolean recovered, boolean tableHasAllReports) {
-    this.createdAt =
-        createdAt.isBefore(takenAt) ? createdAt : takenAt; // a shop may write local time
-    this.takenAt = takenAt;
-    this.recovered = recovered;
-    this.timeIsNoEvidence = tableHasAllReports;
+  public RowOrigin {
+    createdAt = createdAt.isBefore(takenAt) ? createdAt : takenAt; // a shop may write local time
   }
 
-  public <T> T during(Supplier<T> useCase) {
-    return ScopedValue.where(CURRENT, this).call(useCase::get);
+  @Override
+  public Instant timeOf(@Nullable Instant reported) {
+    return requireNonNullElse(reported, createdAt);
   }
 
-  /** Returns the reported time, or else that of the row; null for a request without one. */
-  public static @Nullable Instant timeOf(@Nullable Instant reported) {
-    if (reported != null || !CURRENT.isBound()) {
-      return reported;
-    }
-    CURRENT.get().timeIsNoEvidence = true;
-    return CURRENT.get().createdAt;
+  @Override
+  public RowOrigin reporting(@Nullable Instant reported) {
+    return new RowOrigin(key, createdAt, takenAt, recovered, timeIsNoEvidence || reported == null);
   }
 
-  public static boolean isRecovering() {
-    return CURRENT.isBound() && CURRENT.get().recovered;
-  }
-
-  static Optional<RowOrigin> current() {
-    return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
-  }
-
-  Instant createdAt() {
-    return createdAt;
+  /** For a correction that is applied ahead of its turn, together with this row. */
+  public RowOrigin withKey(String other) {
+    return new RowOrigin(other, createdAt, takenAt, recovered, timeIsNoEvidence);
   }
 
   Map<String, String> headers() {

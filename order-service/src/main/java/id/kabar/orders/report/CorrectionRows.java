@@ -2,6 +2,7 @@ package id.kabar.orders.report;
 
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.recovery.RowOrigin;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -14,7 +15,8 @@ interface CorrectionRows {
    *
    * @param related by id
    */
-  Recorded<?> applyBefore(Object request, Supplier<Recorded<?>> useCase, List<RelatedRow> related);
+  Recorded<?> applyBefore(
+      Object request, RowOrigin own, Supplier<Recorded<?>> useCase, List<RelatedRow> related);
 
   /**
    * Creates the lost order of a readdressed row with its erased first address, so that its events

@@ -11,6 +11,7 @@ import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.PlaceOrder;
+import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.RelatedRow.Kind;
@@ -35,7 +36,7 @@ record CorrectionsFirst(
 
   @Override
   public Recorded<?> applyBefore(
-      Object request, Supplier<Recorded<?>> useCase, List<RelatedRow> related) {
+      Object request, RowOrigin own, Supplier<Recorded<?>> useCase, List<RelatedRow> related) {
     if (related.isEmpty()) {
       return useCase.get();
     }
@@ -45,7 +46,7 @@ record CorrectionsFirst(
       }
       payments.placeIfAbsent(order.toNewOrder());
     }
-    applyWaiting(related);
+    applyWaiting(own, related);
     Recorded<?> result = useCase.get();
     if (result.created() && !(request instanceof CorrectAddress)) {
       related.forEach(this::requireResolved);
@@ -60,11 +61,11 @@ record CorrectionsFirst(
     }
   }
 
-  private void applyWaiting(List<RelatedRow> related) {
+  private void applyWaiting(RowOrigin own, List<RelatedRow> related) {
     for (RelatedRow row : related) {
       try {
         if (row.kind() == Kind.WAITING_CORRECTION) {
-          correction.useCase().apply(read(row, CorrectAddress.class), row.key());
+          correction.useCase().apply(read(row, CorrectAddress.class), own.withKey(row.key()));
         } else if (row.kind() == Kind.ORDER_OR_PAYMENT
             && payments.isOfAnotherCustomer(read(row, PlaceOrder.class).toNewOrder())) {
           return;

@@ -25,12 +25,12 @@ class OrderReportTypes {
 
   @Bean
   ReportType<PlaceOrder> orderReport(OrderRequests requests) {
-    return new ReportType<>("order", PlaceOrder.class, (body, _) -> requests.place(body, true));
+    return new ReportType<>("order", PlaceOrder.class, requests::place);
   }
 
   @Bean
   ReportType<PlaceOrder> paymentReport(OrderRequests requests) {
-    return new ReportType<>("payment", PlaceOrder.class, (body, _) -> requests.pay(body));
+    return new ReportType<>("payment", PlaceOrder.class, requests::pay);
   }
 
   @Bean
@@ -38,10 +38,10 @@ class OrderReportTypes {
     return new ReportType<>(
         "cancellation",
         ReportCancellation.class,
-        (body, _) -> {
+        (body, row) -> {
           requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
           rejected.requireNoRejectedPayment(body.orderNumber());
-          return requests.cancel(body);
+          return requests.cancel(body, row);
         });
   }
 
@@ -50,9 +50,9 @@ class OrderReportTypes {
     return new ReportType<>(
         "refund",
         RefundOrder.class,
-        (body, _) -> {
+        (body, row) -> {
           requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
-          return requests.refund(null, body);
+          return requests.refund(null, body, row);
         });
   }
 
@@ -61,9 +61,9 @@ class OrderReportTypes {
     return new ReportType<>(
         "shipment",
         ShipOrder.class,
-        (body, _) -> {
+        (body, row) -> {
           requireKnownCustomer(body.orderNumber(), body.customerEmail() != null);
-          return requests.ship(null, body);
+          return requests.ship(null, body, row);
         });
   }
 

@@ -1,6 +1,7 @@
 package id.kabar.orders.report;
 
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.recovery.RowOrigin;
 
 /**
  * A type of row in the shop's outbox. A bean of this record registers it.
@@ -18,7 +19,6 @@ public record ReportType<T>(String name, Class<T> body, boolean needsOrder, UseC
   /** What the type's route does with a valid body. It must be idempotent. */
   public interface UseCase<T> {
 
-    /** The row's key is for a report whose content cannot reveal that it is repeated. */
-    Recorded<?> apply(T request, String rowKey);
+    Recorded<?> apply(T request, RowOrigin row);
   }
 }

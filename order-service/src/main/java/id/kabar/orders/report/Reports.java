@@ -13,6 +13,7 @@ import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.Warnings;
+import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.rejection.Report;
 import java.util.ArrayList;
@@ -75,14 +76,13 @@ public class Reports {
    * Commits the report or its rejection. Throws if Kabar's database is unavailable, if the order is
    * locked, or on an unexpected fault.
    *
-   * @param rowKey identifies the row across restores of the shop's database
    * @param mayWait whether a report that precedes its order or payment is early, or rejected
    * @param related by id; none unless the order has a waiting or failed correction
    */
   public Outcome apply(
       @Nullable String type,
       byte @Nullable [] json,
-      String rowKey,
+      RowOrigin row,
       boolean mayWait,
       RelatedRow... related) {
     String name = nameOf(type);
@@ -90,15 +90,15 @@ public class Reports {
     byte[] body = requireNonNullElse(json, EMPTY);
     if (known == null) {
       return new Outcome.Rejected(
-          rejected.add(Report.ofRow(UNKNOWN_TYPE, body), unknownType(), rowKey));
+          rejected.add(Report.ofRow(UNKNOWN_TYPE, body), unknownType(), row.key()));
     }
     try {
-      return accept(known, body, rowKey, List.of(related));
+      return accept(known, body, row, List.of(related));
     } catch (RuntimeException failure) {
       ProblemDetail problem = problemOf(failure).orElseThrow(() -> failure);
       return mayWait && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
-          : new Outcome.Rejected(rejected.add(Report.ofRow(name, body), problem, rowKey));
+          : new Outcome.Rejected(rejected.add(Report.ofRow(name, body), problem, row.key()));
     }
   }
 
@@ -145,7 +145,7 @@ public class Reports {
   }
 
   private <T> Outcome accept(
-      ReportType<T> type, byte[] body, String rowKey, List<RelatedRow> related) {
+      ReportType<T> type, byte[] body, RowOrigin row, List<RelatedRow> related) {
     String[] alsoRequired = type.needsOrder() ? new String[] {"orderNumber"} : new String[0];
     JsonBodies.Body<T> read = bodies.read(body, type.body(), alsoRequired);
     T request = read.request();
@@ -159,9 +159,9 @@ public class Reports {
           erased.stream().findFirst().ifPresent(first -> corrections.placeAsBefore(request, first));
           Recorded<?> result =
               corrections.applyBefore(
-                  request, () -> type.useCase().apply(request, rowKey), related);
+                  request, row, () -> type.useCase().apply(request, row), related);
           erased.forEach(address -> keepMatching(report, address));
-          rejected.resolve(report, result.created(), rowKey);
+          rejected.resolve(report, result.created(), row.key());
           keepRejected(related); // an older correction has resolved the report that they share
           warnings.addAll(Warnings.of(result));
           return new Outcome.Accepted(

@@ -9,6 +9,7 @@ import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.event.EventSchemas;
+import id.kabar.orders.report.GivenRows;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import java.io.IOException;
@@ -183,7 +184,8 @@ class MessagesIT {
     assertThat(email.status()).as(email.body()).isEqualTo(201);
     assertThat(message(email).text("html")).isEqualTo("請".repeat(349_525));
     assertThat(message(email).text("headers/References")).isEqualTo(references);
-    assertThat(reports.apply("email", row, key, true)).isInstanceOf(Outcome.Accepted.class);
+    assertThat(reports.apply("email", row, GivenRows.withKey("1@" + GivenRows.unusedTime()), true))
+        .isInstanceOf(Outcome.Accepted.class);
   }
 
   @Test

@@ -32,6 +32,7 @@ class ReportsIT {
   @Autowired Shop shop;
   @Autowired Reports reports;
 
+  private final long createdMs = GivenRows.unusedTime();
   private final String number = UUID.randomUUID().toString();
 
   @Test
@@ -97,7 +98,12 @@ class ReportsIT {
   @Test
   void cancellationWaitsForItsOrderAndFailsWhileTheNumberIsDisputed() {
     String cancellation = "{'orderNumber': '#'}";
-    assertThat(reports.apply("cancellation", json(cancellation).getBytes(UTF_8), key(1), true))
+    assertThat(
+            reports.apply(
+                "cancellation",
+                json(cancellation).getBytes(UTF_8),
+                GivenRows.withKey(key(1)),
+                true))
         .isInstanceOf(Outcome.Early.class);
     apply(2, "order", ORDER);
     error(apply(3, "order", ORDER.replace("#@", "other-#@")));
@@ -154,7 +160,8 @@ class ReportsIT {
     assertThat(apply(4, "refund", REFUND)).isInstanceOf(Early.class);
     assertThat(kinds()).isEmpty();
 
-    assertThat(error(reports.apply("refund", bytes(REFUND), key(4), false))).contains("PENDING");
+    assertThat(error(reports.apply("refund", bytes(REFUND), GivenRows.withKey(key(4)), false)))
+        .contains("PENDING");
     shop.cancel(order().get("id").asString());
     assertThat(error(apply(2, "shipment", SHIPMENT))).contains("CANCELLED");
     assertThat(kinds()).containsExactly("shipment", "refund");
@@ -192,7 +199,8 @@ class ReportsIT {
             .contains(field.get("field").asString() + " " + field.get("message").asString());
       }
     }
-    assertThat(error(reports.apply("order", null, key(1), true))).contains("a JSON object");
+    assertThat(error(reports.apply("order", null, GivenRows.withKey(key(1)), true)))
+        .contains("a JSON object");
     assertThat(error(apply(1, "order", Shop.ORDER))).endsWith("orderNumber is required");
     assertThat(((Accepted) apply(1, "payment", ORDER.replace("Name #", "A\\nB"))).warnings())
         .singleElement()
@@ -249,11 +257,11 @@ class ReportsIT {
   }
 
   private Outcome apply(int row, String type, String body) {
-    return reports.apply(type, bytes(body), key(row), true);
+    return reports.apply(type, bytes(body), GivenRows.withKey(key(row)), true);
   }
 
   private String key(int row) {
-    return row + "@" + number;
+    return row + "@" + createdMs;
   }
 
   private static String correction(String prefix) {

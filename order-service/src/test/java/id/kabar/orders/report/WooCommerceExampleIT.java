@@ -40,6 +40,8 @@ class WooCommerceExampleIT {
   @Autowired Shop shop;
   @Autowired Reports reports;
 
+  private final long createdMs = GivenRows.unusedTime();
+
   @ParameterizedTest(name = "{1}")
   @CsvSource(
       delimiter = '|',
@@ -67,7 +69,9 @@ class WooCommerceExampleIT {
     for (int id = 0; id < 2 * rows.size(); id++) {
       String[] row = rows.get(id % rows.size()).split("\t", 2);
       String payload = row[1].replace(field, field.replace(recordedNumber, number));
-      Outcome outcome = reports.apply(row[0], payload.getBytes(UTF_8), number + "/" + id, false);
+      Outcome outcome =
+          reports.apply(
+              row[0], payload.getBytes(UTF_8), GivenRows.withKey(id + "@" + createdMs), false);
 
       assertThat(outcome).as(payload).isInstanceOf(Outcome.Accepted.class);
       if (id < rows.size()) {
@@ -95,7 +99,7 @@ class WooCommerceExampleIT {
     for (int id = 0; id < 2 * rows.size(); id++) {
       byte[] payload = JsonMapper.shared().writeValueAsBytes(rows.get(id % rows.size()));
 
-      assertThat(reports.apply("email", payload, number + "/" + id, false))
+      assertThat(reports.apply("email", payload, GivenRows.withKey(id + "@" + createdMs), false))
           .isEqualTo(new Outcome.Accepted(List.of()));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.attachment.GivenAttachments;
+import id.kabar.orders.report.GivenRows;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import java.io.IOException;
@@ -166,7 +167,7 @@ class ApiAccessIT {
         Shop.ORDER.replace("ani@", "row@").replace("}", ", \"orderNumber\": \"ROW-1\"}");
     String[] server = token("orders:read orders:write orders:all", Map.of());
 
-    assertThat(reports.apply("payment", payment.getBytes(UTF_8), "1@0", true))
+    assertThat(reports.apply("payment", payment.getBytes(UTF_8), GivenRows.withKey("1@0"), true))
         .isInstanceOf(Outcome.Accepted.class);
     assertThat(shop.get("/shop-outbox").status()).isEqualTo(401);
     assertThat(shop.get("/shop-outbox", server).text("enabled")).isEqualTo("false");

@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Corrects the addresses of orders, and audits it. Transactions work as in {@link OrderPayments}.
+ * Corrects the addresses of orders, and audits it. Transactions work as in {@code OrderPayments}.
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
@@ -45,15 +45,16 @@ public class OrderCorrections {
    * row that was edited to an address that the order never had is a new correction.
    */
   public Recorded<Order> correctOnce(
-      OrderSelector selector, NewCorrection correction, String rowKey) {
+      OrderSelector selector, NewCorrection correction, RowOrigin row) {
     Order order = orders.lock(selector);
+    String rowKey = row.key();
     if (corrections.wasApplied(order.id(), rowKey) && order.hasHad(correction.address())) {
       return new Recorded<>(order, false);
     }
     Recorded<Order> result =
-        RowOrigin.isRecovering() && corrections.wasCorrectedOverHttpSince(order.id(), rowKey)
+        row.recovered() && corrections.wasCorrectedOverHttpSince(order.id(), rowKey)
             ? addAsFormer(order, correction.address())
-            : correct(order, correction, rowKey);
+            : correct(order, correction, row);
     corrections.markApplied(order.id(), rowKey); // even if the order already had the address
     return result;
   }
@@ -68,13 +69,17 @@ public class OrderCorrections {
     return new Recorded<>(order, false);
   }
 
-  private Recorded<Order> correct(Order order, NewCorrection correction, @Nullable String rowKey) {
+  private Recorded<Order> correct(Order order, NewCorrection correction, @Nullable RowOrigin row) {
     boolean changed = order.correctAddress(correction.address());
     if (changed) {
       corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
       log.info("Correcting the address of order {}", order.id());
     }
-    corrections.confirm(order.id(), clock.instant(), rowKey, RowOrigin.isRecovering());
+    corrections.confirm(
+        order.id(),
+        clock.instant(),
+        row == null ? null : row.key(),
+        row != null && row.recovered());
     return new Recorded<>(order, changed);
   }
 

@@ -1,25 +1,14 @@
 package id.kabar.orders.order.history;
 
-import id.kabar.orders.attachment.Attachments;
-import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.Event;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
-import id.kabar.orders.event.OrderCancelled;
-import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
-import id.kabar.orders.event.OrderPaid;
-import id.kabar.orders.event.OrderRefunded;
-import id.kabar.orders.event.OrderShipped;
-import id.kabar.orders.event.OrderTrackingAdded;
-import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Orders;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.outbox.Outbox;
-import id.kabar.orders.recovery.RecoveryState;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +18,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores and publishes the events of orders, and rebuilds them from the order tables, which outlive
@@ -38,72 +26,53 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class OrderEvents {
 
-  /** An upper bound for everything in an event except items and data. */
-  private static final int OTHER_FIELDS_BYTES = 16 * 1024;
-
   private final Orders orders;
-  private final Refunds refunds;
-  private final Shipments shipments;
-  private final TrackingUpdates updates;
-  private final Milestones milestones;
-  private final PaidCancellations cancellations;
-  private final Attachments attachments;
+  private final FollowUps followUps;
   private final List<OrderEventSource> sources;
-  private final Outbox outbox;
-  private final RecoveryState recovery;
-  private final JsonMapper json;
-  private final EventSettings settings;
+  private final EventPublisher publisher;
+  private volatile @Nullable UUID namespace;
 
   OrderEvents(
       Orders orders,
-      Refunds refunds,
-      Shipments shipments,
-      TrackingUpdates updates,
-      Milestones milestones,
-      PaidCancellations cancellations,
-      Attachments attachments,
+      FollowUps followUps,
       List<OrderEventSource> sources,
-      Outbox outbox,
-      RecoveryState recovery,
-      JsonMapper json,
-      EventSettings settings,
-      MeterRegistry meters) {
+      EventPublisher publisher) {
     this.orders = orders;
-    this.refunds = refunds;
-    this.shipments = shipments;
-    this.updates = updates;
-    this.milestones = milestones;
-    this.cancellations = cancellations;
-    this.attachments = attachments;
+    this.followUps = followUps;
     this.sources = sources;
-    this.outbox = outbox;
-    this.recovery = recovery;
-    this.json = json;
-    this.settings = settings;
-    // Reported as 0 until the first event
-    Event.types().forEach(type -> meters.counter("outbox.appended", "type", type));
+    this.publisher = publisher;
+  }
+
+  /** Distinguishes this installation's event ids. */
+  public UUID namespace() {
+    UUID known = namespace;
+    if (known == null) {
+      known = orders.eventIdNamespace();
+      namespace = known;
+    }
+    return known;
+  }
+
+  /** Called after the transition, so that a new order needs no update. */
+  public Recorded<Order> save(
+      Order order, Optional<? extends OrderEvent> event, Submission report) {
+    if (order.isNew()) {
+      orders.save(order);
+    }
+    event.ifPresent(it -> publish(order, it, report));
+    return recorded(order, true, event.map(OrderEvent::eventId).orElse(null), report);
   }
 
   /** An erased order takes no files, because a second erasure could not find them. */
-  public void publish(Order order, OrderEvent event, @Nullable NewAttachments files) {
-    switch (event) {
-      case OrderRefunded it -> refunds.save(new Refund(it));
-      case OrderShipped it -> shipments.save(new Shipment(it));
-      case OrderTrackingAdded it -> updates.save(new TrackingUpdate(it));
-      case PaidOrderCancelled it -> cancellations.save(new PaidCancellation(it));
-      case OrderConfirmed _, OrderPaid _, OrderCancelled _ -> {
-        if (order.isPaidLater() || event.position().sequence() > 1) {
-          milestones.save(new Milestone(event));
-        }
-      }
-    }
-    append(event, order.isErased() ? null : files);
+  void publish(Order order, OrderEvent event, Submission report) {
+    followUps.save(order, event);
+    publisher.append(event, report.origin(), order.isErased() ? null : report.files());
   }
 
   /** The result of a request, with a warning if its files do not go with that event's email. */
   public <T> Recorded<T> recorded(
-      T value, boolean created, @Nullable UUID eventId, @Nullable NewAttachments files) {
-    return new Recorded<>(value, created, attachments.warningUnlessStored(eventId, files, created));
+      T value, boolean created, @Nullable UUID eventId, Submission report) {
+    return publisher.recorded(value, created, eventId, report.files());
   }
 
   /** Gives the next position of a locked order to an event of an {@link OrderEventSource}. */
@@ -117,7 +86,7 @@ public class OrderEvents {
     if (order.status() == OrderStatus.CANCELLED && !order.isPaidLater()) {
       ownEvent(order, order.id(), followUpsOf(order))
           .map(Milestone::new)
-          .ifPresent(milestones::save);
+          .ifPresent(followUps.milestones()::save);
     }
   }
 
@@ -126,25 +95,9 @@ public class OrderEvents {
     return of(order).stream().filter(type::isInstance).map(Event::eventId).findFirst().orElse(null);
   }
 
-  /** Publishes an event that the caller has stored, and stores its files. */
-  public void append(Event event, @Nullable NewAttachments files) {
-    outbox.append(
-        recovery.withOrigin(
-            attachments.store(event.toOutboxEvent(json, settings.addresses()), files)));
-  }
-
-  /** A stored event as it would be published now. */
-  public Outbox.Event rebuild(Event event) {
-    return recovery.withStoredOrigin(
-        attachments.withSummary(event.toOutboxEvent(json, settings.addresses())));
-  }
-
   /** Rejects an order now if a later event of it could exceed the outbox's limit. */
   public void requirePublishable(Order order) {
-    int bytes = order.receipt().bytes();
-    if (bytes > 0 && settings.addresses()) {
-      outbox.requireRoomFor(bytes + OTHER_FIELDS_BYTES);
-    }
+    publisher.requireRoomFor(order.receipt().bytes());
   }
 
   /**
@@ -159,7 +112,7 @@ public class OrderEvents {
         .flatMap(order -> of(order, eventId).stream())
         .filter(event -> event.type().equals(eventType) && event.eventId().equals(eventId))
         .findFirst()
-        .map(this::rebuild);
+        .map(publisher::rebuild);
   }
 
   /** All events of an order, oldest first. A payment whose id was not stored gets a substitute. */
@@ -183,14 +136,7 @@ public class OrderEvents {
   private List<Event> followUpsOf(Order order) {
     List<Event> events = new ArrayList<>();
     if (order.hasFollowUps()) {
-      List<FollowUp> followUps = new ArrayList<>(refunds.findByOrderId(order.id()));
-      followUps.addAll(shipments.findByOrderId(order.id()));
-      followUps.addAll(updates.findByOrderId(order.id()));
-      followUps.addAll(milestones.findByOrderId(order.id()));
-      if (order.isCancelled()) {
-        followUps.addAll(cancellations.findByOrderId(order.id()));
-      }
-      followUps.forEach(followUp -> events.add(followUp.toEvent(order)));
+      events.addAll(followUps.eventsOf(order));
       sources.forEach(source -> events.addAll(source.eventsOf(order)));
       events.sort(Comparator.comparingInt(event -> event.position().sequence()));
     }

@@ -1,6 +1,5 @@
 package id.kabar.orders.order.history;
 
-import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.Parcel;
@@ -13,90 +12,79 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import java.time.Clock;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
  * Records refunds and shipments, once per reference. The order's row lock serializes concurrent
- * requests. Transactions work as in {@link OrderPayments}.
+ * requests. Transactions work as in {@code OrderPayments}.
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
 public class OrderFollowUps {
 
   private final VisibleOrders orders;
-  private final Refunds refunds;
-  private final Shipments shipments;
-  private final TrackingUpdates updates;
+  private final FollowUps stored;
   private final OrderEvents events;
   private final Clock clock;
 
-  public OrderFollowUps(
-      VisibleOrders orders,
-      Refunds refunds,
-      Shipments shipments,
-      TrackingUpdates updates,
-      OrderEvents events,
-      Clock clock) {
+  public OrderFollowUps(VisibleOrders orders, FollowUps stored, OrderEvents events, Clock clock) {
     this.orders = orders;
-    this.refunds = refunds;
-    this.shipments = shipments;
-    this.updates = updates;
+    this.stored = stored;
     this.events = events;
     this.clock = clock;
   }
 
   public Recorded<OrderRefunded> refund(
-      OrderSelector selector, NewRefund request, @Nullable NewAttachments files) {
+      OrderSelector selector, NewRefund request, Submission report) {
     Order order = orders.lock(selector);
-    Optional<Refund> earlier = refunds.findByOrderIdAndReference(order.id(), request.reference());
+    Optional<Refund> earlier =
+        stored.refunds().findByOrderIdAndReference(order.id(), request.reference());
     if (earlier.isPresent()) {
       earlier.get().requireSameAs(request);
-      return events.recorded(earlier.get().toEvent(order), false, earlier.get().eventId, files);
+      return events.recorded(earlier.get().toEvent(order), false, earlier.get().eventId, report);
     }
-    return publish(order, order.refund(request, clock), files);
+    return publish(order, order.refund(request, clock), report);
   }
 
   public Recorded<? extends ParcelEvent> ship(
-      OrderSelector selector, Parcel parcel, @Nullable NewAttachments files) {
+      OrderSelector selector, Parcel parcel, Submission report) {
     Order order = orders.lock(selector);
     Shipment shipment =
-        shipments.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
+        stored.shipments().findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
     if (shipment == null) {
-      return publish(order, order.ship(parcel, clock), files);
+      return publish(order, order.ship(parcel, clock), report);
     }
     TrackingUpdate update =
-        updates.findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
+        stored.updates().findByOrderIdAndReference(order.id(), parcel.reference()).orElse(null);
     if (update != null) {
-      return repeated(order, update, parcel, files);
+      return repeated(order, update, parcel, report);
     }
     Optional<Parcel> tracked =
         order.isErased() ? Optional.empty() : shipment.withTrackingOf(parcel);
     if (tracked.isPresent() && order.isCancelledSince(shipment.createdAt)) {
       return events
-          .recorded(shipment.toEvent(order), false, shipment.eventId, files)
+          .recorded(shipment.toEvent(order), false, shipment.eventId, report)
           .ignoring(
               "reference",
               "belongs to a cancelled order, so its tracking details were not recorded or sent");
     }
     return tracked.isPresent()
-        ? publish(order, order.addTracking(tracked.get(), clock), files)
-        : repeated(order, shipment, parcel, files);
+        ? publish(order, order.addTracking(tracked.get(), clock), report)
+        : repeated(order, shipment, parcel, report);
   }
 
   private Recorded<ParcelEvent> repeated(
-      Order order, ParcelReport earlier, Parcel parcel, @Nullable NewAttachments files) {
+      Order order, ParcelReport earlier, Parcel parcel, Submission report) {
     if (!order.isErased()) {
       earlier.requireSameAs(parcel);
     }
-    return events.recorded(earlier.toEvent(order), false, earlier.eventId, files);
+    return events.recorded(earlier.toEvent(order), false, earlier.eventId, report);
   }
 
-  private <E extends OrderEvent> Recorded<E> publish(
-      Order order, E event, @Nullable NewAttachments files) {
-    events.publish(order, event, files);
-    return events.recorded(event, true, event.eventId(), files);
+  private <E extends OrderEvent> Recorded<E> publish(Order order, E event, Submission report) {
+    events.publish(order, event, report);
+    return events.recorded(event, true, event.eventId(), report);
   }
 }

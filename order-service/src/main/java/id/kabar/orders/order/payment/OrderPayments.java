@@ -1,24 +1,19 @@
 package id.kabar.orders.order.payment;
 
-import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.event.OrderCancelled;
-import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
-import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.order.Cancellation;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
-import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Orders;
 import id.kabar.orders.order.Payment;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
-import id.kabar.orders.order.history.EventSettings;
 import id.kabar.orders.order.history.OrderEvents;
+import id.kabar.orders.order.history.Submission;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,8 +25,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Places, revises, pays and cancels orders. A state change and its event are committed together or
- * not at all (K-2).
+ * Places, revises and pays orders. A state change and its event are committed together or not at
+ * all (K-2).
  *
  * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
  * surrounding transaction stores it as the response.
@@ -43,23 +38,14 @@ public class OrderPayments {
   private final Orders orders;
   private final VisibleOrders visible;
   private final OrderEvents events;
-  private final EventSettings settings;
   private final Supplier<UUID> ids;
   private final Clock clock;
 
-  private volatile @Nullable UUID namespace;
-
   public OrderPayments(
-      Orders orders,
-      VisibleOrders visible,
-      OrderEvents events,
-      EventSettings settings,
-      Supplier<UUID> ids,
-      Clock clock) {
+      Orders orders, VisibleOrders visible, OrderEvents events, Supplier<UUID> ids, Clock clock) {
     this.orders = orders;
     this.visible = visible;
     this.events = events;
-    this.settings = settings;
     this.ids = ids;
     this.clock = clock;
   }
@@ -100,17 +86,9 @@ public class OrderPayments {
       events.requirePublishable(order);
     } else if (request.revision() != null
         && order.differsFrom(request.totalAmount(), request.receipt())) {
-      return outdated(repeated);
+      return repeated.outdated(order);
     }
     return repeated;
-  }
-
-  private static Recorded<Order> outdated(Recorded<Order> result) {
-    return result.ignoring(
-        "revision",
-        "does not exceed the order's, "
-            + result.value().changes().revision()
-            + ", so nothing was changed");
   }
 
   /** Whether the request's number belongs to an order that never had its address. */
@@ -137,7 +115,7 @@ public class OrderPayments {
   private Order create(NewOrder request) {
     Order order = new Order(ids.get(), request, clock);
     events.requirePublishable(order);
-    return save(order, Optional.empty(), null).value();
+    return orders.save(order);
   }
 
   /**
@@ -145,10 +123,7 @@ public class OrderPayments {
    * one that is already confirmed or paid. A higher one reopens a cancelled order.
    */
   public Recorded<Order> placeToPayLater(
-      NewOrder request,
-      @Nullable Instant orderedAt,
-      boolean silent,
-      @Nullable NewAttachments files) {
+      NewOrder request, @Nullable Instant orderedAt, boolean silent, Submission report) {
     Order order = findLocked(request.orderNumber()).orElse(null);
     Long revision = request.revision();
     if (order == null) {
@@ -161,7 +136,7 @@ public class OrderPayments {
       if (order.isPaidLater()
           || order.status() == OrderStatus.PAID
           || (revision != null && order.isCancelled())) {
-        return revise(events.recorded(order, false, order.confirmationEventId(), files), request);
+        return revise(events.recorded(order, false, order.confirmationEventId(), report), request);
       }
       if (revision == null) {
         order.takeDetails(request);
@@ -170,39 +145,37 @@ public class OrderPayments {
       }
     }
     events.requirePublishable(order);
-    return save(order, order.confirm(orderedAt, silent, namespace(), clock), files);
+    return events.save(order, order.confirm(orderedAt, silent, events.namespace(), clock), report);
   }
 
-  public Recorded<Order> pay(UUID id, Payment payment, @Nullable NewAttachments files) {
-    return pay(visible.lockToPayOrCancel(id), payment, namespace(), files);
+  public Recorded<Order> pay(UUID id, Payment payment, Submission report) {
+    return pay(visible.lockToPayOrCancel(id), payment, events.namespace(), report);
   }
 
   /** If a later cancellation has overtaken the payment, the order stays cancelled. */
-  private Recorded<Order> pay(
-      Order order, Payment payment, UUID installation, @Nullable NewAttachments files) {
+  private Recorded<Order> pay(Order order, Payment payment, UUID installation, Submission report) {
     Optional<Cancellation> later = order.changes().cancellationAfter(payment.revision());
     if (payment.revision() != null) {
       reopenIfCancelled(order);
     }
     Optional<OrderPaid> paid = order.pay(payment, installation, clock);
     later.ifPresent(it -> order.recordCancellation(it, clock));
-    return save(order, paid, files);
+    return events.save(order, paid, report);
   }
 
   /**
    * Pays the order of the request's number, creating it if necessary. Of one that is already paid,
    * a revision can only raise the refund limit.
    */
-  public Recorded<Order> placeAndPay(
-      NewOrder request, Payment payment, @Nullable NewAttachments files) {
-    UUID installation = namespace();
+  public Recorded<Order> placeAndPay(NewOrder request, Payment payment, Submission report) {
+    UUID installation = events.namespace();
     Order order = findLocked(request.orderNumber()).orElse(null);
     if (order == null) {
       order = new Order(ids.get(), request, clock);
     } else {
       order.requireSameAs(request, Mismatch.Subject.PAYMENT);
       if (order.status() == OrderStatus.PAID) {
-        return revise(events.recorded(order, false, order.paymentEventId(), files), request);
+        return revise(events.recorded(order, false, order.paymentEventId(), report), request);
       }
       if (request.revision() == null) {
         order.takeDetails(request);
@@ -211,7 +184,7 @@ public class OrderPayments {
       }
     }
     events.requirePublishable(order);
-    return pay(order, payment, installation, files);
+    return pay(order, payment, installation, report);
   }
 
   private void reopenIfCancelled(Order order) {
@@ -221,80 +194,11 @@ public class OrderPayments {
     }
   }
 
-  /** Cancels a pending order, and rejects any other. */
-  public Recorded<Order> cancel(
-      UUID id, @Nullable String brand, Cancellation request, @Nullable NewAttachments files) {
-    Order order = visible.lockToPayOrCancel(id);
-    order.requireCustomerAndBrand(null, brand);
-    return request.revision() != null
-            && order.changes().isOutdatedCancellation(request.revision(), order.status())
-        ? outdated(repeatedCancellation(order, files))
-        : cancelUnpaid(order, request, !settings.cancellations(), files);
-  }
-
-  /** Cancels a pending or paid order. A repeated or outdated request changes nothing. */
-  public Recorded<Order> cancelOnce(
-      OrderSelector selector,
-      Cancellation request,
-      boolean silent,
-      @Nullable NewAttachments files) {
-    Order order = visible.lock(selector);
-    if (order.isCancelled()) {
-      order.changes().noteRepeatedCancellation(request.revision(), clock.instant());
-      return repeatedCancellation(order, files);
-    }
-    if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
-      return outdated(repeatedCancellation(order, files));
-    }
-    return order.status() == OrderStatus.PAID
-        ? save(order, order.cancelPaid(request, silent, clock), files)
-        : cancelUnpaid(order, request, silent, files);
-  }
-
-  /** An order has one such event, even if it is reopened and cancelled again. */
-  private Recorded<Order> cancelUnpaid(
-      Order order, Cancellation request, boolean silent, @Nullable NewAttachments files) {
-    boolean again = !silent && events.idOf(order, OrderCancelled.class) != null;
-    Recorded<Order> result =
-        save(order, order.cancel(request, silent || again, namespace(), clock), files);
-    return again
-        ? result.ignoring(
-            "notify", "has no effect, because the order already has a cancellation email")
-        : result;
-  }
-
-  private Recorded<Order> repeatedCancellation(Order order, @Nullable NewAttachments files) {
-    UUID event =
-        events.idOf(
-            order,
-            order.status() == OrderStatus.PAID ? PaidOrderCancelled.class : OrderCancelled.class);
-    return events.recorded(order, false, event, files);
-  }
-
   private Optional<Order> findLocked(@Nullable String number) {
     if (number == null) {
       return Optional.empty();
     }
     orders.lockNumber(number);
     return orders.findLockedByOrderNumber(number);
-  }
-
-  /** Called after the transition, so that a new order needs no update. */
-  private Recorded<Order> save(
-      Order order, Optional<? extends OrderEvent> event, @Nullable NewAttachments files) {
-    if (order.isNew()) {
-      orders.save(order);
-    }
-    event.ifPresent(it -> events.publish(order, it, files));
-    return events.recorded(order, true, event.map(OrderEvent::eventId).orElse(null), files);
-  }
-
-  private UUID namespace() {
-    UUID known = namespace;
-    if (known == null) {
-      known = orders.eventIdNamespace();
-      namespace = known;
-    }
-    return known;
   }
 }

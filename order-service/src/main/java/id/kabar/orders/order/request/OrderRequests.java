@@ -13,7 +13,10 @@ import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.history.OrderFollowUps;
+import id.kabar.orders.order.history.Submission;
+import id.kabar.orders.order.payment.OrderCancellations;
 import id.kabar.orders.order.payment.OrderPayments;
+import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.security.Caller;
@@ -27,6 +30,7 @@ import org.springframework.stereotype.Component;
 public class OrderRequests {
 
   private final OrderPayments payments;
+  private final OrderCancellations cancellations;
   private final OrderFollowUps followUps;
   private final OrderCorrections corrections;
   private final RecoveryState recovery;
@@ -35,23 +39,21 @@ public class OrderRequests {
 
   OrderRequests(
       OrderPayments payments,
+      OrderCancellations cancellations,
       OrderFollowUps followUps,
       OrderCorrections corrections,
       RecoveryState recovery,
       Caller caller) {
     this.payments = payments;
+    this.cancellations = cancellations;
     this.followUps = followUps;
     this.corrections = corrections;
     this.recovery = recovery;
     this.caller = caller;
   }
 
-  /**
-   * Places an order.
-   *
-   * @param repeatable whether an existing order is accepted even without payLater or a revision
-   */
-  public Recorded<Order> place(PlaceOrder request, boolean repeatable) {
+  /** Places an order. Only a row may repeat one that has neither payLater nor a revision. */
+  public Recorded<Order> place(PlaceOrder request, Origin origin) {
     request.requireNoPayment();
     caller.requireOwn(request.customerEmail());
     if (request.orderNumber() != null && caller.customer() != null) {
@@ -59,73 +61,74 @@ public class OrderRequests {
       throw Problem.NOT_ALLOWED.exception(
           "A customer token cannot set orderNumber. Omit it, or use the shop's token.");
     }
-    recovery.noteReport();
+    recovery.noteReport(origin);
     if (request.isPaidLater()) {
       caller.requireWholeShop(); // the confirmation shows payment instructions from the request
       return payments.placeToPayLater(
           request.toNewOrder(),
-          RowOrigin.timeOf(request.orderedAt()),
+          origin.timeOf(request.orderedAt()),
           request.isSilent(),
-          request.attachments());
+          new Submission(origin.reporting(request.orderedAt()), request.attachments()));
     }
-    return repeatable || request.revision() != null
+    return origin instanceof RowOrigin || request.revision() != null
         ? payments.placeUnlessPlaced(request.toNewOrder())
         : new Recorded<>(payments.place(request.toNewOrder()), true);
   }
 
-  public Recorded<Order> pay(PlaceOrder request) {
+  public Recorded<Order> pay(PlaceOrder request, Origin origin) {
     caller.requireWholeShop();
-    recovery.noteReport();
+    recovery.noteReport(origin);
     NewOrder order = request.toNewOrder();
+    var report = new Submission(origin.reporting(request.paidAt()), request.attachments());
     return duplicates.run(
         requireNonNull(order.orderNumber()),
-        () -> payments.placeAndPay(order, request.payment(), request.attachments()));
+        () -> payments.placeAndPay(order, request.payment(origin), report));
   }
 
-  public Recorded<Order> cancel(ReportCancellation request) {
+  public Recorded<Order> cancel(ReportCancellation request, Origin origin) {
     caller.requireWholeShop();
-    recovery.noteReport();
-    return payments.cancelOnce(
+    recovery.noteReport(origin);
+    return cancellations.cancelOnce(
         new OrderSelector(
             null,
             request.orderNumber(),
             request.customerEmail(),
             FolderName.textOf(request.brand())),
-        new Cancellation(request.revision(), RowOrigin.timeOf(request.cancelledAt())),
+        new Cancellation(request.revision(), origin.timeOf(request.cancelledAt())),
         Boolean.FALSE.equals(request.notifies()),
-        request.attachments());
+        new Submission(origin.reporting(request.cancelledAt()), request.attachments()));
   }
 
-  public Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request) {
+  public Recorded<OrderRefunded> refund(@Nullable UUID id, RefundOrder request, Origin origin) {
     caller.requireWholeShop();
     var selector =
         new OrderSelector(
             id, request.orderNumber(), request.customerEmail(), FolderName.textOf(request.brand()));
-    return followUps.refund(selector, request.toNewRefund(), request.attachments());
+    return followUps.refund(
+        selector,
+        request.toNewRefund(origin),
+        new Submission(origin.reporting(request.refundedAt()), request.attachments()));
   }
 
-  public Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request) {
+  public Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request, Origin origin) {
     caller.requireWholeShop();
     var selector =
         new OrderSelector(
             id, request.orderNumber(), request.customerEmail(), FolderName.textOf(request.brand()));
-    return followUps.ship(selector, request.parcel(), request.attachments());
+    return followUps.ship(
+        selector,
+        request.parcel(origin),
+        new Submission(origin.reporting(request.shippedAt()), request.attachments()));
   }
 
-  /**
-   * Corrects an address.
-   *
-   * @param rowKey null unless the request is a row of the shop's outbox
-   */
-  public Recorded<Order> correct(
-      @Nullable UUID id, CorrectAddress request, @Nullable String rowKey) {
+  public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, Origin origin) {
     caller.requireWholeShop();
     var selector = new OrderSelector(id, request.orderNumber(), null);
     if (request.requestedBy() == null) { // the runbook has support repeat its own
-      recovery.noteReport();
+      recovery.noteReport(origin);
     }
-    return rowKey == null
-        ? corrections.correct(selector, request.toNewCorrection(caller.name()))
-        : corrections.correctOnce(selector, request.toNewCorrection("shop-outbox"), rowKey);
+    return origin instanceof RowOrigin row
+        ? corrections.correctOnce(selector, request.toNewCorrection("shop-outbox"), row)
+        : corrections.correct(selector, request.toNewCorrection(caller.name()));
   }
 }

@@ -17,7 +17,7 @@ import id.kabar.orders.order.Payment;
 import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
-import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.Origin;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -115,8 +115,8 @@ public record PlaceOrder(
     return Boolean.TRUE.equals(payLater);
   }
 
-  Payment payment() {
-    return new Payment(RowOrigin.timeOf(paidAt), isSilent(), revision);
+  Payment payment(Origin origin) {
+    return new Payment(origin.timeOf(paidAt), isSilent(), revision);
   }
 
   boolean isSilent() {

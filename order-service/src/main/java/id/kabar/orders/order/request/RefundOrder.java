@@ -11,7 +11,7 @@ import id.kabar.orders.order.NewRefund;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
-import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.Origin;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -58,12 +58,12 @@ public record RefundOrder(
     @Nullable NewAttachments attachments)
     implements CrossChecked {
 
-  NewRefund toNewRefund() {
+  NewRefund toNewRefund(Origin origin) {
     return new NewRefund(
         reference,
         amount,
         reason,
-        RowOrigin.timeOf(refundedAt),
+        origin.timeOf(refundedAt),
         Details.of(items, data, new Fields()));
   }
 

@@ -11,7 +11,7 @@ import id.kabar.orders.event.Parcel;
 import id.kabar.orders.receipt.Details;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
-import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.Origin;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -53,13 +53,13 @@ public record ShipOrder(
     @Nullable NewAttachments attachments)
     implements CrossChecked {
 
-  Parcel parcel() {
+  Parcel parcel(Origin origin) {
     return new Parcel(
         reference,
         carrier,
         trackingNumber,
         trackingUrl,
-        RowOrigin.timeOf(shippedAt),
+        origin.timeOf(shippedAt),
         Details.of(items, data, new Fields()));
   }
 

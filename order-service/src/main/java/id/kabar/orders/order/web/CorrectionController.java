@@ -6,6 +6,7 @@ import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.OrderRequests;
+import id.kabar.orders.recovery.Origin;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -70,7 +71,7 @@ class CorrectionController {
 
   private ResponseEntity<OrderView> recordCorrection(
       @Nullable UUID id, CorrectAddress request, @Nullable List<InvalidField> warnings) {
-    Recorded<Order> order = requests.correct(id, request, null);
+    Recorded<Order> order = requests.correct(id, request, Origin.Http.REQUEST);
     return RecordedResponse.of(order).body(OrderView.of(order.value(), warnings));
   }
 }

@@ -8,6 +8,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.RefundOrder;
 import id.kabar.orders.order.request.ShipOrder;
+import id.kabar.orders.recovery.Origin;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -96,14 +97,14 @@ class FollowUpController {
 
   private ResponseEntity<RefundView> recordRefund(
       @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
-    Recorded<OrderRefunded> refund = requests.refund(id, request);
+    Recorded<OrderRefunded> refund = requests.refund(id, request, Origin.Http.REQUEST);
     return RecordedResponse.of(refund)
         .body(RefundView.of(refund.value(), RecordedResponse.warnings(refund, warnings)));
   }
 
   private ResponseEntity<ShipmentView> recordShipment(
       @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
-    Recorded<? extends ParcelEvent> shipment = requests.ship(id, request);
+    Recorded<? extends ParcelEvent> shipment = requests.ship(id, request, Origin.Http.REQUEST);
     return RecordedResponse.of(shipment)
         .body(ShipmentView.of(shipment.value(), RecordedResponse.warnings(shipment, warnings)));
   }

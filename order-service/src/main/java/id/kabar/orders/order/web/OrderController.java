@@ -9,11 +9,14 @@ import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Payment;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.order.history.Submission;
+import id.kabar.orders.order.payment.OrderCancellations;
 import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.PayOrder;
 import id.kabar.orders.order.request.PlaceOrder;
 import id.kabar.orders.order.request.ReportCancellation;
+import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -43,13 +46,19 @@ class OrderController {
 
   private final VisibleOrders orders;
   private final OrderPayments payments;
+  private final OrderCancellations cancellations;
   private final Caller caller;
   private final OrderRequests requests;
 
   OrderController(
-      VisibleOrders orders, OrderPayments payments, Caller caller, OrderRequests requests) {
+      VisibleOrders orders,
+      OrderPayments payments,
+      OrderCancellations cancellations,
+      Caller caller,
+      OrderRequests requests) {
     this.orders = orders;
     this.payments = payments;
+    this.cancellations = cancellations;
     this.caller = caller;
     this.requests = requests;
   }
@@ -69,7 +78,7 @@ class OrderController {
       @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return withLocation(requests.pay(request), warnings);
+    return withLocation(requests.pay(request, Origin.Http.REQUEST), warnings);
   }
 
   @Operation(
@@ -87,7 +96,7 @@ class OrderController {
       @RequestBody(required = true) @ValidBody PlaceOrder request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return withLocation(requests.place(request, false), warnings);
+    return withLocation(requests.place(request, Origin.Http.REQUEST), warnings);
   }
 
   @Operation(summary = "Get an order")
@@ -133,7 +142,7 @@ class OrderController {
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
     Payment paid = caller.isShop() ? payment.toPayment() : Payment.NOW;
-    return view(payments.pay(id, paid, payment.attachments()), warnings);
+    return view(payments.pay(id, paid, Submission.overHttp(payment.attachments())), warnings);
   }
 
   @Operation(
@@ -155,7 +164,9 @@ class OrderController {
             ? new Cancellation(cancellation.revision(), cancellation.cancelledAt())
             : Cancellation.NOW;
     String brand = caller.isShop() ? FolderName.textOf(cancellation.brand()) : null;
-    return view(payments.cancel(id, brand, request, cancellation.attachments()), warnings);
+    return view(
+        cancellations.cancel(id, brand, request, Submission.overHttp(cancellation.attachments())),
+        warnings);
   }
 
   @Operation(
@@ -171,7 +182,7 @@ class OrderController {
       @RequestBody(required = true) @ValidBody ReportCancellation request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return withLocation(requests.cancel(request), warnings);
+    return withLocation(requests.cancel(request, Origin.Http.REQUEST), warnings);
   }
 
   private static ResponseEntity<OrderView> withLocation(

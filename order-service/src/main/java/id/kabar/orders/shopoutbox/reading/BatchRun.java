@@ -133,15 +133,12 @@ final class BatchRun {
     try {
       byte[] payload = row.payload().get();
       Outcome outcome =
-          originOf(row)
-              .during(
-                  () ->
-                      reports.apply(
-                          row.type(),
-                          payload,
-                          row.key(),
-                          mustWait || !clock.isExpired(row),
-                          relatedTo(row, pending)));
+          reports.apply(
+              row.type(),
+              payload,
+              originOf(row),
+              mustWait || !clock.isExpired(row),
+              relatedTo(row, pending));
       mark(markFor(row, outcome));
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
@@ -155,6 +152,7 @@ final class BatchRun {
   private RowOrigin originOf(Row row) {
     Taken taken = Objects.requireNonNull(row.taken());
     return new RowOrigin(
+        row.key(),
         Instant.ofEpochMilli(row.createdAt()),
         Instant.ofEpochMilli(taken.at()),
         taken.lost(),

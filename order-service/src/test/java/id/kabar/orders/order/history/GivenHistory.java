@@ -11,6 +11,7 @@ public final class GivenHistory {
   private GivenHistory() {}
 
   public static OrderFollowUps followUps(VisibleOrders orders, OrderEvents events, Clock clock) {
-    return new OrderFollowUps(orders, mock(), mock(), mock(), events, clock);
+    return new OrderFollowUps(
+        orders, new FollowUps(mock(), mock(), mock(), mock(), mock()), events, clock);
   }
 }

@@ -17,6 +17,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.GivenHistory;
 import id.kabar.orders.order.history.OrderEvents;
+import id.kabar.orders.order.history.Submission;
 import id.kabar.orders.order.request.GivenRequests;
 import java.time.Clock;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 class LateBrandTest {
 
   private static final Clock CLOCK = Clock.systemUTC();
+  private static final Submission NO_FILES = Submission.overHttp(null);
   private static final UUID ID = new UUID(0, 1);
   private static final OrderSelector WITH_BRAND = new OrderSelector(ID, null, null, "dhl");
 
@@ -36,14 +38,18 @@ class LateBrandTest {
   private final VisibleOrders visible = mock();
   private final OrderEvents events = mock();
   private final OrderPayments payments =
-      new OrderPayments(orders, visible, events, mock(), UUID::randomUUID, CLOCK);
+      new OrderPayments(orders, visible, events, UUID::randomUUID, CLOCK);
+  private final OrderCancellations cancellations =
+      new OrderCancellations(visible, events, mock(), CLOCK);
 
   @BeforeEach
   void storeOrder() {
-    when(orders.eventIdNamespace()).thenReturn(ID);
+    when(events.namespace()).thenReturn(ID);
     when(orders.findLockedByOrderNumber("1")).thenReturn(Optional.of(order));
     when(visible.lock(WITH_BRAND)).thenReturn(order);
     when(visible.lockToPayOrCancel(ID)).thenReturn(order);
+    when(events.save(any(), any(), any()))
+        .thenAnswer(call -> new Recorded<Order>(call.getArgument(0), true));
     when(events.recorded(any(), anyBoolean(), any(), any()))
         .thenAnswer(call -> new Recorded<Object>(call.getArgument(0), call.getArgument(1)));
   }
@@ -53,21 +59,21 @@ class LateBrandTest {
     order.confirm(null, false, ID, CLOCK);
 
     GivenHistory.followUps(visible, events, CLOCK)
-        .ship(WITH_BRAND, GivenRequests.parcel("{'reference': 's'}"), null);
+        .ship(WITH_BRAND, GivenRequests.parcel("{'reference': 's'}"), NO_FILES);
 
     assertThat(order.brand()).isNull();
   }
 
   @Test
   void cancellationByIdSetsNoBrand() {
-    payments.cancel(ID, "dhl", Cancellation.NOW, null);
+    cancellations.cancel(ID, "dhl", Cancellation.NOW, NO_FILES);
 
     assertThat(order.brand()).isNull();
   }
 
   @Test
   void reportedCancellationSetsNoBrand() {
-    payments.cancelOnce(WITH_BRAND, Cancellation.NOW, true, null);
+    cancellations.cancelOnce(WITH_BRAND, Cancellation.NOW, true, NO_FILES);
 
     assertThat(order.brand()).isNull();
   }
@@ -76,8 +82,8 @@ class LateBrandTest {
   void repeatedPaymentWarnsThatItsBrandIsIgnored() {
     order.pay(Payment.NOW, ID, CLOCK);
 
-    assertThat(payments.placeAndPay(request("null"), Payment.NOW, null).ignored()).isNull();
-    assertThat(payments.placeAndPay(request("'tee'"), Payment.NOW, null).ignored())
+    assertThat(payments.placeAndPay(request("null"), Payment.NOW, NO_FILES).ignored()).isNull();
+    assertThat(payments.placeAndPay(request("'tee'"), Payment.NOW, NO_FILES).ignored())
         .isNotNull()
         .extracting(Mismatch.Difference::field)
         .isEqualTo("brand");

@@ -6,6 +6,7 @@ import id.kabar.orders.api.Requests;
 import id.kabar.orders.customer.CustomerName;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.recovery.Origin;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -144,7 +145,12 @@ class CosmeticFieldsTest {
     String body = "{'reference': 'a', 'items': [{'name': 'Mug'}]}";
 
     assertThat(
-            Requests.read(body, ShipOrder.class).parcel().details().items().getFirst().quantity())
+            Requests.read(body, ShipOrder.class)
+                .parcel(Origin.Http.REQUEST)
+                .details()
+                .items()
+                .getFirst()
+                .quantity())
         .isOne();
     assertThat(Requests.warnings(body, ShipOrder.class)).containsOnlyKeys("items[0].quantity");
   }

@@ -5,6 +5,7 @@ import id.kabar.orders.api.Requests;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.NewRefund;
+import id.kabar.orders.recovery.Origin;
 
 /** Request defaults and converted request bodies, without a Spring context. */
 public final class GivenRequests {
@@ -20,10 +21,10 @@ public final class GivenRequests {
   }
 
   public static NewRefund refund(String body) {
-    return Requests.read(body, RefundOrder.class).toNewRefund();
+    return Requests.read(body, RefundOrder.class).toNewRefund(Origin.Http.REQUEST);
   }
 
   public static Parcel parcel(String body) {
-    return Requests.read(body, ShipOrder.class).parcel();
+    return Requests.read(body, ShipOrder.class).parcel(Origin.Http.REQUEST);
   }
 }

@@ -15,6 +15,7 @@ import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.ShopOutbox;
@@ -1443,7 +1444,7 @@ public abstract class ShopOutboxContract {
           if (json != null && json.length > real.maxPayloadBytes() + 1) {
             return new Outcome.Accepted(List.of("loaded beyond the limit"));
           }
-          String key = call.getArgument(2);
+          String key = call.<RowOrigin>getArgument(2).key();
           long id = Long.parseLong(key.substring(0, key.indexOf('@')));
           Object outcome = interceptor.apply(id);
           outcome = outcome == null ? delegate.answer(call) : outcome;

@@ -1,0 +1,68 @@
+package id.kabar.orders.order.history;
+
+import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.event.Event;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.outbox.Outbox;
+import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.recovery.RecoveryState;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Turns an event into its form in the outbox, with its files and its origin. */
+@Component
+public class EventPublisher {
+
+  /** An upper bound for everything in an event except items and data. */
+  private static final int OTHER_FIELDS_BYTES = 16 * 1024;
+
+  private final Attachments attachments;
+  private final Outbox outbox;
+  private final RecoveryState recovery;
+  private final JsonMapper json;
+  private final EventSettings settings;
+
+  EventPublisher(
+      Attachments attachments,
+      Outbox outbox,
+      RecoveryState recovery,
+      JsonMapper json,
+      EventSettings settings,
+      MeterRegistry meters) {
+    this.attachments = attachments;
+    this.outbox = outbox;
+    this.recovery = recovery;
+    this.json = json;
+    this.settings = settings;
+    // Reported as 0 until the first event
+    Event.types().forEach(type -> meters.counter("outbox.appended", "type", type));
+  }
+
+  /** Publishes an event that the caller has stored, and stores its files. */
+  public void append(Event event, Origin origin, @Nullable NewAttachments files) {
+    outbox.append(
+        recovery.withOrigin(
+            attachments.store(event.toOutboxEvent(json, settings.addresses()), files), origin));
+  }
+
+  /** A stored event as it would be published now. */
+  public Outbox.Event rebuild(Event event) {
+    return recovery.withStoredOrigin(
+        attachments.withSummary(event.toOutboxEvent(json, settings.addresses())));
+  }
+
+  <T> Recorded<T> recorded(
+      T value, boolean created, @Nullable UUID eventId, @Nullable NewAttachments files) {
+    return new Recorded<>(value, created, attachments.warningUnlessStored(eventId, files, created));
+  }
+
+  void requireRoomFor(int receiptBytes) {
+    if (receiptBytes > 0 && settings.addresses()) {
+      outbox.requireRoomFor(receiptBytes + OTHER_FIELDS_BYTES);
+    }
+  }
+}

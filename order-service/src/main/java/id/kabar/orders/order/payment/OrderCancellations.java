@@ -1,0 +1,87 @@
+package id.kabar.orders.order.payment;
+
+import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.PaidOrderCancelled;
+import id.kabar.orders.order.Cancellation;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.OrderRejection;
+import id.kabar.orders.order.OrderSelector;
+import id.kabar.orders.order.OrderStatus;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.order.history.EventSettings;
+import id.kabar.orders.order.history.OrderEvents;
+import id.kabar.orders.order.history.Submission;
+import java.time.Clock;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.ErrorResponseException;
+
+/** Cancels pending and paid orders. Transactions work as in {@link OrderPayments}. */
+@Service
+@Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
+public class OrderCancellations {
+
+  private final VisibleOrders visible;
+  private final OrderEvents events;
+  private final EventSettings settings;
+  private final Clock clock;
+
+  OrderCancellations(
+      VisibleOrders visible, OrderEvents events, EventSettings settings, Clock clock) {
+    this.visible = visible;
+    this.events = events;
+    this.settings = settings;
+    this.clock = clock;
+  }
+
+  /** Cancels a pending order, and rejects any other. */
+  public Recorded<Order> cancel(
+      UUID id, @Nullable String brand, Cancellation request, Submission report) {
+    Order order = visible.lockToPayOrCancel(id);
+    order.requireCustomerAndBrand(null, brand);
+    return request.revision() != null
+            && order.changes().isOutdatedCancellation(request.revision(), order.status())
+        ? repeatedCancellation(order, report).outdated(order)
+        : cancelUnpaid(order, request, !settings.cancellations(), report);
+  }
+
+  /** Cancels a pending or paid order. A repeated or outdated request changes nothing. */
+  public Recorded<Order> cancelOnce(
+      OrderSelector selector, Cancellation request, boolean silent, Submission report) {
+    Order order = visible.lock(selector);
+    if (order.isCancelled()) {
+      order.changes().noteRepeatedCancellation(request.revision(), clock.instant());
+      return repeatedCancellation(order, report);
+    }
+    if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
+      return repeatedCancellation(order, report).outdated(order);
+    }
+    return order.status() == OrderStatus.PAID
+        ? events.save(order, order.cancelPaid(request, silent, clock), report)
+        : cancelUnpaid(order, request, silent, report);
+  }
+
+  /** An order has one such event, even if it is reopened and cancelled again. */
+  private Recorded<Order> cancelUnpaid(
+      Order order, Cancellation request, boolean silent, Submission report) {
+    boolean again = !silent && events.idOf(order, OrderCancelled.class) != null;
+    Recorded<Order> result =
+        events.save(
+            order, order.cancel(request, silent || again, events.namespace(), clock), report);
+    return again
+        ? result.ignoring(
+            "notify", "has no effect, because the order already has a cancellation email")
+        : result;
+  }
+
+  private Recorded<Order> repeatedCancellation(Order order, Submission report) {
+    UUID event =
+        events.idOf(
+            order,
+            order.status() == OrderStatus.PAID ? PaidOrderCancelled.class : OrderCancelled.class);
+    return events.recorded(order, false, event, report);
+  }
+}
