@@ -2,11 +2,9 @@ package id.kabar.orders.api;
 
 import static org.springframework.core.NestedExceptionUtils.getMostSpecificCause;
 
-import jakarta.servlet.http.HttpServletRequest;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +20,7 @@ import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import org.springframework.web.util.DisconnectedClientHelper;
@@ -29,7 +28,7 @@ import tools.jackson.core.JacksonException;
 
 /** Turns every failure into a problem that says what to do, and nothing of what is inside. */
 @RestControllerAdvice
-public class HttpProblems extends ResponseEntityExceptionHandler {
+class HttpProblems extends ResponseEntityExceptionHandler {
 
   private static final Logger log = LoggerFactory.getLogger(HttpProblems.class);
   private static final String RETRY_SECONDS = "2";
@@ -37,25 +36,22 @@ public class HttpProblems extends ResponseEntityExceptionHandler {
   // Hikari closes a connection that broke, and whoever still holds it learns no more than this.
   private static final String CLOSED_BY_THE_POOL = "Connection is closed";
 
-  private static final String PROBLEM = HttpProblems.class.getName() + ".problem";
-
   private final ProblemMapper rejections;
+  private final RejectionListener listener;
 
-  HttpProblems(ProblemMapper rejections) {
+  HttpProblems(ProblemMapper rejections, RejectionListener listener) {
     this.rejections = rejections;
-  }
-
-  /** The problem with which this request was rejected. A replayed response has none. */
-  public static Optional<ProblemDetail> of(HttpServletRequest request) {
-    return Optional.ofNullable((ProblemDetail) request.getAttribute(PROBLEM));
+    this.listener = listener;
   }
 
   @ExceptionHandler
   @Nullable ResponseEntity<Object> failed(Exception failure, WebRequest request) {
     ProblemDetail rejection = rejections.problemOf(failure).orElse(null);
     if (rejection != null) {
-      return createResponseEntity(
-          rejection, HttpHeaders.EMPTY, HttpStatusCode.valueOf(rejection.getStatus()), request);
+      HttpStatusCode status = HttpStatusCode.valueOf(rejection.getStatus());
+      return rejections.isRepeat(failure) // the customer gets the email of the first request
+          ? response(rejection, HttpHeaders.EMPTY, status)
+          : createResponseEntity(rejection, HttpHeaders.EMPTY, status, request);
     }
     if (causes(failure).anyMatch(HttpProblems::isReadOnly)) {
       return unavailable(
@@ -118,9 +114,14 @@ public class HttpProblems extends ResponseEntityExceptionHandler {
           };
       body = Problem.of(status.value(), detail);
     }
-    if (body instanceof ProblemDetail) {
-      request.setAttribute(PROBLEM, body, WebRequest.SCOPE_REQUEST);
+    if (body instanceof ProblemDetail problem && request instanceof ServletWebRequest http) {
+      listener.rejected(http.getRequest(), problem);
     }
+    return response(body, headers, status);
+  }
+
+  private static ResponseEntity<Object> response(
+      @Nullable Object body, HttpHeaders headers, HttpStatusCode status) {
     // Named here, because nothing can be negotiated with a client whose Accept cannot be read.
     return ResponseEntity.status(status)
         .headers(headers)

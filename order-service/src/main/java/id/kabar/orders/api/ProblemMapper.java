@@ -8,4 +8,7 @@ public interface ProblemMapper {
 
   /** Returns nothing for an exception that is not a rejection. */
   Optional<ProblemDetail> problemOf(Exception failure);
+
+  /** Whether the rejection only says that an earlier request has had the wanted effect. */
+  boolean isRepeat(Exception rejection);
 }

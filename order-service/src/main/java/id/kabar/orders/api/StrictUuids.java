@@ -9,10 +9,14 @@ import org.springframework.web.bind.annotation.InitBinder;
 
 /** Accepts UUID parameters only in their canonical form. The JDK also accepts {@code 1-1-1-1-1}. */
 @ControllerAdvice
-class StrictUuids {
+public class StrictUuids {
 
   private static final Pattern CANONICAL =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  public static boolean isCanonical(String text) {
+    return CANONICAL.matcher(text).matches();
+  }
 
   @InitBinder({"id", "eventId"})
   void register(WebDataBinder binder) {
@@ -21,7 +25,7 @@ class StrictUuids {
         new PropertyEditorSupport() {
           @Override
           public void setAsText(String text) {
-            if (!CANONICAL.matcher(text).matches()) {
+            if (!isCanonical(text)) {
               throw new IllegalArgumentException("not a UUID");
             }
             setValue(UUID.fromString(text));

@@ -16,6 +16,9 @@ import id.kabar.orders.order.web.Customer;
 import id.kabar.orders.order.web.EventViews;
 import id.kabar.orders.order.web.RecordedResponse;
 import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.rejection.RejectedRequests;
+import id.kabar.orders.rejection.Report;
+import id.kabar.orders.rejection.ReportRoute;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -51,8 +54,14 @@ class EmailController {
   private final RequestedEmails requested;
   private final RecordedEmails recorded;
   private final EventViews views;
+  private final RejectedRequests rejected;
 
-  EmailController(RequestedEmails requested, RecordedEmails recorded, EventViews views) {
+  EmailController(
+      RequestedEmails requested,
+      RecordedEmails recorded,
+      EventViews views,
+      RejectedRequests rejected) {
+    this.rejected = rejected;
     this.requested = requested;
     this.recorded = recorded;
     this.views = views;
@@ -65,6 +74,7 @@ class EmailController {
   @ApiResponse(
       responseCode = "409",
       description = "This kind and key were used for another recipient, order or reference")
+  @ReportRoute(Report.EMAIL)
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<AcceptedEmail> requestEmail(
       @RequestBody(required = true) @ValidBody SendEmail request,
@@ -72,6 +82,8 @@ class EmailController {
           @Nullable List<InvalidField> warnings) {
     Recorded<AcceptedEmail> email =
         requested.request(request, Origin.Http.REQUEST, requireNonNullElse(warnings, List.of()));
+    rejected.accepted(
+        Report.ofEmail(request.kindName(), request.key(), request.orderNumber()), email.created());
     return RecordedResponse.of(email)
         .location(URI.create("/emails/" + email.value().id()))
         .body(email.value());

@@ -77,7 +77,7 @@ class IdempotencyFilter extends OncePerRequestFilter {
       FilterChain chain)
       throws ServletException, IOException {
     TransactionStatus transaction = transactions.getTransaction(null);
-    boolean stored = false;
+    boolean commit = false;
     try {
       if (!responses.claim(keyed.key())) {
         throw Problem.REQUEST_IN_PROGRESS.exception("Retry in one second to get its response.");
@@ -90,11 +90,12 @@ class IdempotencyFilter extends OncePerRequestFilter {
         // A rejection that rolls back is not stored, because a retry may succeed.
         if (isStorable(response.getStatus()) && !transaction.isRollbackOnly()) {
           responses.store(keyed.key(), responseOf(keyed, response));
-          stored = true;
         }
+        // A rejection has changed nothing but the rejected reports.
+        commit = response.getStatus() < 500 && !transaction.isRollbackOnly();
       }
     } finally {
-      if (stored) {
+      if (commit) {
         transactions.commit(transaction);
       } else {
         transactions.rollback(transaction);

@@ -2,6 +2,7 @@ package id.kabar.orders.rejection;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.orders.api.StrictUuids;
 import id.kabar.orders.api.TypedText;
 import java.util.HashMap;
 import java.util.Locale;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -17,15 +17,16 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a request reports, as far as its path and a possibly malformed body reveal it. */
+/** What identifies a report. Of a rejected one, it has what a possibly malformed body reveals. */
 public record Report(
     String kind, @Nullable UUID orderId, @Nullable String orderNumber, @Nullable String reference) {
 
-  static final String EMAIL = "email";
-
-  private static final Pattern PATH =
-      Pattern.compile(
-          "/orders|/(payment|cancellation|refund|shipment|email)s|/orders/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(?:pay|(refund|shipment)s)");
+  public static final String CONFIRMATION = "confirmation";
+  public static final String PAYMENT = "payment";
+  public static final String CANCELLATION = "cancellation";
+  public static final String REFUND = "refund";
+  public static final String SHIPMENT = "shipment";
+  public static final String EMAIL = "email";
 
   private static final Set<String> FIELDS =
       Set.of("orderNumber", "reference", "payLater", "kind", "key");
@@ -39,32 +40,31 @@ public record Report(
           "kind", Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}"), // also with wrong separators
           "key", Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"));
 
-  static boolean isPossibleAt(String path) {
-    return PATH.matcher(path).matches();
+  /** The body of a request by id need not have the order's number. */
+  public static Report of(
+      String kind, @Nullable UUID id, @Nullable String number, @Nullable String reference) {
+    return new Report(kind, id, id == null ? number : null, reference);
   }
 
-  /** Returns nothing for a request that would cause no email. */
-  static Optional<Report> of(String path, byte[] body) {
-    Matcher route = PATH.matcher(path);
+  public static Report ofEmail(String kind, String key, @Nullable String number) {
+    return new Report(EMAIL, null, number, kind + "/" + key);
+  }
+
+  /** Returns nothing for a request that would cause no email, or whose id is no UUID. */
+  static Optional<Report> ofRejected(String kind, @Nullable String id, byte[] body) {
     Map<String, String> fields = topLevelFields(body);
-    if (!route.matches() || (path.equals("/orders") && !isPaidLater(fields))) {
+    if ((kind.equals(CONFIRMATION) && !isPaidLater(fields))
+        || (id != null && !StrictUuids.isCanonical(id))) {
       return Optional.empty();
     }
-    String id = route.group(2);
-    String kind =
-        id == null
-            ? requireNonNullElse(route.group(1), "confirmation")
-            : requireNonNullElse(route.group(3), "payment");
-    return Optional.of(
-        id == null
-            ? new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields))
-            : new Report(kind, UUID.fromString(id), null, referenceOf(kind, fields)));
+    UUID order = id == null ? null : UUID.fromString(id);
+    return Optional.of(of(kind, order, fields.get("orderNumber"), referenceOf(kind, fields)));
   }
 
   /** Unlike a request, every row counts, because no caller sees its rejection. */
   public static Report ofRow(String type, byte[] body) {
     Map<String, String> fields = topLevelFields(body);
-    String kind = type.equals("order") && isPaidLater(fields) ? "confirmation" : type;
+    String kind = type.equals("order") && isPaidLater(fields) ? CONFIRMATION : type;
     return new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields));
   }
 
@@ -90,7 +90,7 @@ public record Report(
 
   private static @Nullable String referenceOf(String kind, Map<String, String> fields) {
     return switch (kind) {
-      case "refund", "shipment" -> fields.get("reference");
+      case REFUND, SHIPMENT -> fields.get("reference");
       case EMAIL -> kindAndKey(fields);
       default -> null;
     };

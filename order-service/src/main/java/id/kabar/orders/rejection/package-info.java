@@ -1,6 +1,6 @@
 /**
  * Keeps the requests and the rows of the shop's outbox that were rejected, because their customers
- * got no email. It observes reports and their outcomes, and takes no part in handling them.
+ * got no email. A rejected order or payment can also withhold the later rows of its number.
  */
 @NullMarked
 package id.kabar.orders.rejection;

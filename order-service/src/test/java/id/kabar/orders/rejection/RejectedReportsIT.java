@@ -145,6 +145,18 @@ class RejectedReportsIT {
   }
 
   @Test
+  void rejectionUnderAnIdempotencyKeyIsKeptAlthoughItsResponseIsNot() {
+    String invalid = PAYMENT.replace('\'', '"').formatted(number, -1);
+
+    assertThat(shop.post("/payments", invalid, "Idempotency-Key", number).status()).isEqualTo(400);
+    assertThat(open().findValuesAsString("kind")).containsExactly("payment");
+
+    String valid = invalid.replace("-1}", "1}");
+    assertThat(shop.post("/payments", valid, "Idempotency-Key", number).status()).isEqualTo(201);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
   void requestsThatCostNoEmailAreNotKept() {
     shop.report("/orders", PAYMENT, number, -1);
     String id = shop.report("/payments", PAYMENT, number, 1).text("id");

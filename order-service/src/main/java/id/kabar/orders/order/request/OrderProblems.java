@@ -39,6 +39,11 @@ class OrderProblems implements ProblemMapper {
     };
   }
 
+  @Override
+  public boolean isRepeat(Exception rejection) {
+    return rejection instanceof OrderNotPending it && it.repeated;
+  }
+
   private ProblemDetail problemOf(OrderRejection rejection, String detail) {
     return switch (rejection) {
       case OrderNotFound _ -> Problem.ORDER_NOT_FOUND.detail(detail);

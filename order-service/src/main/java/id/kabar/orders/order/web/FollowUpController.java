@@ -9,6 +9,9 @@ import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.RefundOrder;
 import id.kabar.orders.order.request.ShipOrder;
 import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.rejection.RejectedRequests;
+import id.kabar.orders.rejection.Report;
+import id.kabar.orders.rejection.ReportRoute;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -48,13 +51,16 @@ class FollowUpController {
   @interface IdempotentResponses {}
 
   private final OrderRequests requests;
+  private final RejectedRequests rejected;
 
-  FollowUpController(OrderRequests requests) {
+  FollowUpController(OrderRequests requests, RejectedRequests rejected) {
+    this.rejected = rejected;
     this.requests = requests;
   }
 
   @Operation(summary = "Report a refund")
   @IdempotentResponses
+  @ReportRoute(Report.REFUND)
   @PostMapping("/orders/{id}/refunds")
   ResponseEntity<RefundView> refund(
       @PathVariable UUID id,
@@ -66,6 +72,7 @@ class FollowUpController {
 
   @Operation(summary = "Report a refund by order number")
   @IdempotentResponses
+  @ReportRoute(Report.REFUND)
   @PostMapping("/refunds")
   ResponseEntity<RefundView> refundByNumber(
       @RequestBody(required = true) @ValidBody(require = "orderNumber") RefundOrder request,
@@ -76,6 +83,7 @@ class FollowUpController {
 
   @Operation(summary = "Report a shipment")
   @IdempotentResponses
+  @ReportRoute(Report.SHIPMENT)
   @PostMapping("/orders/{id}/shipments")
   ResponseEntity<ShipmentView> ship(
       @PathVariable UUID id,
@@ -87,6 +95,7 @@ class FollowUpController {
 
   @Operation(summary = "Report a shipment by order number")
   @IdempotentResponses
+  @ReportRoute(Report.SHIPMENT)
   @PostMapping("/shipments")
   ResponseEntity<ShipmentView> shipByNumber(
       @RequestBody(required = true) @ValidBody(require = "orderNumber") ShipOrder request,
@@ -98,6 +107,8 @@ class FollowUpController {
   private ResponseEntity<RefundView> recordRefund(
       @Nullable UUID id, RefundOrder request, @Nullable List<InvalidField> warnings) {
     Recorded<OrderRefunded> refund = requests.refund(id, request, Origin.Http.REQUEST);
+    rejected.accepted(
+        Report.of(Report.REFUND, id, request.orderNumber(), request.reference()), refund.created());
     return RecordedResponse.of(refund)
         .body(RefundView.of(refund.value(), RecordedResponse.warnings(refund, warnings)));
   }
@@ -105,6 +116,9 @@ class FollowUpController {
   private ResponseEntity<ShipmentView> recordShipment(
       @Nullable UUID id, ShipOrder request, @Nullable List<InvalidField> warnings) {
     Recorded<? extends ParcelEvent> shipment = requests.ship(id, request, Origin.Http.REQUEST);
+    rejected.accepted(
+        Report.of(Report.SHIPMENT, id, request.orderNumber(), request.reference()),
+        shipment.created());
     return RecordedResponse.of(shipment)
         .body(ShipmentView.of(shipment.value(), RecordedResponse.warnings(shipment, warnings)));
   }

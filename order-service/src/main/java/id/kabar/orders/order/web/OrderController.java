@@ -17,6 +17,9 @@ import id.kabar.orders.order.request.PayOrder;
 import id.kabar.orders.order.request.PlaceOrder;
 import id.kabar.orders.order.request.ReportCancellation;
 import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.rejection.RejectedRequests;
+import id.kabar.orders.rejection.Report;
+import id.kabar.orders.rejection.ReportRoute;
 import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -49,13 +52,16 @@ class OrderController {
   private final OrderCancellations cancellations;
   private final Caller caller;
   private final OrderRequests requests;
+  private final RejectedRequests rejected;
 
   OrderController(
       VisibleOrders orders,
       OrderPayments payments,
       OrderCancellations cancellations,
       Caller caller,
-      OrderRequests requests) {
+      OrderRequests requests,
+      RejectedRequests rejected) {
+    this.rejected = rejected;
     this.orders = orders;
     this.payments = payments;
     this.cancellations = cancellations;
@@ -73,12 +79,14 @@ class OrderController {
       responseCode = "409",
       description =
           "The order of this number has another customer or currency; without a revision, also if it has another amount or is cancelled")
+  @ReportRoute(Report.PAYMENT)
   @PostMapping(path = "/payments", consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<OrderView> reportPayment(
       @RequestBody(required = true) @ValidBody(require = "orderNumber") PlaceOrder request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return withLocation(requests.pay(request, Origin.Http.REQUEST), warnings);
+    return withLocation(
+        accepted(Report.PAYMENT, requests.pay(request, Origin.Http.REQUEST)), warnings);
   }
 
   @Operation(
@@ -91,12 +99,16 @@ class OrderController {
           "With payLater: the order was already confirmed or paid. With a revision: the order already existed")
   @ApiResponse(responseCode = "201", description = "The PENDING order; Location is its URL")
   @ApiResponse(responseCode = "409", description = "Another order has this number")
+  @ReportRoute(Report.CONFIRMATION)
   @PostMapping(path = "/orders", consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<OrderView> place(
       @RequestBody(required = true) @ValidBody PlaceOrder request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return withLocation(requests.place(request, Origin.Http.REQUEST), warnings);
+    Recorded<Order> order = requests.place(request, Origin.Http.REQUEST);
+    return withLocation(
+        Boolean.TRUE.equals(request.payLater()) ? accepted(Report.CONFIRMATION, order) : order,
+        warnings);
   }
 
   @Operation(summary = "Get an order")
@@ -135,6 +147,7 @@ class OrderController {
   @ApiResponse(responseCode = "200", description = "The PAID order")
   @ApiResponse(responseCode = "404", description = "Order not found")
   @ApiResponse(responseCode = "409", description = "The order is already paid, or cancelled")
+  @ReportRoute(Report.PAYMENT)
   @PostMapping("/orders/{id}/pay")
   OrderView pay(
       @PathVariable UUID id,
@@ -142,7 +155,9 @@ class OrderController {
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
     Payment paid = caller.isShop() ? payment.toPayment() : Payment.NOW;
-    return view(payments.pay(id, paid, Submission.overHttp(payment.attachments())), warnings);
+    Recorded<Order> order = payments.pay(id, paid, Submission.overHttp(payment.attachments()));
+    rejected.accepted(Report.of(Report.PAYMENT, id, null, null), false);
+    return view(order, warnings);
   }
 
   @Operation(
@@ -177,12 +192,19 @@ class OrderController {
   @ApiResponse(responseCode = "200", description = "It was already recorded, or is outdated")
   @ApiResponse(responseCode = "404", description = "Order not found")
   @ApiResponse(responseCode = "409", description = "The order has another customer or brand")
+  @ReportRoute(Report.CANCELLATION)
   @PostMapping(path = "/cancellations", consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<OrderView> reportCancellation(
       @RequestBody(required = true) @ValidBody ReportCancellation request,
       @RequestAttribute(name = ValidBody.WARNINGS, required = false)
           @Nullable List<InvalidField> warnings) {
-    return withLocation(requests.cancel(request, Origin.Http.REQUEST), warnings);
+    return withLocation(
+        accepted(Report.CANCELLATION, requests.cancel(request, Origin.Http.REQUEST)), warnings);
+  }
+
+  private Recorded<Order> accepted(String kind, Recorded<Order> order) {
+    rejected.accepted(Report.of(kind, null, order.value().orderNumber(), null), order.created());
+    return order;
   }
 
   private static ResponseEntity<OrderView> withLocation(
