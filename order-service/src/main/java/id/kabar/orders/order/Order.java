@@ -21,6 +21,7 @@ import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.Mismatch.Difference;
 import id.kabar.orders.order.OrderChange.ChangeType;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.recovery.RowOrigin;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embedded;
@@ -35,6 +36,7 @@ import jakarta.persistence.PrePersist;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -85,6 +87,8 @@ public class Order implements Persistable<UUID> {
 
   private @Nullable UUID confirmationEventId; // null unless it is paid later
   private @Nullable UUID paymentEventId;
+  private @Nullable Long payLaterRevision; // the highest of the reports with payLater
+  private @Nullable Long placedByRow;
   private int followUps;
   private @Nullable UUID lastEventId;
   private @Nullable Instant lastEventAt;
@@ -200,7 +204,7 @@ public class Order implements Persistable<UUID> {
                 totalToRefund() - refundedAmount));
   }
 
-  public Instant recordCancellation(Cancellation request, Clock clock) {
+  private Instant recordCancellation(Cancellation request, Clock clock) {
     Instant now = now(clock);
     changes()
         .add(
@@ -210,6 +214,40 @@ public class Order implements Persistable<UUID> {
             now,
             request.cancelledAt());
     return now;
+  }
+
+  public void notePayLater(@Nullable Long revision) {
+    if (status != OrderStatus.PAID && OrderChanges.exceeds(revision, payLaterRevision)) {
+      payLaterRevision = revision;
+    }
+  }
+
+  public boolean isOutdated(Cancellation request) {
+    return changes().isOutdatedCancellation(request.revision(), status, payLaterRevision);
+  }
+
+  public void placedBy(RowOrigin row) {
+    placedByRow = row.position().id();
+  }
+
+  /**
+   * Whether the payment has overtaken this row while it waited for the order. Revisions decide
+   * instead if both reports have one.
+   */
+  public boolean wasPaidAfter(Cancellation request, RowOrigin row) {
+    boolean waited =
+        placedByRow == null
+            ? !row.recovered() && row.takenAt().isBefore(createdAt)
+            : requireNonNull(row.position().id()) < placedByRow;
+    return waited
+        && paidAt != null
+        && (request.revision() == null || changes().paymentRank() == null)
+        && !row.timeOf(request.cancelledAt()).isAfter(paidAt);
+  }
+
+  /** Whether a payment of this time is another one, such as a renewal, and no repeated report. */
+  public boolean wasPaidLongBefore(Instant time) {
+    return paidAt != null && time.isAfter(paidAt.plus(Duration.ofDays(1)));
   }
 
   /** Makes a CANCELLED order pending again. */

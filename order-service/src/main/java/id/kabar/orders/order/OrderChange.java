@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An entry in the history of an order's revisions and cancellations. It has no personal data.
  *
  * @param revision the highest that the shop had reported by then
+ * @param ownRevision that of this report; null if it had none, or version 0.4.0 recorded it
  * @param totalAmount the shop's total after the change, even if another was paid
  * @param reportedAt the shop's time of a cancellation
  */
@@ -17,10 +18,16 @@ import org.jspecify.annotations.Nullable;
 public record OrderChange(
     @Enumerated(EnumType.STRING) ChangeType type,
     @Nullable Long revision,
+    @Nullable Long ownRevision,
     long previousAmount,
     long totalAmount,
     Instant recordedAt,
     @Nullable Instant reportedAt) {
+
+  /** A report without a revision follows everything before it. */
+  @Nullable Long rank() {
+    return ownRevision == null ? revision : ownRevision;
+  }
 
   public enum ChangeType {
     /** Only the revision is new. */
@@ -30,7 +37,7 @@ public record OrderChange(
     PAID,
     REVISED_AFTER_PAYMENT,
     CANCELLED,
-    /** Keeps the revision of a repeated cancellation. */
+    /** Keeps the revision of a repeated or outdated cancellation. */
     CANCELLED_AGAIN,
     REOPENED;
 

@@ -29,7 +29,13 @@ public final class OrderChanges {
       @Nullable Instant reportedAt) {
     var change =
         new OrderChange(
-            type, isHigher(revision) ? revision : revision(), total(), total, now, reportedAt);
+            type,
+            isHigher(revision) ? revision : revision(),
+            revision,
+            total(),
+            total,
+            now,
+            reportedAt);
     if (!type.isVisible() && !all().isEmpty() && all().getLast().type() == ChangeType.UNCHANGED) {
       stored.set(stored.size() - 1, change); // a shop may report the same order periodically
     } else {
@@ -43,8 +49,9 @@ public final class OrderChanges {
     }
   }
 
-  public void noteRepeatedCancellation(@Nullable Long revision, Instant now) {
-    if (isHigher(revision)) {
+  /** A cancellation that changes nothing now may still follow a payment that arrives later. */
+  public void noteCancellation(@Nullable Long revision, Instant now) {
+    if (followsCancellations(revision)) {
       add(ChangeType.CANCELLED_AGAIN, revision, total(), now, null);
     }
   }
@@ -83,19 +90,37 @@ public final class OrderChanges {
     return revision != null && exceeds(revision(), revision);
   }
 
-  /**
-   * An edit after the payment undoes no cancellation, so it may overtake one. Of a reopened order,
-   * only its revision shows that a cancellation is not the earlier one.
-   */
-  public boolean isOutdatedCancellation(@Nullable Long revision, OrderStatus status) {
-    Long latest = status == OrderStatus.PAID ? revisionAtPayment() : revision();
-    return (revision != null && exceeds(latest, revision))
-        || of(ChangeType.CANCELLED, ChangeType.CANCELLED_AGAIN)
-            .anyMatch(it -> !exceeds(revision, it.revision()))
-        || (revision == null && of(ChangeType.REOPENED).findAny().isPresent());
+  public boolean followsCancellations(@Nullable Long revision) {
+    return exceeds(revision, cancellationRank());
   }
 
-  private static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
+  /**
+   * Only a report that would have reopened the order outdates a cancellation. Any other edit leaves
+   * it in effect, and so may overtake it.
+   *
+   * @param payLater the highest revision of the reports with payLater
+   */
+  boolean isOutdatedCancellation(
+      @Nullable Long revision, OrderStatus status, @Nullable Long payLater) {
+    if (revision == null) { // of a reopened order, it may be the earlier cancellation again
+      return of(ChangeType.REOPENED).findAny().isPresent();
+    }
+    return exceeds(status == OrderStatus.PAID ? paymentRank() : payLater, revision)
+        || !followsCancellations(revision);
+  }
+
+  @Nullable Long paymentRank() {
+    return of(ChangeType.PAID).findFirst().map(OrderChange::rank).orElse(null);
+  }
+
+  private @Nullable Long cancellationRank() {
+    return of(ChangeType.CANCELLED, ChangeType.CANCELLED_AGAIN)
+        .flatMap(it -> Stream.ofNullable(it.rank()))
+        .max(Long::compare)
+        .orElse(null);
+  }
+
+  static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
     return revision != null && (other == null || revision > other);
   }
 
@@ -126,11 +151,11 @@ public final class OrderChanges {
         .filter(it -> it.type() == ChangeType.CANCELLED);
   }
 
-  /** The cancellation in effect, if the shop made it after this revision. */
+  /** The latest cancellation, if the shop made it after this revision. */
   public Optional<Cancellation> cancellationAfter(@Nullable Long revision) {
-    return cancellation()
-        .filter(it -> exceeds(it.revision(), revision))
-        .map(it -> new Cancellation(it.revision(), cancelledAt()));
+    return revision != null && exceeds(cancellationRank(), revision)
+        ? Optional.of(new Cancellation(cancellationRank(), cancelledAt()))
+        : Optional.empty();
   }
 
   public @Nullable Instant cancelledAt() {

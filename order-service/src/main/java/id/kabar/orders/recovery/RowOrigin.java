@@ -40,6 +40,10 @@ public record RowOrigin(
     return new RowOrigin(other, createdAt, takenAt, recovered, timeIsNoEvidence);
   }
 
+  public RowPosition position() {
+    return RowPosition.of(key);
+  }
+
   Map<String, String> headers() {
     Map<String, String> headers = new HashMap<>();
     headers.put(recovered ? "kabar-recovered-from" : "kabar-taken-at", takenAt.toString());

@@ -31,7 +31,7 @@ class OrderChangesIT {
   @Autowired Shop shop;
   @Autowired OrderEvents events;
 
-  private final String number = UUID.randomUUID().toString();
+  private String number = UUID.randomUUID().toString();
 
   @ParameterizedTest
   @CsvSource(
@@ -50,18 +50,22 @@ class OrderChangesIT {
           place:15@1 pay:10@2 place:15@1 refund:15         | 201 201 200 409     | PAID 10      | Paid:10
           pay:10@1 place:15@6 cancel@5                     | 201 200 201         | PAID 10      | Paid:10 PaidCancelled:10
           place:10 cancelById cancel@2 pay:10@2 cancel@2   | 201 200 200 201 200 | PAID 10      | Paid:10
-          confirm:10 ship cancel@5 pay:10@4 track          | 201 201 201 201 200 | PAID 10      | Confirmed:10 Shipped:10 Cancelled:10 Paid:10
+          confirm:10 ship cancel@5 pay:10@4 track          | 201 201 201 201 200 | PAID 10      | Confirmed:10 Shipped:10 Cancelled:10 Paid:10 PaidCancelled:10
           pay:10@2 place:15@1 refund:15                    | 201 200 409         | PAID 10      | Paid:10
           pay:10@1 pay:15@1 refund:16 refund:15            | 201 200 409 201     | PAID 10      | Paid:10 Refunded:10
           pay:10 confirm:15@2 place:5@3 refund:15          | 201 200 200 201     | PAID 10      | Paid:10 Refunded:10
           cancel place:10 cancel cancel pay:10             | 404 201 201 200 409 | CANCELLED 10 | Cancelled:10
           place:10 cancel! cancel                          | 201 201 200         | CANCELLED 10 | ''
-          place:10@2 cancel@1                              | 201 200             | PENDING 10   | ''
+          place:10@2 cancel@1                              | 201 201             | CANCELLED 10 | Cancelled:10
+          confirm:10@2 cancel@1                            | 201 200             | PENDING 10   | Confirmed:10
+          confirm:10@2 cancel@1 cancel                     | 201 200 201         | CANCELLED 10 | Confirmed:10 Cancelled:10
+          confirm:10@1 place:15@4 cancel@3                 | 201 200 201         | CANCELLED 15 | Confirmed:10 Cancelled:15
+          place:10 cancel@2! pay:10@1                      | 201 201 201         | PAID 10      | Paid:10
           pay:10@1 cancel@1 pay:10@1 cancel@2 refund:10    | 201 201 200 200 201 | PAID 10      | Paid:10 PaidCancelled:10 Refunded:10
           pay:10! cancel ship track                        | 201 201 201 201     | PAID 10      | PaidCancelled:10 Shipped:10 TrackingAdded:10
           pay:10@2 cancel@1                                | 201 200             | PAID 10      | Paid:10
           place:10 cancel@2 pay:10@2 cancel@2 cancel       | 201 201 201 200 200 | PAID 10      | Cancelled:10 Paid:10
-          place:10 cancel@2 pay:10@1 cancel@2 ship         | 201 201 201 200 201 | PAID 10      | Cancelled:10 Paid:10 Shipped:10
+          place:10 cancel@2 pay:10@1 cancel@2 ship         | 201 201 201 200 201 | PAID 10      | Cancelled:10 Paid:10 PaidCancelled:10 Shipped:10
           confirm:10 cancel@2 pay:15@3 cancel@3            | 201 201 201 201     | PAID 15      | Confirmed:10 Cancelled:10 Paid:15 PaidCancelled:15
           place:10@1 cancel@1 confirm:10@1 place:15@2      | 201 201 200 200     | CANCELLED 15 | Cancelled:10
           place:10 cancel@2 confirm:10@3 cancel@2 ship     | 201 201 201 200 201 | PENDING 10   | Cancelled:10 Confirmed:10 Shipped:10
@@ -69,7 +73,7 @@ class OrderChangesIT {
           confirm:10 ship cancel track                     | 201 201 201 200     | CANCELLED 10 | Confirmed:10 Shipped:10 Cancelled:10
           pay:10 ship cancel! track                        | 201 201 201 200     | PAID 10      | Paid:10 Shipped:10
           place:10 cancelById payById payById@1 cancelById | 201 200 409 200 409 | PAID 10      | Paid:10
-          place:10@2 cancelById@1                          | 201 200             | PENDING 10   | ''
+          confirm:10@2 cancelById@1                        | 201 200             | PENDING 10   | Confirmed:10
           """)
   void reportsCauseTheirEventsOnce(String reports, String statuses, String state, String emails) {
     assertThat(String.join(" ", reportAll(reports))).isEqualTo(statuses);
@@ -132,6 +136,45 @@ class OrderChangesIT {
     reportAll("pay:10@1 place:15@2 place:" + total + "@3 refund:10");
 
     assertThat(shop.inOutbox(id(), "revisedAmount")).containsExactly(null, revised);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "place:10@5 cancel@3 pay:10@4,     PAID",
+    "place:10@5 cancel@4 pay:10@3,     PAID cancelled",
+    "cancel@1 cancel@3 pay:10@2,       PAID cancelled",
+    "confirm:10@5 cancel@3 pay:10@2,   PAID cancelled",
+    "place:10@5 cancel@3 confirm:10@4, PENDING",
+    "place:10@5 cancel@3 confirm:10@2, CANCELLED cancelled"
+  })
+  void orderOfArrivalDoesNotChangeWhetherAnOrderEndsPaidOrCancelled(String reports, String end) {
+    List<String> all = List.of(reports.split(" ", -1));
+    for (String arrival : List.of("012", "021", "102", "120", "201", "210")) {
+      number = UUID.randomUUID().toString();
+      report("place:10@0");
+      arrival.chars().forEach(index -> report(all.get(index - '0')));
+
+      JsonNode order = shop.get("/orders/" + id()).json();
+      assertThat(
+              order.get("status").asString()
+                  + (order.hasNonNull("cancelledAt") ? " cancelled" : ""))
+          .as(arrival)
+          .isEqualTo(end);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-01-02T00:00:00Z, 0", "2026-02-01T00:00:00Z, 1"})
+  void paymentOverADayAfterTheFirstHasAWarning(String paidAt, int warnings) {
+    order("/payments", "'totalAmount': 10, 'paidAt': '2026-01-01T00:00:00Z'");
+
+    Response again = order("/payments", "'totalAmount': 10, 'paidAt': '" + paidAt + "'");
+
+    assertThat(again.status()).isEqualTo(200);
+    assertThat(again.json().path("warnings").findValuesAsString("field"))
+        .hasSize(warnings)
+        .isSubsetOf("paidAt");
+    assertThat(shop.eventsOf(id())).isOne();
   }
 
   @Test

@@ -12,6 +12,7 @@ import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.EventSettings;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.history.Submission;
+import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.springframework.web.ErrorResponseException;
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
 public class OrderCancellations {
+
+  private static final String BEFORE_PAYMENT =
+      "does not follow the order's payment, which was reported later, so nothing was changed; to cancel the paid order, report the cancellation again";
 
   private final VisibleOrders visible;
   private final OrderEvents events;
@@ -42,9 +46,8 @@ public class OrderCancellations {
       UUID id, @Nullable String brand, Cancellation request, Submission report) {
     Order order = visible.lockToPayOrCancel(id);
     order.requireCustomerAndBrand(null, brand);
-    return request.revision() != null
-            && order.changes().isOutdatedCancellation(request.revision(), order.status())
-        ? repeatedCancellation(order, report).outdated(order)
+    return request.revision() != null && order.isOutdated(request)
+        ? outdated(order, request, report)
         : cancelUnpaid(order, request, !settings.cancellations(), report);
   }
 
@@ -53,11 +56,14 @@ public class OrderCancellations {
       OrderSelector selector, Cancellation request, boolean silent, Submission report) {
     Order order = visible.lock(selector);
     if (order.isCancelled()) {
-      order.changes().noteRepeatedCancellation(request.revision(), clock.instant());
+      order.changes().noteCancellation(request.revision(), clock.instant());
       return repeatedCancellation(order, report);
     }
-    if (order.changes().isOutdatedCancellation(request.revision(), order.status())) {
-      return repeatedCancellation(order, report).outdated(order);
+    if (order.isOutdated(request)) {
+      return outdated(order, request, report);
+    }
+    if (report.origin() instanceof RowOrigin row && order.wasPaidAfter(request, row)) {
+      return repeatedCancellation(order, report).ignoring("cancelledAt", BEFORE_PAYMENT);
     }
     return order.status() == OrderStatus.PAID
         ? events.save(order, order.cancelPaid(request, silent, clock), report)
@@ -75,6 +81,13 @@ public class OrderCancellations {
         ? result.ignoring(
             "notify", "has no effect, because the order already has a cancellation email")
         : result;
+  }
+
+  private Recorded<Order> outdated(Order order, Cancellation request, Submission report) {
+    if (order.status() != OrderStatus.PAID) {
+      order.changes().noteCancellation(request.revision(), clock.instant());
+    }
+    return repeatedCancellation(order, report).outdated(order);
   }
 
   private Recorded<Order> repeatedCancellation(Order order, Submission report) {

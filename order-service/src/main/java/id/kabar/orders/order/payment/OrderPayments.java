@@ -1,7 +1,7 @@
 package id.kabar.orders.order.payment;
 
 import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.order.Cancellation;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.NewOrder;
@@ -128,9 +128,11 @@ public class OrderPayments {
     Long revision = request.revision();
     if (order == null) {
       order = new Order(ids.get(), request, clock);
+      order.notePayLater(revision);
     } else {
       order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
-      if (order.changes().isHigher(revision)) {
+      order.notePayLater(revision);
+      if (order.changes().followsCancellations(revision)) {
         reopenIfCancelled(order);
       }
       if (order.isPaidLater()
@@ -152,15 +154,24 @@ public class OrderPayments {
     return pay(visible.lockToPayOrCancel(id), payment, events.namespace(), report);
   }
 
-  /** If a later cancellation has overtaken the payment, the order stays cancelled. */
+  /**
+   * If a later cancellation has overtaken the payment, the order stays cancelled. A customer who
+   * read that no payment is due then learns that the paid order is cancelled.
+   */
   private Recorded<Order> pay(Order order, Payment payment, UUID installation, Submission report) {
     Optional<Cancellation> later = order.changes().cancellationAfter(payment.revision());
     if (payment.revision() != null) {
       reopenIfCancelled(order);
     }
-    Optional<OrderPaid> paid = order.pay(payment, installation, clock);
-    later.ifPresent(it -> order.recordCancellation(it, clock));
-    return events.save(order, paid, report);
+    Recorded<Order> paid = events.save(order, order.pay(payment, installation, clock), report);
+    if (later.isPresent()) {
+      boolean silent = events.idOf(order, OrderCancelled.class) == null;
+      events.save(
+          order,
+          order.cancelPaid(later.get(), silent, clock),
+          new Submission(report.origin(), null));
+    }
+    return paid;
   }
 
   /**

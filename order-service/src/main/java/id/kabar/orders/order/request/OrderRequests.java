@@ -29,6 +29,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class OrderRequests {
 
+  private static final String SECOND_PAYMENT =
+      "is over a day after this order's payment, so no receipt was sent; give each renewal its own orderNumber";
+
   private final OrderPayments payments;
   private final OrderCancellations cancellations;
   private final OrderFollowUps followUps;
@@ -80,9 +83,13 @@ public class OrderRequests {
     recovery.noteReport(origin);
     NewOrder order = request.toNewOrder();
     var report = new Submission(origin.reporting(request.paidAt()), request.attachments());
-    return duplicates.run(
-        requireNonNull(order.orderNumber()),
-        () -> payments.placeAndPay(order, request.payment(origin), report));
+    Recorded<Order> paid =
+        duplicates.run(
+            requireNonNull(order.orderNumber()),
+            () -> payments.placeAndPay(order, request.payment(origin), report));
+    return request.paidAt() != null && paid.value().wasPaidLongBefore(request.paidAt())
+        ? paid.ignoring("paidAt", SECOND_PAYMENT)
+        : paid;
   }
 
   public Recorded<Order> cancel(ReportCancellation request, Origin origin) {

@@ -1,6 +1,9 @@
 package id.kabar.orders.shopoutbox.table;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.orders.api.TypedText;
+import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.report.RelatedRow;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,7 +41,7 @@ public record Row(
   }
 
   public static long idOf(String key) {
-    return Long.parseLong(key.substring(0, key.indexOf('@')));
+    return requireNonNull(RowPosition.of(key).id());
   }
 
   public String key() {

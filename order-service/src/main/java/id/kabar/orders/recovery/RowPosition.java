@@ -1,0 +1,19 @@
+package id.kabar.orders.recovery;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A place in the shop's outbox. The function {@code is_later} compares two.
+ *
+ * @param id null for a request that could not reach the table
+ * @param createdMs by the shop's clock, unless the id is null
+ */
+public record RowPosition(@Nullable Long id, long createdMs) {
+
+  /** The position of a row, whose key is ID@CREATED_MS. */
+  public static RowPosition of(String rowKey) {
+    int at = rowKey.indexOf('@');
+    return new RowPosition(
+        Long.valueOf(rowKey.substring(0, at)), Long.parseLong(rowKey.substring(at + 1)));
+  }
+}
