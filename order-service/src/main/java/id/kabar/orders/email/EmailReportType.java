@@ -1,6 +1,6 @@
 package id.kabar.orders.email;
 
-import id.kabar.orders.rejection.RejectedReports;
+import id.kabar.orders.report.Disputes;
 import id.kabar.orders.report.ReportType;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -10,14 +10,14 @@ import org.springframework.context.annotation.Configuration;
 class EmailReportType {
 
   @Bean
-  ReportType<SendEmail> emailReport(RequestedEmails emails, RejectedReports rejected) {
+  ReportType<SendEmail> emailReport(RequestedEmails emails, Disputes disputes) {
     return new ReportType<>(
         "email",
         SendEmail.class,
         /* needsOrder= */ false,
         (body, row) -> {
           if (body.orderNumber() != null) { // it shows the order's data to any recipient
-            rejected.requireUndisputed(body.orderNumber());
+            disputes.requireNone(body.orderNumber());
           }
           return emails.requestByRow(body, row);
         });

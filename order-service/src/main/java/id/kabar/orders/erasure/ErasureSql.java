@@ -100,6 +100,14 @@ final class ErasureSql {
         set reason = regexp_replace(reason, :pattern, 'erased', 'g'),
             requested_by = regexp_replace(requested_by, :pattern, 'erased', 'g')
         where reason ~ :pattern or requested_by ~ :pattern
+      ), early_corrections as (
+        update latest_correction
+        set reason = regexp_replace(reason, :pattern, 'erased', 'g'),
+            requested_by = regexp_replace(requested_by, :pattern, 'erased', 'g')
+        where row_key is not null and address !~ :pattern
+      ), early_addresses as (
+        delete from latest_correction
+        where row_key is not null and address ~ :pattern
       ), refunds as (
         update refund
         set reason = regexp_replace(reason, :pattern, 'erased', 'g')

@@ -6,6 +6,7 @@ import id.kabar.operators.StoredAddress;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.PersonalFields;
 import id.kabar.orders.erasure.FormerAddresses.Kept;
+import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.support.database.LongRunningDataSource;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -35,9 +36,11 @@ class Erasures {
 
   private final JdbcClient jdbc;
   private final FormerAddresses former;
+  private final RejectedReports rejected;
   private final TransactionTemplate transaction;
 
-  Erasures(DataSource connections) {
+  Erasures(DataSource connections, RejectedReports rejected) {
+    this.rejected = rejected;
     DataSource longRunning = new LongRunningDataSource(connections);
     this.jdbc = JdbcClient.create(longRunning);
     this.former = new FormerAddresses(jdbc);
@@ -91,6 +94,7 @@ class Erasures {
     jdbc.sql(ErasureSql.REASONS)
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
+    rejected.erase(customer);
     return transaction.execute(_ -> eraseOrdersAndEmails(customer, events, found, begun, kept));
   }
 

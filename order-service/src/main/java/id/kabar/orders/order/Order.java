@@ -363,6 +363,17 @@ public class Order implements Persistable<UUID> {
     return true;
   }
 
+  public void addFormerAddress(EmailAddress address) {
+    if (!hasHad(address)) {
+      recipient = recipient.correctedTo(address).correctedTo(recipient.current());
+    }
+  }
+
+  /** Whether this is the digest of an address that the order has or had. */
+  public boolean hasHad(ErasedAddress digest) {
+    return recipient.matches(digest, identity().salt());
+  }
+
   public void restoreFirstAddress(ErasedAddress first) {
     recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()));
   }

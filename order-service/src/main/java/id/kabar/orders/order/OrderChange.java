@@ -1,5 +1,6 @@
 package id.kabar.orders.order;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record OrderChange(
     @Enumerated(EnumType.STRING) ChangeType type,
     @Nullable Long revision,
-    @Nullable Long ownRevision,
+    @JsonIgnore @Nullable Long ownRevision,
     long previousAmount,
     long totalAmount,
     Instant recordedAt,

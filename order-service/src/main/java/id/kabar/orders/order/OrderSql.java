@@ -8,7 +8,7 @@ final class OrderSql {
   // A unique violation would abort the transaction, which may still have to store its response.
   static final String LOCK_NUMBER =
       """
-      select true
+      select exists (select from latest_correction where order_number = :orderNumber and address is not null)
       from pg_advisory_xact_lock(hashtextextended('order_number ' || :orderNumber, 0))
       """;
 

@@ -32,7 +32,10 @@ public interface Orders extends Repository<Order, UUID> {
   @Query("from ShopOrder o where o.orderNumber = :orderNumber") // declared, so parsed at startup
   Optional<Order> findLockedByOrderNumber(String orderNumber);
 
-  /** Serializes the transactions that may create the order of this number. */
+  /**
+   * Serializes the transactions that may create the order of this number. Returns whether a
+   * correction has preceded it, which saves every other order a statement.
+   */
   @NativeQuery(OrderSql.LOCK_NUMBER)
   boolean lockNumber(String orderNumber);
 

@@ -28,6 +28,14 @@ record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
     return isErased() || all().anyMatch(each -> ErasedAddress.matches(each.value(), address, salt));
   }
 
+  boolean matches(ErasedAddress digest, String salt) {
+    return all()
+        .anyMatch(
+            each ->
+                digest.replacesSameAs(each.value())
+                    || ErasedAddress.matches(digest.stored(), each, salt));
+  }
+
   Recipient correctedTo(EmailAddress address) {
     return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList());
   }

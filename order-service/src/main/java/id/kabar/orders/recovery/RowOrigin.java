@@ -35,11 +35,6 @@ public record RowOrigin(
     return new RowOrigin(key, createdAt, takenAt, recovered, timeIsNoEvidence || reported == null);
   }
 
-  /** For a correction that is applied ahead of its turn, together with this row. */
-  public RowOrigin withKey(String other) {
-    return new RowOrigin(other, createdAt, takenAt, recovered, timeIsNoEvidence);
-  }
-
   public RowPosition position() {
     return RowPosition.of(key);
   }

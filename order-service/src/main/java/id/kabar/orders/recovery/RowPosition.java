@@ -1,5 +1,7 @@
 package id.kabar.orders.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,5 +17,12 @@ public record RowPosition(@Nullable Long id, long createdMs) {
     int at = rowKey.indexOf('@');
     return new RowPosition(
         Long.valueOf(rowKey.substring(0, at)), Long.parseLong(rowKey.substring(at + 1)));
+  }
+
+  /** The first position that neither of two rows follows. */
+  public RowPosition orLater(RowPosition other) {
+    return new RowPosition(
+        Math.max(requireNonNull(id), requireNonNull(other.id)),
+        Math.max(createdMs, other.createdMs));
   }
 }

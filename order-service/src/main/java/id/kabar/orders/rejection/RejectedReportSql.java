@@ -13,14 +13,14 @@ final class RejectedReportSql {
   static final String RECORD =
       """
       with report as (
-        insert into rejected_report as r (kind, order_id, reference, problem, order_number)
-        values (:kind, cast(:order as uuid), cast(:reference as text), cast(:problem as json),
+        insert into rejected_report as r (kind, order_id, reference, problem, disputed_address, order_number)
+        values (:kind, cast(:order as uuid), cast(:reference as text), cast(:problem as json), cast(:address as text),
       """
           + NUMBER
           + """
         )
         on conflict (coalesce(order_number, order_id::text), kind, reference) do update
-        set attempts = r.attempts + 1, last_at = now(), problem = excluded.problem
+        set attempts = r.attempts + 1, last_at = now(), problem = excluded.problem, disputed_address = excluded.disputed_address
         returning id
       ), linked as (
         insert into rejected_row as l (row_key, report_id)
@@ -71,15 +71,22 @@ final class RejectedReportSql {
               or (coalesce(reference, '') !~ '/.' and order_number = cast(:number as text)))))
       """;
 
-  static final String IS_DISPUTED =
+  private static final String IS_DISPUTE =
+      "kind in ('order', 'confirmation', 'payment') and " + NAMES_ANOTHER_CUSTOMER;
+
+  static final String DISPUTES =
       """
-      select count(*) > 0
+      select coalesce(disputed_address, '')
       from rejected_report
-      where coalesce(order_number, order_id::text) = :number
-        and kind in ('order', 'confirmation', 'payment')
-        and
+      where coalesce(order_number, order_id::text) = :number and
       """
-          + NAMES_ANOTHER_CUSTOMER;
+          + IS_DISPUTE;
+
+  static final String WITH_ADDRESS =
+      "select id, order_number, disputed_address from rejected_report where disputed_address is not null";
+
+  static final String ERASE_ADDRESS =
+      "update rejected_report set disputed_address = null where id = :id";
 
   static final String AWAITS_REJECTED_PAYMENT =
       """
@@ -157,12 +164,16 @@ final class RejectedReportSql {
 
   static final String DISMISS = "delete from rejected_report where id = :id returning *";
 
+  /** A dispute withholds rows for as long as its own row is failed. */
   static final String PRUNE =
       """
-      delete from rejected_report
-      where last_at < now() - cast(:retention as interval)
-         or id in (select id from rejected_report order by last_at desc offset :limit)
-      """;
+      delete from rejected_report r
+      where (last_at < now() - cast(:retention as interval)
+          or id in (select id from rejected_report order by last_at desc offset :limit))
+        and not (exists (select from rejected_row where report_id = r.id) and
+      """
+          + IS_DISPUTE
+          + ")";
 
   private RejectedReportSql() {}
 }

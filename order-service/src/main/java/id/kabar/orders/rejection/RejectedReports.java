@@ -1,6 +1,8 @@
 package id.kabar.orders.rejection;
 
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -16,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.http.ProblemDetail;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -58,6 +61,7 @@ public class RejectedReports {
     long id =
         statement(RejectedReportSql.RECORD, report)
             .param("problem", JsonMapper.shared().writeValueAsString(rejection))
+            .param("address", rejection.namesAnotherCustomer() ? report.customerDigest() : null)
             .param("row", rowKey)
             .query(Long.class)
             .single();
@@ -100,17 +104,26 @@ public class RejectedReports {
   }
 
   /**
-   * Rejects a row whose order number was also reported for another customer. A shop that uses a
-   * number twice, for example after a restore, sees no 409 and continues. Its next rows would reach
-   * the customer of the first order.
+   * The addresses of the orders and payments that were rejected because the number belongs to
+   * another customer. An address that was erased, or that version 0.4.0 rejected, is empty.
    */
-  public void requireUndisputed(String orderNumber) {
-    if (jdbc.sql(RejectedReportSql.IS_DISPUTED)
+  public List<Optional<ErasedAddress>> disputesOf(String orderNumber) {
+    return jdbc.sql(RejectedReportSql.DISPUTES)
         .param("number", orderNumber)
-        .query(Boolean.class)
-        .single()) {
-      throw Problem.CUSTOMER_MISMATCH.exception(
-          "This order number was also reported for another customer, so this row may belong to either order. If the customer has a new address, correct it with `kabar order NUMBER --correct-address`; otherwise give the second order another number. Then retry the order's failed rows, oldest first.");
+        .query((row, _) -> ErasedAddress.parse(row.getString(1)))
+        .list();
+  }
+
+  /** The disputes stay. */
+  public void erase(EmailAddress address) {
+    record Dispute(long id, String orderNumber, String disputedAddress) {}
+    for (Dispute it :
+        jdbc.sql(RejectedReportSql.WITH_ADDRESS)
+            .query(new DataClassRowMapper<>(Dispute.class))
+            .list()) {
+      if (ErasedAddress.matches(it.disputedAddress(), address, it.orderNumber())) {
+        jdbc.sql(RejectedReportSql.ERASE_ADDRESS).param("id", it.id()).update();
+      }
     }
   }
 

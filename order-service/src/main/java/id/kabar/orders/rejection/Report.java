@@ -2,9 +2,13 @@ package id.kabar.orders.rejection;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.StrictUuids;
 import id.kabar.orders.api.TypedText;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +21,17 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What identifies a report. Of a rejected one, it has what a possibly malformed body reveals. */
+/**
+ * What identifies a report. Of a rejected one, it has what a possibly malformed body reveals.
+ *
+ * @param customer as the shop typed it, so it may be invalid
+ */
 public record Report(
-    String kind, @Nullable UUID orderId, @Nullable String orderNumber, @Nullable String reference) {
+    String kind,
+    @Nullable UUID orderId,
+    @Nullable String orderNumber,
+    @Nullable String reference,
+    @Nullable EmailAddress customer) {
 
   public static final String CONFIRMATION = "confirmation";
   public static final String PAYMENT = "payment";
@@ -29,7 +41,7 @@ public record Report(
   public static final String EMAIL = "email";
 
   private static final Set<String> FIELDS =
-      Set.of("orderNumber", "reference", "payLater", "kind", "key");
+      Set.of("orderNumber", "reference", "payLater", "kind", "key", "customerEmail");
 
   /** The identifiers that the API accepts; any other text may be personal, or unfit for a log. */
   private static final Pattern IDENTIFIER =
@@ -38,7 +50,16 @@ public record Report(
   private static final Map<String, Pattern> OTHER_IDENTIFIERS =
       Map.of(
           "kind", Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}"), // also with wrong separators
-          "key", Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"));
+          "key", Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"),
+          "customerEmail", Pattern.compile(".{1,400}"));
+
+  public Report(
+      String kind,
+      @Nullable UUID orderId,
+      @Nullable String orderNumber,
+      @Nullable String reference) {
+    this(kind, orderId, orderNumber, reference, null);
+  }
 
   /** The body of a request by id need not have the order's number. */
   public static Report of(
@@ -57,15 +78,34 @@ public record Report(
         || (id != null && !StrictUuids.isCanonical(id))) {
       return Optional.empty();
     }
-    UUID order = id == null ? null : UUID.fromString(id);
-    return Optional.of(of(kind, order, fields.get("orderNumber"), referenceOf(kind, fields)));
+    return Optional.of(
+        id == null
+            ? of(kind, fields)
+            : of(kind, UUID.fromString(id), null, referenceOf(kind, fields)));
   }
 
   /** Unlike a request, every row counts, because no caller sees its rejection. */
   public static Report ofRow(String type, byte[] body) {
     Map<String, String> fields = topLevelFields(body);
     String kind = type.equals("order") && isPaidLater(fields) ? CONFIRMATION : type;
-    return new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields));
+    return of(kind, fields);
+  }
+
+  private static Report of(String kind, Map<String, String> fields) {
+    String typed = fields.get("customerEmail");
+    EmailAddress customer = typed == null ? null : new EmailAddress(typed);
+    return new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields), customer);
+  }
+
+  /** What a rejected report may keep of its address; null if that is invalid. */
+  @Nullable String customerDigest() {
+    try {
+      return customer == null || orderNumber == null
+          ? null
+          : ErasedAddress.of(EmailAddress.read(customer.value()), orderNumber, List.of()).stored();
+    } catch (InvalidValue invalid) {
+      return null;
+    }
   }
 
   public static @Nullable String orderNumberOf(byte[] body) {

@@ -1,20 +1,29 @@
 package id.kabar.orders.report;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.correction.CorrectionRow;
+import id.kabar.orders.order.correction.EarlyCorrections;
+import id.kabar.orders.order.correction.NewCorrection;
 import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.PlaceOrder;
 import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.RelatedRow.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -27,26 +36,32 @@ import org.springframework.web.ErrorResponseException;
  */
 @Component
 record CorrectionsFirst(
-    ReportType<CorrectAddress> correction,
     OrderCorrections corrections,
+    EarlyCorrections early,
     OrderPayments payments,
+    Disputes disputes,
     RejectedReports rejected,
-    JsonBodies bodies)
-    implements CorrectionRows {
+    JsonBodies bodies) {
 
-  @Override
-  public Recorded<?> applyBefore(
+  static final String TYPE = "correction";
+
+  /**
+   * Runs a use case after the waiting corrections of its order, in the caller's transaction. Throws
+   * if it records something new while a correction is unresolved; the caller then rolls back.
+   *
+   * @param related by id
+   */
+  Recorded<?> applyBefore(
       Object request, RowOrigin own, Supplier<Recorded<?>> useCase, List<RelatedRow> related) {
     if (related.isEmpty()) {
       return useCase.get();
     }
+    List<EmailAddress> named = new ArrayList<>();
     if (request instanceof PlaceOrder order) {
-      if (payments.isOfAnotherCustomer(order.toNewOrder())) {
-        return useCase.get(); // rejects it
-      }
-      payments.placeIfAbsent(order.toNewOrder());
+      payments.placeIfAbsent(order.toNewOrder(), own, null);
+      named.add(order.customerEmail());
     }
-    applyWaiting(own, related);
+    applyWaiting(own, related, named);
     Recorded<?> result = useCase.get();
     if (result.created() && !(request instanceof CorrectAddress)) {
       related.forEach(this::requireResolved);
@@ -54,26 +69,61 @@ record CorrectionsFirst(
     return result;
   }
 
-  @Override
-  public void placeAsBefore(Object request, ErasedAddress first) {
+  /**
+   * Creates the lost order of a readdressed row with its erased first address, so that its events
+   * get the ids that they had.
+   */
+  void placeAsBefore(Object request, RowOrigin own, ErasedAddress first) {
     if (request instanceof PlaceOrder order && !first.eventIds().isEmpty()) {
-      payments.placeIfAbsent(order.toNewOrder(), first);
+      payments.placeIfAbsent(order.toNewOrder(), own, first);
     }
   }
 
-  private void applyWaiting(RowOrigin own, List<RelatedRow> related) {
+  Recorded<Order> apply(CorrectAddress request, CorrectionRow row, List<EmailAddress> named) {
+    String number = requireNonNull(request.orderNumber());
+    disputes.requireNoneOrFor(number, request.customerEmail(), named);
+    return corrections.correctOnce(number, request.toNewCorrection(NewCorrection.BY_ROW), row);
+  }
+
+  /** Keeps the waiting corrections of an unknown order, which may arrive late or over HTTP. */
+  void keepEarly(RowOrigin own, List<RelatedRow> related, Duration wait) {
     for (RelatedRow row : related) {
       try {
         if (row.kind() == Kind.WAITING_CORRECTION) {
-          correction.useCase().apply(read(row, CorrectAddress.class), own.withKey(row.key()));
-        } else if (row.kind() == Kind.ORDER_OR_PAYMENT
-            && payments.isOfAnotherCustomer(read(row, PlaceOrder.class).toNewOrder())) {
-          return;
+          NewCorrection correction =
+              read(row, CorrectAddress.class).toNewCorrection(NewCorrection.BY_ROW);
+          early.keep(row.orderNumber(), correction, placed(row, own, related), wait);
+        }
+      } catch (ErrorResponseException _) {
+        // The row gets this error at its own turn.
+      }
+    }
+  }
+
+  /** {@code named} collects the addresses of the orders and payments before each correction. */
+  private void applyWaiting(RowOrigin own, List<RelatedRow> related, List<EmailAddress> named) {
+    for (RelatedRow row : related) {
+      try {
+        if (row.kind() == Kind.ORDER_OR_PAYMENT) {
+          named.add(read(row, PlaceOrder.class).customerEmail());
+        } else if (row.kind() == Kind.WAITING_CORRECTION) {
+          CorrectAddress request = read(row, CorrectAddress.class);
+          apply(request, placed(row, own, related), named);
         }
       } catch (OrderRejection | ErrorResponseException _) {
         // The row gets this error at its own turn. A correction stays unresolved.
       }
     }
+  }
+
+  /** The shop's clock may have been set back since an earlier correction. */
+  private static CorrectionRow placed(RelatedRow row, RowOrigin own, List<RelatedRow> related) {
+    RowPosition position =
+        related.stream()
+            .filter(other -> other.id() < row.id())
+            .map(other -> RowPosition.of(other.key()))
+            .reduce(RowPosition.of(row.key()), RowPosition::orLater);
+    return new CorrectionRow(row.key(), position, own.recovered(), row.isReaddressed());
   }
 
   private <T> T read(RelatedRow row, Class<T> type) {
@@ -89,12 +139,12 @@ record CorrectionsFirst(
     }
   }
 
-  @Override
-  public void keepRejected(RelatedRow failed) {
+  /** Gives an unresolved correction a rejected report if it has none, as after a restore. */
+  void keepRejected(RelatedRow failed) {
     if (!rejected.hasRow(failed.key())
         && !corrections.isResolved(failed.orderNumber(), failed.key())) {
       rejected.add(
-          new Report(correction.name(), null, failed.orderNumber(), null),
+          new Report(TYPE, null, failed.orderNumber(), null),
           Problem.ADDRESS_IN_DOUBT.detail(doubt(failed)),
           failed.key());
     }

@@ -2,6 +2,7 @@ package id.kabar.orders.report;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.orders.order.correction.CorrectionRow;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.PlaceOrder;
@@ -9,6 +10,7 @@ import id.kabar.orders.order.request.RefundOrder;
 import id.kabar.orders.order.request.ReportCancellation;
 import id.kabar.orders.order.request.ShipOrder;
 import id.kabar.orders.rejection.RejectedReports;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,10 +19,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class OrderReportTypes {
 
-  private final RejectedReports rejected;
+  private final Disputes disputes;
 
-  OrderReportTypes(RejectedReports rejected) {
-    this.rejected = rejected;
+  OrderReportTypes(Disputes disputes) {
+    this.disputes = disputes;
   }
 
   @Bean
@@ -34,7 +36,8 @@ class OrderReportTypes {
   }
 
   @Bean
-  ReportType<ReportCancellation> cancellationReport(OrderRequests requests) {
+  ReportType<ReportCancellation> cancellationReport(
+      OrderRequests requests, RejectedReports rejected) {
     return new ReportType<>(
         "cancellation",
         ReportCancellation.class,
@@ -68,19 +71,16 @@ class OrderReportTypes {
   }
 
   @Bean
-  ReportType<CorrectAddress> correctionReport(OrderRequests requests) {
+  ReportType<CorrectAddress> correctionReport(CorrectionsFirst corrections) {
     return new ReportType<>(
-        "correction",
+        CorrectionsFirst.TYPE,
         CorrectAddress.class,
-        (body, row) -> {
-          requireKnownCustomer(body.orderNumber(), false);
-          return requests.correct(null, body, row);
-        });
+        (body, row) -> corrections.apply(body, CorrectionRow.of(row), List.of()));
   }
 
   private void requireKnownCustomer(@Nullable String orderNumber, boolean namesCustomer) {
     if (!namesCustomer) {
-      rejected.requireUndisputed(requireNonNull(orderNumber));
+      disputes.requireNone(requireNonNull(orderNumber));
     }
   }
 }

@@ -10,12 +10,14 @@ import id.kabar.orders.api.ProblemMapper;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.customer.CustomerSql;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.order.OrderNotFound;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.rejection.Report;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +53,7 @@ public class Reports {
   private final ProblemMapper problems;
   private final JsonBodies bodies;
   private final RejectedReports rejected;
-  private final CorrectionRows corrections;
+  private final CorrectionsFirst corrections;
   private final TransactionTemplate transaction;
   private final JdbcClient jdbc;
 
@@ -60,7 +62,7 @@ public class Reports {
       ProblemMapper problems,
       JsonBodies bodies,
       RejectedReports rejected,
-      CorrectionRows corrections,
+      CorrectionsFirst corrections,
       TransactionTemplate transaction,
       JdbcClient jdbc) {
     types.forEach(type -> this.types.put(type.name(), type));
@@ -76,14 +78,14 @@ public class Reports {
    * Commits the report or its rejection. Throws if Kabar's database is unavailable, if the order is
    * locked, or on an unexpected fault.
    *
-   * @param mayWait whether a report that precedes its order or payment is early, or rejected
+   * @param wait how much longer it may wait for its order or payment; without any, it is rejected
    * @param related by id; none unless the order has a waiting or failed correction
    */
   public Outcome apply(
       @Nullable String type,
       byte @Nullable [] json,
       RowOrigin row,
-      boolean mayWait,
+      Duration wait,
       RelatedRow... related) {
     String name = nameOf(type);
     ReportType<?> known = types.get(name);
@@ -96,7 +98,10 @@ public class Reports {
       return accept(known, body, row, List.of(related));
     } catch (RuntimeException failure) {
       ProblemDetail problem = problemOf(failure).orElseThrow(() -> failure);
-      return mayWait && failure instanceof OrderRejection rejection && rejection.isEarly()
+      if (failure instanceof OrderNotFound) {
+        corrections.keepEarly(row, List.of(related), wait);
+      }
+      return wait.isPositive() && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
           : new Outcome.Rejected(rejected.add(Report.ofRow(name, body), problem, row.key()));
     }
@@ -125,6 +130,7 @@ public class Reports {
   /** Closes the rejected report of a row that an operator has dismissed. */
   public void dismiss(String rowKey) {
     rejected.dismissRow(rowKey);
+    corrections.early().forget(rowKey);
   }
 
   /** Makes sure that the failed corrections among these rows have their rejected reports. */
@@ -132,6 +138,13 @@ public class Reports {
     rows.stream()
         .filter(row -> row.kind() == RelatedRow.Kind.FAILED_CORRECTION)
         .forEach(corrections::keepRejected);
+  }
+
+  /** The ids of the failed corrections that their late orders have taken, and that can be done. */
+  public List<Long> takenByOrders(List<RelatedRow> failed) {
+    return failed.isEmpty()
+        ? List.of()
+        : corrections.early().takenAmong(failed.stream().map(RelatedRow::key).toList());
   }
 
   /** Records a lost row that has no payload as a rejected report, and returns its error. */
@@ -156,7 +169,9 @@ public class Reports {
     return transaction.execute(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
-          erased.stream().findFirst().ifPresent(first -> corrections.placeAsBefore(request, first));
+          erased.stream()
+              .findFirst()
+              .ifPresent(first -> corrections.placeAsBefore(request, row, first));
           Recorded<?> result =
               corrections.applyBefore(
                   request, row, () -> type.useCase().apply(request, row), related);

@@ -176,8 +176,11 @@ public class ShopOutbox implements FailedRows {
    * @param payload replaces the row's payload, unless it is null
    */
   public boolean retry(long id, @Nullable String payload) {
-    return inTransaction(
-        (shop, _) -> shop.sql(ShopOutboxSql.RETRY).paramSource(retryOf(id, payload)).update() > 0);
+    return inTransaction((shop, _) -> retry(shop, id, payload));
+  }
+
+  public static boolean retry(ShopConnection shop, long id, @Nullable String payload) {
+    return shop.sql(ShopOutboxSql.RETRY).paramSource(retryOf(id, payload)).update() > 0;
   }
 
   /**
@@ -230,7 +233,7 @@ public class ShopOutbox implements FailedRows {
             shop.sql(ShopOutboxSql.DELETE).param("id", id).param("status", "failed").update() > 0);
   }
 
-  private <T> T inTransaction(BiFunction<ShopConnection, Long, T> work) {
+  <T> T inTransaction(BiFunction<ShopConnection, Long, T> work) {
     if (!isEnabled()) {
       throw new Unavailable("No shop's outbox is configured. Set orders.shop-outbox.url.");
     }

@@ -14,6 +14,7 @@ import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -184,7 +185,12 @@ class MessagesIT {
     assertThat(email.status()).as(email.body()).isEqualTo(201);
     assertThat(message(email).text("html")).isEqualTo("請".repeat(349_525));
     assertThat(message(email).text("headers/References")).isEqualTo(references);
-    assertThat(reports.apply("email", row, GivenRows.withKey("1@" + GivenRows.unusedTime()), true))
+    assertThat(
+            reports.apply(
+                "email",
+                row,
+                GivenRows.withKey("1@" + GivenRows.unusedTime()),
+                Duration.ofHours(1)))
         .isInstanceOf(Outcome.Accepted.class);
   }
 

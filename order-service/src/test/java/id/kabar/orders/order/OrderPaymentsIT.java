@@ -159,8 +159,12 @@ class OrderPaymentsIT {
     assertThat(rejected.status()).isEqualTo(422);
     assertThat(rejected.type()).isEqualTo("event-too-large");
     assertThat(rejected.text("detail")).contains("the limit is 921600");
+    assertThat(shop.post("/orders/" + id + "/pay", "", "Idempotency-Key", id).status())
+        .isEqualTo(422);
     assertThat(shop.statusOf(id)).isEqualTo("PENDING");
     assertThat(shop.eventsOf(id)).isZero();
+    assertThat(shop.get("/rejected-reports?orderNumber=" + id).text("reports/0/attempts"))
+        .isEqualTo("2");
   }
 
   private Map<String, Object> eventOf(String id) {

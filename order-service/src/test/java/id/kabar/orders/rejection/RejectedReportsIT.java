@@ -1,11 +1,16 @@
 package id.kabar.orders.rejection;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.report.GivenRows;
+import id.kabar.orders.report.Reports;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +33,7 @@ class RejectedReportsIT {
   private final String number = "INV/" + UUID.randomUUID();
 
   @Autowired RejectedReports reports;
+  @Autowired Reports rows;
 
   @Test
   void rejectedPaymentIsLoggedAndKeptWithoutPersonalDataUntilItSucceeds(CapturedOutput log) {
@@ -174,6 +180,29 @@ class RejectedReportsIT {
     assertThat(shop.post(path, "", Shop.operator()).text("kind")).isEqualTo("confirmation");
     assertThat(shop.post(path, "", Shop.operator()).status()).isEqualTo(404);
     assertThat(open()).isEmpty();
+  }
+
+  @Test
+  void disputeOfAFailedRowOutlastsTheRetentionAndLosesItsDigestInAnErasure() {
+    String other = UUID.randomUUID() + "@example.com";
+    shop.report("/payments", PAYMENT, number, 1);
+    String row = "2@" + GivenRows.unusedTime();
+    String payment = PAYMENT.replace('\'', '"').replace("hidden@example.com", other);
+    rows.apply(
+        "payment",
+        payment.formatted(number, 1).getBytes(UTF_8),
+        GivenRows.withKey(row),
+        Duration.ZERO);
+    shop.sql().update("update rejected_report set last_at = now() - interval '31 days'");
+
+    reports.pruneAndSample();
+    assertThat(reports.disputesOf(number)).singleElement().matches(Optional::isPresent);
+
+    shop.post("/erasures", "{\"address\": \"" + other + "\"}", Shop.operator());
+    assertThat(reports.disputesOf(number)).containsExactly(Optional.empty());
+
+    rows.dismiss(row);
+    assertThat(reports.disputesOf(number)).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import id.kabar.orders.WholeService;
 import id.kabar.orders.report.Outcome.Accepted;
 import id.kabar.orders.report.Outcome.Early;
 import id.kabar.orders.report.Outcome.Rejected;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -32,7 +33,7 @@ class ReportsIT {
   @Autowired Shop shop;
   @Autowired Reports reports;
 
-  private final long createdMs = GivenRows.unusedTime();
+  private long createdMs = GivenRows.unusedTime();
   private final String number = UUID.randomUUID().toString();
 
   @Test
@@ -63,6 +64,7 @@ class ReportsIT {
     for (String personal : List.of("#@", "Name #", "Reason #", "Tracking #")) {
       assertThat(shop.database().columnsWith(json(personal))).isEmpty();
     }
+    createdMs = System.currentTimeMillis() + 1; // after support's correction
     assertThat(error(apply(6, "correction", correction("new")))).contains("was erased");
   }
 
@@ -103,7 +105,7 @@ class ReportsIT {
                 "cancellation",
                 json(cancellation).getBytes(UTF_8),
                 GivenRows.withKey(key(1)),
-                true))
+                Duration.ofHours(1)))
         .isInstanceOf(Outcome.Early.class);
     apply(2, "order", ORDER);
     error(apply(3, "order", ORDER.replace("#@", "other-#@")));
@@ -160,7 +162,8 @@ class ReportsIT {
     assertThat(apply(4, "refund", REFUND)).isInstanceOf(Early.class);
     assertThat(kinds()).isEmpty();
 
-    assertThat(error(reports.apply("refund", bytes(REFUND), GivenRows.withKey(key(4)), false)))
+    assertThat(
+            error(reports.apply("refund", bytes(REFUND), GivenRows.withKey(key(4)), Duration.ZERO)))
         .contains("PENDING");
     shop.cancel(order().get("id").asString());
     assertThat(error(apply(2, "shipment", SHIPMENT))).contains("CANCELLED");
@@ -199,7 +202,7 @@ class ReportsIT {
             .contains(field.get("field").asString() + " " + field.get("message").asString());
       }
     }
-    assertThat(error(reports.apply("order", null, GivenRows.withKey(key(1)), true)))
+    assertThat(error(reports.apply("order", null, GivenRows.withKey(key(1)), Duration.ofHours(1))))
         .contains("a JSON object");
     assertThat(error(apply(1, "order", Shop.ORDER))).endsWith("orderNumber is required");
     assertThat(((Accepted) apply(1, "payment", ORDER.replace("Name #", "A\\nB"))).warnings())
@@ -257,7 +260,7 @@ class ReportsIT {
   }
 
   private Outcome apply(int row, String type, String body) {
-    return reports.apply(type, bytes(body), GivenRows.withKey(key(row)), true);
+    return reports.apply(type, bytes(body), GivenRows.withKey(key(row)), Duration.ofHours(1));
   }
 
   private String key(int row) {

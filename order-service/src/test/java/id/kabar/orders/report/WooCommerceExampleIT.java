@@ -10,6 +10,7 @@ import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,10 @@ class WooCommerceExampleIT {
       String payload = row[1].replace(field, field.replace(recordedNumber, number));
       Outcome outcome =
           reports.apply(
-              row[0], payload.getBytes(UTF_8), GivenRows.withKey(id + "@" + createdMs), false);
+              row[0],
+              payload.getBytes(UTF_8),
+              GivenRows.withKey(id + "@" + createdMs),
+              Duration.ZERO);
 
       assertThat(outcome).as(payload).isInstanceOf(Outcome.Accepted.class);
       if (id < rows.size()) {
@@ -99,7 +103,9 @@ class WooCommerceExampleIT {
     for (int id = 0; id < 2 * rows.size(); id++) {
       byte[] payload = JsonMapper.shared().writeValueAsBytes(rows.get(id % rows.size()));
 
-      assertThat(reports.apply("email", payload, GivenRows.withKey(id + "@" + createdMs), false))
+      assertThat(
+              reports.apply(
+                  "email", payload, GivenRows.withKey(id + "@" + createdMs), Duration.ZERO))
           .isEqualTo(new Outcome.Accepted(List.of()));
     }
 

@@ -167,7 +167,9 @@ class ApiAccessIT {
         Shop.ORDER.replace("ani@", "row@").replace("}", ", \"orderNumber\": \"ROW-1\"}");
     String[] server = token("orders:read orders:write orders:all", Map.of());
 
-    assertThat(reports.apply("payment", payment.getBytes(UTF_8), GivenRows.withKey("1@0"), true))
+    assertThat(
+            reports.apply(
+                "payment", payment.getBytes(UTF_8), GivenRows.withKey("1@0"), Duration.ofHours(1)))
         .isInstanceOf(Outcome.Accepted.class);
     assertThat(shop.get("/shop-outbox").status()).isEqualTo(401);
     assertThat(shop.get("/shop-outbox", server).text("enabled")).isEqualTo("false");

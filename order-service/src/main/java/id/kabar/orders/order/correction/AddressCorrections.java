@@ -29,6 +29,11 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   @NativeQuery(CorrectionSql.CONFIRM_ADDRESS)
   void confirm(UUID orderId, Instant now, @Nullable String rowKey, boolean recovering);
 
-  @NativeQuery(CorrectionSql.CORRECTED_OVER_HTTP_SINCE)
-  boolean wasCorrectedOverHttpSince(UUID orderId, String rowKey);
+  @NativeQuery(CorrectionSql.CORRECTION_IS_OUTRANKED)
+  boolean isOutranked(String number, String rowKey);
+
+  /** Replaces the position that the triggers have recorded with a more exact one. */
+  @Modifying
+  @NativeQuery(CorrectionSql.SET_POSITION)
+  void setPosition(String number, long id, long createdMs, @Nullable String earlyRow);
 }

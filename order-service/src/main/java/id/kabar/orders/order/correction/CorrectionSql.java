@@ -1,6 +1,6 @@
 package id.kabar.orders.order.correction;
 
-/** The native queries of {@link AddressCorrections} and {@link AddressChanges}. */
+/** The native queries of this package. */
 final class CorrectionSql {
 
   static final String CORRECTION_WAS_APPLIED =
@@ -17,13 +17,48 @@ final class CorrectionSql {
 
   static final String CORRECTION_IS_RESOLVED = "select correction_is_resolved(:number, :rowKey)";
 
-  static final String CORRECTED_OVER_HTTP_SINCE =
+  static final String CORRECTION_IS_OUTRANKED = "select correction_is_outranked(:number, :rowKey)";
+
+  static final String SET_POSITION =
       """
-      select coalesce(greatest(
-               (select requested_at from address_confirmation where order_id = :orderId),
-               (select max(corrected_at) from address_correction where order_id = :orderId and caller is distinct from 'shop-outbox'))
-             > to_timestamp((row_position(:rowKey))[1] / 1000.0), false)
+      update latest_correction
+      set row_id = :id, created_ms = :createdMs, row_key = cast(:earlyRow as text)
+      where order_number = :number
       """;
+
+  static final String KEEP_EARLY =
+      """
+      insert into latest_correction as c (order_number, row_id, created_ms, address, reason, requested_by, applies_until, row_key)
+      select :number, :id, :createdMs, :address, :reason, :requestedBy, now() + :waitMs * interval '1 millisecond', :rowKey
+      where not exists (select from orders where order_number = :number)
+      on conflict (order_number) do update
+      set (row_id, created_ms, address, reason, requested_by, applies_until, row_key) =
+          (:id, :createdMs, :address, :reason, :requestedBy, excluded.applies_until, :rowKey)
+      where c.address is not null and not is_later(c.row_id, c.created_ms, :id, :createdMs)
+      """;
+
+  static final String EARLY =
+      """
+      select row_key, row_id, created_ms, address, reason, requested_by, applies_until > now() as in_time
+      from latest_correction
+      where order_number = :number and address is not null
+      """;
+
+  static final String TAKEN_BY_ORDERS =
+      """
+      update latest_correction
+      set row_key = null
+      where row_key = any(:rowKeys) and address is null
+      returning row_id
+      """;
+
+  private static final String DELETE_EARLY =
+      "delete from latest_correction where row_key is not null and address is not null and ";
+
+  static final String FORGET_ROW = DELETE_EARLY + "row_key = :rowKey and order_number <> :except";
+
+  /** As long as a failed row keeps its payload. */
+  static final String PRUNE_EARLY = DELETE_EARLY + "applies_until < now() - interval '30 days'";
 
   /** A recovered row keeps its time, because a later correction by support may be lost too. */
   static final String CONFIRM_ADDRESS =

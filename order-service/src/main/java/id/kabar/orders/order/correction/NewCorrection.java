@@ -12,4 +12,7 @@ public record NewCorrection(
     EmailAddress address,
     @Nullable String caller,
     @Nullable String requestedBy,
-    @Nullable String reason) {}
+    @Nullable String reason) {
+
+  public static final String BY_ROW = "shop-outbox";
+}

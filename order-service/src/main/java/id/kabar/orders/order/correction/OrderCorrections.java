@@ -1,12 +1,14 @@
 package id.kabar.orders.order.correction;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
-import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.RowPosition;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -26,50 +28,85 @@ public class OrderCorrections {
 
   private static final Logger log = LoggerFactory.getLogger(OrderCorrections.class);
 
+  private static final String OUTRANKED =
+      "was not applied, because the order has a newer correction; to apply it, report it again";
+
   private final VisibleOrders orders;
   private final AddressCorrections corrections;
+  private final EarlyCorrections early;
   private final Clock clock;
 
-  OrderCorrections(VisibleOrders orders, AddressCorrections corrections, Clock clock) {
+  OrderCorrections(
+      VisibleOrders orders, AddressCorrections corrections, EarlyCorrections early, Clock clock) {
     this.orders = orders;
     this.corrections = corrections;
+    this.early = early;
     this.clock = clock;
   }
 
-  public Recorded<Order> correct(OrderSelector selector, NewCorrection correction) {
-    return correct(orders.lock(selector), correction, null);
+  /** A request always applies, and outranks the rows up to the given end of the shop's outbox. */
+  public Recorded<Order> correct(
+      OrderSelector selector, NewCorrection correction, RowPosition position) {
+    Order order = orders.lock(selector);
+    boolean changed = apply(order, correction, null);
+    if (order.orderNumber() != null && position.id() != null) {
+      corrections.setPosition(order.orderNumber(), position.id(), position.createdMs(), null);
+    }
+    return new Recorded<>(order, changed);
   }
 
   /**
-   * Applies a row of the shop's outbox once, because repeating it could undo a later correction. A
-   * row that was edited to an address that the order never had is a new correction.
+   * Applies a row once, unless a newer correction outranks it. A row that was edited to another
+   * address is a new correction.
    */
-  public Recorded<Order> correctOnce(
-      OrderSelector selector, NewCorrection correction, RowOrigin row) {
-    Order order = orders.lock(selector);
-    String rowKey = row.key();
-    if (corrections.wasApplied(order.id(), rowKey) && order.hasHad(correction.address())) {
+  public Recorded<Order> correctOnce(String number, NewCorrection correction, CorrectionRow row) {
+    Order order = orders.lock(new OrderSelector(null, number, null));
+    EmailAddress address = correction.address();
+    early.forget(row.key());
+    boolean applied = corrections.wasApplied(order.id(), row.key());
+    if (applied && order.hasHad(address)) {
       return new Recorded<>(order, false);
     }
-    Recorded<Order> result =
-        row.recovered() && corrections.wasCorrectedOverHttpSince(order.id(), rowKey)
-            ? addAsFormer(order, correction.address())
-            : correct(order, correction, row);
-    corrections.markApplied(order.id(), rowKey); // even if the order already had the address
-    return result;
-  }
-
-  /** A recovered row must not undo a later correction, but other rows may name its address. */
-  private static Recorded<Order> addAsFormer(Order order, EmailAddress address) {
-    EmailAddress current = order.customerEmail();
-    if (!order.hasHad(address)) {
-      order.correctAddress(address);
-      order.correctAddress(current);
+    boolean outranked = corrections.isOutranked(number, row.key());
+    if (outranked && !applied && !row.readdressed()) {
+      order.addFormerAddress(address); // the shop's other rows may name it
+      var unchanged = new Recorded<>(order, false);
+      return address.isSameMailbox(order.customerEmail())
+          ? unchanged
+          : unchanged.ignoring("customerEmail", OUTRANKED);
     }
-    return new Recorded<>(order, false);
+    boolean changed = apply(order, correction, row);
+    if (!outranked) {
+      corrections.setPosition(number, row.id(), row.position().createdMs(), null);
+    }
+    return new Recorded<>(order, changed);
   }
 
-  private Recorded<Order> correct(Order order, NewCorrection correction, @Nullable RowOrigin row) {
+  /**
+   * Gives a new order the address of the correction that preceded it. A late order that has another
+   * address keeps it in doubt, because the correction's number may have been mistyped.
+   */
+  public void applyEarly(Order order) {
+    String number = requireNonNull(order.orderNumber());
+    early
+        .of(number)
+        .filter(it -> it.inTime() || order.hasHad(new EmailAddress(it.address())))
+        .ifPresent(
+            it -> {
+              apply(
+                  order,
+                  new NewCorrection(
+                      new EmailAddress(it.address()),
+                      NewCorrection.BY_ROW,
+                      it.requestedBy(),
+                      it.reason()),
+                  new CorrectionRow(it.rowKey(), RowPosition.of(it.rowKey()), false, false));
+              corrections.setPosition(number, it.rowId(), it.createdMs(), it.rowKey());
+            });
+  }
+
+  /** Returns whether the address has changed. A trigger records the correction as the latest. */
+  private boolean apply(Order order, NewCorrection correction, @Nullable CorrectionRow row) {
     boolean changed = order.correctAddress(correction.address());
     if (changed) {
       corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
@@ -80,7 +117,10 @@ public class OrderCorrections {
         clock.instant(),
         row == null ? null : row.key(),
         row != null && row.recovered());
-    return new Recorded<>(order, changed);
+    if (row != null) {
+      corrections.markApplied(order.id(), row.key());
+    }
+    return changed;
   }
 
   /** Whether a correction row was applied, or superseded by a later correction or an erasure. */

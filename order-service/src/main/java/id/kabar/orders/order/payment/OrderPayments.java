@@ -8,17 +8,16 @@ import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.OrderStatus;
-import id.kabar.orders.order.Orders;
 import id.kabar.orders.order.Payment;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.history.Submission;
+import id.kabar.orders.recovery.Origin;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -35,39 +34,50 @@ import org.springframework.web.ErrorResponseException;
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
 public class OrderPayments {
 
-  private final Orders orders;
+  private final OrderNumbers numbers;
   private final VisibleOrders visible;
   private final OrderEvents events;
-  private final Supplier<UUID> ids;
   private final Clock clock;
 
-  public OrderPayments(
-      Orders orders, VisibleOrders visible, OrderEvents events, Supplier<UUID> ids, Clock clock) {
-    this.orders = orders;
+  OrderPayments(OrderNumbers numbers, VisibleOrders visible, OrderEvents events, Clock clock) {
+    this.numbers = numbers;
     this.visible = visible;
     this.events = events;
-    this.ids = ids;
     this.clock = clock;
   }
 
   /** Places a pending order, which has no event. Its number must be new. */
-  public Order place(NewOrder request) {
-    if (findLocked(request.orderNumber()).isPresent()) {
+  public Order place(NewOrder request, Origin origin) {
+    Recorded<Order> order = placeIfAbsent(request, origin, null);
+    if (!order.created()) {
       throw Mismatch.numberTaken();
     }
-    return create(request);
+    return order.value();
   }
 
   /**
    * Places a pending order. If the same order exists, in any status, only a revision changes it.
    */
-  public Recorded<Order> placeUnlessPlaced(NewOrder request) {
-    Order order = findLocked(request.orderNumber()).orElse(null);
-    if (order == null) {
-      return new Recorded<>(create(request), true);
+  public Recorded<Order> placeUnlessPlaced(NewOrder request, Origin origin) {
+    Recorded<Order> order = placeIfAbsent(request, origin, null);
+    if (order.created()) {
+      return order;
     }
-    order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
-    return revise(new Recorded<>(order, false), request);
+    order.value().requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
+    return revise(order, request);
+  }
+
+  /**
+   * Places a pending order, unless any order has its number.
+   *
+   * @param first the erased address with which a lost order was first placed
+   */
+  public Recorded<Order> placeIfAbsent(
+      NewOrder request, Origin origin, @Nullable ErasedAddress first) {
+    Recorded<Order> order = numbers.lockOrStart(request, origin, first);
+    return order.created()
+        ? events.save(order.value(), Optional.empty(), new Submission(origin, null))
+        : order;
   }
 
   /** Applies the revision of a request that causes no event. */
@@ -91,43 +101,16 @@ public class OrderPayments {
     return repeated;
   }
 
-  /** Whether the request's number belongs to an order that never had its address. */
-  public boolean isOfAnotherCustomer(NewOrder request) {
-    return findLocked(request.orderNumber())
-        .filter(order -> !order.hasHad(request.customerEmail()))
-        .isPresent();
-  }
-
-  /** Places a pending order, unless any order has its number. */
-  public void placeIfAbsent(NewOrder request) {
-    if (findLocked(request.orderNumber()).isEmpty()) {
-      create(request);
-    }
-  }
-
-  /** The same, for an order that was first placed with an address that has been erased since. */
-  public void placeIfAbsent(NewOrder request, ErasedAddress first) {
-    if (findLocked(request.orderNumber()).isEmpty()) {
-      create(request).restoreFirstAddress(first);
-    }
-  }
-
-  private Order create(NewOrder request) {
-    Order order = new Order(ids.get(), request, clock);
-    events.requirePublishable(order);
-    return orders.save(order);
-  }
-
   /**
    * Confirms the order of the request's number, creating it if necessary. Only a revision changes
    * one that is already confirmed or paid. A higher one reopens a cancelled order.
    */
   public Recorded<Order> placeToPayLater(
       NewOrder request, @Nullable Instant orderedAt, boolean silent, Submission report) {
-    Order order = findLocked(request.orderNumber()).orElse(null);
+    Recorded<Order> found = numbers.lockOrStart(request, report.origin(), null);
+    Order order = found.value();
     Long revision = request.revision();
-    if (order == null) {
-      order = new Order(ids.get(), request, clock);
+    if (found.created()) {
       order.notePayLater(revision);
     } else {
       order.requireSameAs(request, Mismatch.Subject.ORDER_NUMBER);
@@ -180,10 +163,9 @@ public class OrderPayments {
    */
   public Recorded<Order> placeAndPay(NewOrder request, Payment payment, Submission report) {
     UUID installation = events.namespace();
-    Order order = findLocked(request.orderNumber()).orElse(null);
-    if (order == null) {
-      order = new Order(ids.get(), request, clock);
-    } else {
+    Recorded<Order> found = numbers.lockOrStart(request, report.origin(), null);
+    Order order = found.value();
+    if (!found.created()) {
       order.requireSameAs(request, Mismatch.Subject.PAYMENT);
       if (order.status() == OrderStatus.PAID) {
         return revise(events.recorded(order, false, order.paymentEventId(), report), request);
@@ -203,13 +185,5 @@ public class OrderPayments {
       events.keepCancellation(order);
       order.reopen(clock);
     }
-  }
-
-  private Optional<Order> findLocked(@Nullable String number) {
-    if (number == null) {
-      return Optional.empty();
-    }
-    orders.lockNumber(number);
-    return orders.findLockedByOrderNumber(number);
   }
 }

@@ -31,7 +31,7 @@ public record CorrectAddress(
         @Nullable String requestedBy)
     implements CrossChecked {
 
-  NewCorrection toNewCorrection(@Nullable String caller) {
+  public NewCorrection toNewCorrection(@Nullable String caller) {
     return new NewCorrection(customerEmail, caller, requestedBy, reason);
   }
 

@@ -19,6 +19,7 @@ import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.security.Caller;
 import java.time.Duration;
 import java.util.UUID;
@@ -74,8 +75,8 @@ public class OrderRequests {
           new Submission(origin.reporting(request.orderedAt()), request.attachments()));
     }
     return origin instanceof RowOrigin || request.revision() != null
-        ? payments.placeUnlessPlaced(request.toNewOrder())
-        : new Recorded<>(payments.place(request.toNewOrder()), true);
+        ? payments.placeUnlessPlaced(request.toNewOrder(), origin)
+        : new Recorded<>(payments.place(request.toNewOrder(), origin), true);
   }
 
   public Recorded<Order> pay(PlaceOrder request, Origin origin) {
@@ -111,10 +112,8 @@ public class OrderRequests {
     var selector =
         new OrderSelector(
             id, request.orderNumber(), request.customerEmail(), FolderName.textOf(request.brand()));
-    return followUps.refund(
-        selector,
-        request.toNewRefund(origin),
-        new Submission(origin.reporting(request.refundedAt()), request.attachments()));
+    var report = new Submission(origin.reporting(request.refundedAt()), request.attachments());
+    return followUps.refund(selector, request.toNewRefund(origin), report);
   }
 
   public Recorded<? extends ParcelEvent> ship(@Nullable UUID id, ShipOrder request, Origin origin) {
@@ -122,20 +121,19 @@ public class OrderRequests {
     var selector =
         new OrderSelector(
             id, request.orderNumber(), request.customerEmail(), FolderName.textOf(request.brand()));
-    return followUps.ship(
-        selector,
-        request.parcel(origin),
-        new Submission(origin.reporting(request.shippedAt()), request.attachments()));
+    var report = new Submission(origin.reporting(request.shippedAt()), request.attachments());
+    return followUps.ship(selector, request.parcel(origin), report);
   }
 
-  public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, Origin origin) {
+  /** {@code end} is that of the shop's outbox when the request arrived. */
+  public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, RowPosition end) {
     caller.requireWholeShop();
-    var selector = new OrderSelector(id, request.orderNumber(), null);
     if (request.requestedBy() == null) { // the runbook has support repeat its own
-      recovery.noteReport(origin);
+      recovery.noteReport(Origin.Http.REQUEST);
     }
-    return origin instanceof RowOrigin row
-        ? corrections.correctOnce(selector, request.toNewCorrection("shop-outbox"), row)
-        : corrections.correct(selector, request.toNewCorrection(caller.name()));
+    return corrections.correct(
+        new OrderSelector(id, request.orderNumber(), null),
+        request.toNewCorrection(caller.name()),
+        end);
   }
 }

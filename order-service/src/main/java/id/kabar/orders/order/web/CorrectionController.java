@@ -6,7 +6,7 @@ import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.OrderRequests;
-import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.recovery.TableEnd;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -43,9 +43,11 @@ class CorrectionController {
   @interface CorrectionResponses {}
 
   private final OrderRequests requests;
+  private final TableEnd tableEnd;
 
-  CorrectionController(OrderRequests requests) {
+  CorrectionController(OrderRequests requests, TableEnd tableEnd) {
     this.requests = requests;
+    this.tableEnd = tableEnd;
   }
 
   @Operation(summary = "Correct an order's address")
@@ -71,7 +73,7 @@ class CorrectionController {
 
   private ResponseEntity<OrderView> recordCorrection(
       @Nullable UUID id, CorrectAddress request, @Nullable List<InvalidField> warnings) {
-    Recorded<Order> order = requests.correct(id, request, Origin.Http.REQUEST);
+    Recorded<Order> order = requests.correct(id, request, tableEnd.now());
     return RecordedResponse.of(order).body(OrderView.of(order.value(), warnings));
   }
 }

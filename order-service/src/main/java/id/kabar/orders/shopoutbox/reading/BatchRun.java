@@ -137,9 +137,9 @@ final class BatchRun {
               row.type(),
               payload,
               originOf(row),
-              mustWait || !clock.isExpired(row),
+              clock.remaining(row, mustWait),
               relatedTo(row, pending));
-      mark(markFor(row, outcome));
+      mark(markFor(row, payload, outcome));
       return outcome instanceof Outcome.Early ? Result.EARLY : Result.FINISHED;
     } catch (RuntimeException | Error failure) {
       if (Fault.of(failure).kind() == Fault.Kind.LOCKED) {
@@ -174,11 +174,11 @@ final class BatchRun {
         .toArray(RelatedRow[]::new);
   }
 
-  private Mark markFor(Row row, Outcome outcome) {
+  private Mark markFor(Row row, byte @Nullable [] payload, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Accepted(List<String> warnings, boolean erased) ->
           erased ? Mark.erased(row, warnings, clock.now()) : Mark.done(row, warnings, clock.now());
-      case Outcome.Rejected(String error) -> Mark.failed(row, error);
+      case Outcome.Rejected(String error) -> Mark.rejected(row, error, payload);
       case Outcome.Early(String reason) -> clock.postpone(row, reason);
     };
   }

@@ -69,7 +69,8 @@ final class OpenCorrections {
                     Row.key(it.id(), it.createdMs()),
                     Ascii.unescape(requireNonNull(it.orderNumber())),
                     Kind.FAILED_CORRECTION,
-                    () -> null))
+                    () -> null,
+                    0))
         .toList();
   }
 

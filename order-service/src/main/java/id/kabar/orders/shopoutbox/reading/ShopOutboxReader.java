@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox.reading;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
@@ -245,11 +246,14 @@ class ShopOutboxReader implements SmartLifecycle {
   /** Their rejected reports withhold the orders' other emails, and a restore may have lost them. */
   void keepCorrectionsRejected(ShopConnection shop) {
     List<RelatedRow> failed = shop.inTransaction(_ -> OpenCorrections.failed(shop));
+    List<Long> taken = List.of();
     try {
       reports.keepRejected(failed);
+      taken = reports.takenByOrders(failed);
     } catch (DataAccessException | TransactionException failure) {
       logOutage(Optional.of(Fault.of(failure).detail()));
     }
+    taken.forEach(id -> shop.inTransaction(_ -> ShopOutbox.retry(shop, id, null)));
   }
 
   private void pause(Duration pause) {

@@ -41,6 +41,11 @@ final class WaitClock {
     return waited(row) >= maxWait;
   }
 
+  /** How much longer a row may wait. One whose order is in the table waits at least briefly. */
+  Duration remaining(Row row, boolean mustWait) {
+    return Duration.ofMillis(Math.max(mustWait ? MIN_DELAY : 0, maxWait - waited(row)));
+  }
+
   /** The delay grows with the wait. A row in the table that ends the wait does not depend on it. */
   Mark postpone(Row row, String reason) {
     long waited = waited(row);

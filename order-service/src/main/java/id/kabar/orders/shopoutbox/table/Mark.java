@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.table;
 
+import id.kabar.orders.report.RelatedRow;
 import java.sql.Types;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,12 @@ public record Mark(
   /** Resets the schedule, so that setting the status is all that a retry needs. */
   public static Mark failed(Row row, String error) {
     return new Mark(row, "failed", error, takenOf(row), 0, 0);
+  }
+
+  /** A correction keeps what shows at its retry whether its address was edited. */
+  public static Mark rejected(Row row, String error, byte @Nullable [] payload) {
+    long address = row.hasType("correction") ? RelatedRow.addressHash(payload) : 0;
+    return new Mark(row, "failed", error, takenOf(row), 0, address);
   }
 
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {

@@ -89,6 +89,8 @@ public record Row(
   public Optional<RelatedRow> as(RelatedRow.Kind kind) {
     return orderNumber == null || payload == null
         ? Optional.empty()
-        : Optional.of(new RelatedRow(id, key(), Ascii.unescape(orderNumber), kind, payload));
+        : Optional.of(
+            new RelatedRow(
+                id, key(), Ascii.unescape(orderNumber), kind, payload, Math.min(waited, 0)));
   }
 }

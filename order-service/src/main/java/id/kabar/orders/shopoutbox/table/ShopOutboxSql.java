@@ -11,7 +11,7 @@ package id.kabar.orders.shopoutbox.table;
  * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
  * is the time of the next attempt, and for a done row the time of completion. It is -1 for a row
  * that is being recovered. A done row has {@code waited_ms} 1 if Kabar's database has recorded it,
- * which version 0.3.0 did not.
+ * which version 0.3.0 did not. A failed correction has a negative one: the hash of its address.
  */
 public final class ShopOutboxSql {
 
@@ -60,6 +60,9 @@ public final class ShopOutboxSql {
       from kabar_outbox
       where status in ('waiting', 'failed') and (type < 'e' or type > 't') and lower(type) like '%correction%'
       """;
+
+  public static final String LAST_ROW =
+      "select id, EPOCH_MS[created_at] as created_ms from kabar_outbox order by id desc limit 1";
 
   public static final String LOCK =
       "select id from kabar_outbox where id in (:ids) for update skip locked";
@@ -175,7 +178,7 @@ public final class ShopOutboxSql {
   public static final String FAILED_ROW =
       "select EPOCH_MS[created_at] as created_ms from kabar_outbox where id = :id and status = 'failed'";
 
-  /** An old correction could undo a newer one, so it is retried only by its id. */
+  /** A correction may have a mistyped number, so it is retried only by its id. */
   public static final String RETRIABLE =
       """
       select id

@@ -38,7 +38,11 @@ class LateBrandTest {
   private final VisibleOrders visible = mock();
   private final OrderEvents events = mock();
   private final OrderPayments payments =
-      new OrderPayments(orders, visible, events, UUID::randomUUID, CLOCK);
+      new OrderPayments(
+          new OrderNumbers(orders, events, mock(), UUID::randomUUID, CLOCK),
+          visible,
+          events,
+          CLOCK);
   private final OrderCancellations cancellations =
       new OrderCancellations(visible, events, mock(), CLOCK);
 

@@ -56,6 +56,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -687,10 +688,131 @@ public abstract class ShopOutboxContract {
   void correctionOfAnotherCustomerWithTheSameNumberIsNotAppliedAhead() {
     insert("order", "A", PAID);
     insert("payment", "A", PAID.replace("ani", "citra"));
-    insert("correction", "A", correctionTo("citra"));
+    insert("correction", "A", correctionTo("dewi"));
 
     assertThat(drain()).containsExactly("done", "failed", "failed");
     assertThat(orderView("A", "customer").get("customerEmail").asString()).startsWith("ani@");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, done", "false, failed"})
+  void correctionToTheAddressOfAnEditEndsTheDispute(boolean together, String edit) {
+    String moved = PAID.replace("ani", "budi").replace("}", ", \"revision\": 2}");
+    insertDone("order", "A", PAID);
+    insert("order", "A", moved);
+    if (!together) {
+      drain();
+    }
+    insert("correction", "A", correctionTo("budi"));
+    insert("payment", "A", moved);
+    insert("shipment", "A", SHIPMENT);
+
+    assertThat(drain()).containsExactly("done", edit, "done", "done", "done");
+    assertThat(recipients("A")).containsExactly("budi", "budi");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"budi, done, budi", "ani, failed, "})
+  void correctionAppliesToALateOrderOnlyIfThatNamesItsAddress(
+      String named, String status, @Nullable String recipient) {
+    insert("correction", "A", correctionTo("budi"));
+    expire();
+    insert("payment", "A", PAID.replace("ani", named));
+    drain();
+    reader.keepCorrectionsRejected(connection);
+
+    assertThat(drain()).containsExactly(status, status);
+    assertThat(recipients("A")).isEqualTo(Stream.ofNullable(recipient).toList());
+    assertThat(rejectedReports("A")).isEqualTo(recipient == null ? 2 : 0);
+  }
+
+  @Test
+  void newestWaitingCorrectionAppliesToAnOrderThatArrivesOverHttp() {
+    insert("shipment", "A", SHIPMENT);
+    insert("correction", "A", correctionTo("budi"));
+    insert("correction", "A", correctionTo("citra").replace("}", ", \"reason\": \"Moved\"}"));
+    drain();
+
+    api.post("/payments", json("A", PAID));
+
+    assertThat(recipients("A")).containsExactly("citra");
+    assertThat(orderView("A", "events").findValuesAsString("reason")).containsExactly("Moved");
+    almostExpire();
+    assertThat(drain()).containsOnly("done");
+    assertThat(recipients("A")).containsExactly("citra", "citra");
+  }
+
+  @Test
+  void correctionOfAnUnknownOrderIsErasedWithItsAddress() {
+    insert("correction", "A", correctionTo(prefix + "x"));
+    drain();
+    assertThat(api.database().columnsWith(prefix + "x@")).isNotEmpty();
+
+    api.post("/erasures", json("x", "{\"address\": \"#@example.com\"}"), Shop.operator());
+
+    assertThat(api.database().columnsWith(prefix + "x@")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"row, budi, citra", "request, budi, citra", "row, dewi, dewi", "request, dewi, dewi"})
+  void retriedCorrectionLosesToANewerOneUnlessItsAddressWasEdited(
+      String newer, String retried, String recipient) {
+    insertDone("payment", "A", PAID);
+    insert("correction", "A", correctionTo("budi").replace("}", ", \"unknown\": 1}"));
+    drain();
+    shop.execute("update kabar_outbox set created_at = '2036-01-01 00:00:00' where id = 2");
+    reader.keepCorrectionsRejected(connection);
+    if (newer.equals("row")) {
+      insertDone("correction", "A", correctionTo("citra"));
+    } else {
+      api.post("/corrections", json("A", correctionTo("citra")));
+    }
+
+    outbox.retry(2, json("A", correctionTo(retried)));
+    insert("shipment", "A", SHIPMENT);
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(recipients("A")).containsExactlyInAnyOrder("ani", recipient);
+    assertThat(String.valueOf(column("warnings").get(1)).contains("newer correction"))
+        .isEqualTo(!retried.equals(recipient));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"row, , 1", "request, , 1", "row, 2026-01-01, 2", "request, 2026-01-01, 2"})
+  void cancellationThatThePaymentOvertookAppliesOnlyIfItIsDatedAfterIt(
+      String entrance, @Nullable String paidOn, int events) {
+    insert("cancellation", "A", "{\"orderNumber\": \"#\"}");
+    insert("cancellation", "A", "{\"orderNumber\": \"#\"}");
+    drain();
+    String payment =
+        paidOn == null ? PAID : PAID.replace("}", ", \"paidAt\": \"" + paidOn + "T00:00:00Z\"}");
+    if (entrance.equals("row")) {
+      insert("payment", "A", payment);
+    } else {
+      api.post("/payments", json("A", payment));
+      almostExpire();
+    }
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(events("A")).hasSize(events);
+    assertThat(String.valueOf(column("warnings").getFirst()).contains("cancelledAt"))
+        .isEqualTo(events == 1);
+  }
+
+  @Test
+  void cancellationAfterItsPaymentAppliesWhateverTheirTimes() {
+    insert("payment", "A", PAID);
+    insert("cancellation", "A", "{\"orderNumber\": \"#\"}");
+    shop.execute("update kabar_outbox set created_at = '2026-01-01 00:00:00'");
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(events("A")).hasSize(2);
+  }
+
+  private void expire() {
+    drain();
+    almostExpire();
+    await().until(() -> !drain().contains("waiting"));
   }
 
   @Test
@@ -699,9 +821,7 @@ public abstract class ShopOutboxContract {
     insert("correction", "é", correctionTo("citra"));
     insert("correction", "é", correctionTo("budi"));
     insert("shipment", "é", SHIPMENT);
-    drain();
-    almostExpire();
-    await().until(() -> !drain().contains("waiting"));
+    expire();
     loseRejectedReports("é");
     shop.execute("update kabar_outbox set payload = '%s' where id = 1".formatted(json("é", PAID)));
 
@@ -960,13 +1080,21 @@ public abstract class ShopOutboxContract {
     assertThat(drain()).containsExactly("done");
   }
 
-  @Test
-  void correctionThatAnOlderVersionSupersededLeavesNoDoubt() {
+  /** Version 0.4.0 writes only these tables. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "insert into applied_correction select id, '2@0' from orders where order_number = ?",
+        "insert into address_confirmation select id, now(), now(), '{}' from orders where order_number = ?"
+      })
+  void correctionOfAnOlderVersionOutranksAFailedRow(String correction) {
     api.post("/payments", json("A", PAID));
     insert("correction", "A", correctionTo("@"));
+    shop.execute("update kabar_outbox set created_at = '2026-01-01 00:00:00'");
     drain();
-    api.post("/corrections", json("A", correctionTo("citra")));
-    api.sql().update("delete from address_confirmation");
+    assertThat(correctionFailed("A")).isTrue();
+
+    api.sql().update(correction.replace("@0", "@" + System.currentTimeMillis()), prefix + "A");
 
     assertThat(correctionFailed("A")).isFalse();
   }

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -72,6 +74,35 @@ class ShopOutboxOperatorsIT {
         .isEqualTo("Zoë 陈");
     assertThat(rejected()).isEmpty();
     assertThat(act(row + "/retry", "").status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7 hours", "-7 hours"})
+  void requestOutranksOnlyTheRowsThatAreInTheTableWhateverTheShopsClock(String offset) {
+    String correction =
+        "{\"orderNumber\": \"" + number + "\", \"customerEmail\": \"#@example.com\"}";
+    String clock = "alter table kabar_outbox alter created_at set default clock_timestamp()";
+    shop.post("/payments", payment(1));
+    TABLE.execute(clock + " + interval '" + offset + "'");
+    try {
+      String older =
+          failedRow("correction", correction.replace("#", "budi").replace("}", ", \"x\": 1}"));
+      shop.post("/corrections", correction.replace("#", "citra"));
+      act(older + "/retry", correction.replace("#", "budi"));
+      awaitStatus(older, "done");
+      assertThat(address()).startsWith("citra@");
+
+      TABLE.execute(
+          "insert into kabar_outbox (type, payload) values ('correction', '%s')"
+              .formatted(correction.replace("#", "dewi")));
+      await().until(this::address, it -> it.startsWith("dewi@"));
+    } finally {
+      TABLE.execute(clock);
+    }
+  }
+
+  private String address() {
+    return shop.get("/orders?orderNumber=" + number).text("orders/0/customerEmail");
   }
 
   @Test

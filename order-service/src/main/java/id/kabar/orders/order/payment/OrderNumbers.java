@@ -1,0 +1,67 @@
+package id.kabar.orders.order.payment;
+
+import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.order.NewOrder;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.Orders;
+import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.correction.OrderCorrections;
+import id.kabar.orders.order.history.OrderEvents;
+import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.recovery.RowOrigin;
+import java.time.Clock;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Finds or starts the order of a report. The caller's transaction holds the number's lock. */
+@Component
+class OrderNumbers {
+
+  private final Orders orders;
+  private final OrderEvents events;
+  private final OrderCorrections corrections;
+  private final Supplier<UUID> ids;
+  private final Clock clock;
+
+  OrderNumbers(
+      Orders orders,
+      OrderEvents events,
+      OrderCorrections corrections,
+      Supplier<UUID> ids,
+      Clock clock) {
+    this.orders = orders;
+    this.events = events;
+    this.corrections = corrections;
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns the existing order, or a new one as created. The caller saves that after its
+   * transition.
+   *
+   * @param first the erased address with which a lost order was first placed
+   */
+  Recorded<Order> lockOrStart(NewOrder request, Origin origin, @Nullable ErasedAddress first) {
+    String number = request.orderNumber();
+    boolean corrected = number != null && orders.lockNumber(number);
+    Order known = number == null ? null : orders.findLockedByOrderNumber(number).orElse(null);
+    if (known != null) {
+      return new Recorded<>(known, false);
+    }
+    Order order = new Order(ids.get(), request, clock);
+    events.requirePublishable(order);
+    if (origin instanceof RowOrigin row) {
+      order.placedBy(row);
+    }
+    if (first != null) {
+      order.restoreFirstAddress(first);
+    }
+    if (corrected) {
+      corrections.applyEarly(orders.save(order));
+    }
+    return new Recorded<>(order, true);
+  }
+}

@@ -1,0 +1,8 @@
+package id.kabar.orders.recovery;
+
+/** Places a request among the rows of the shop's outbox. */
+public interface TableEnd {
+
+  /** Never fails, and waits only briefly: the position has no id if the table is unreachable. */
+  RowPosition now();
+}
