@@ -77,3 +77,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: "A provider outage is turning waiting emails into dead letters"}
+
+  - name: Kabar will retry all dead letters, until one needs an operator
+    interval: 1m
+    input_series:
+      - {series: notification_dead_letters_open, values: 40x40}
+      - {series: notification_dead_letters_needing_attention, values: 0x19 1x20}
+    alert_rule_test:
+      - {eval_time: 34m, alertname: DeadLettersOpen, exp_alerts: []}
+      - eval_time: 35m
+        alertname: DeadLettersOpen
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Dead letters are waiting for an operator"}

@@ -24,10 +24,16 @@ class DeadLetterMetrics {
   private static final Sample UNKNOWN = new Sample(Double.NaN, Double.NaN);
 
   private final JdbcClient jdbc;
+  private final DeadLetterQueries queries;
   private volatile Sample latest = UNKNOWN;
+  private volatile double needingPerson = Double.NaN;
 
-  DeadLetterMetrics(JdbcClient jdbc, MeterRegistry meters) {
+  DeadLetterMetrics(JdbcClient jdbc, DeadLetterQueries queries, MeterRegistry meters) {
     this.jdbc = jdbc;
+    this.queries = queries;
+    Gauge.builder("notification.dead_letters.needing_attention", () -> needingPerson)
+        .description("Open dead letters on which a person must act")
+        .register(meters);
     Gauge.builder("notification.dead_letters.open", () -> latest.count())
         .description("Dead letters in the state OPEN")
         .register(meters);
@@ -39,11 +45,14 @@ class DeadLetterMetrics {
 
   @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")
   void sample() {
+    Sample open = UNKNOWN;
     try {
-      latest = jdbc.sql(UNRESOLVED).query(Sample.class).single();
+      open = jdbc.sql(UNRESOLVED).query(Sample.class).single();
+      needingPerson = queries.countNeedingPerson();
     } catch (DataAccessException e) {
-      latest = UNKNOWN;
+      needingPerson = Double.NaN;
       log.debug("Failed to count the dead letters", e);
     }
+    latest = open;
   }
 }
