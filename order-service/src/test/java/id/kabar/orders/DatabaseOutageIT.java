@@ -7,7 +7,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.orders.Shop.Response;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +49,7 @@ class DatabaseOutageIT {
                 assertThat(answer.header("Content-Type")).contains("application/problem+json");
                 assertThat(answer.header("Retry-After")).contains("2");
                 assertThat(answer.type()).isEqualTo("database-unavailable");
+                assertThat(answer.text("detail")).startsWith("The database did not respond");
               });
       assertThat(shop.manage("/actuator/health/liveness").status()).isEqualTo(200);
       assertThat(shop.manage("/actuator/health/readiness").status()).isEqualTo(503);
@@ -61,6 +65,43 @@ class DatabaseOutageIT {
     await()
         .untilAsserted(
             () -> assertThat(shop.manage("/actuator/health/readiness").status()).isEqualTo(200));
+  }
+
+  @Test
+  void busyPoolIsNotReportedAsAnOutage(CapturedOutput output) throws SQLException {
+    String id = shop.placeOrder();
+    long usual = pool.getConnectionTimeout();
+    List<Connection> held = new ArrayList<>();
+    try {
+      while (held.size() < pool.getMaximumPoolSize()) {
+        held.add(pool.getConnection());
+      }
+      pool.setConnectionTimeout(250);
+
+      assertThat(
+              List.of(
+                  shop.pay(id),
+                  shop.pay(id, "Idempotency-Key", "busy-pool"),
+                  shop.post("/orders", Shop.ORDER),
+                  shop.get("/orders")))
+          .allSatisfy(
+              response -> {
+                assertThat(response.status()).isEqualTo(503);
+                assertThat(response.header("Retry-After")).contains("2");
+                assertThat(response.type()).isEqualTo("database-unavailable");
+                assertThat(response.text("title")).isEqualTo("The database is not available");
+                assertThat(response.text("detail")).startsWith("No database connection was free");
+              });
+      assertThat(output)
+          .contains("No database connection was free")
+          .doesNotContain("The database is not available");
+    } finally {
+      pool.setConnectionTimeout(usual);
+      for (Connection connection : held) {
+        connection.close();
+      }
+    }
+    assertThat(shop.pay(id, "Idempotency-Key", "busy-pool").status()).isEqualTo(200);
   }
 
   @Test

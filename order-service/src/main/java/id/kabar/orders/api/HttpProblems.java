@@ -53,14 +53,20 @@ class HttpProblems extends ResponseEntityExceptionHandler {
           ? response(rejection, HttpHeaders.EMPTY, status)
           : createResponseEntity(rejection, HttpHeaders.EMPTY, status, request);
     }
+    Throwable cause = getMostSpecificCause(failure);
     if (causes(failure).anyMatch(HttpProblems::isReadOnly)) {
+      log.warn("The database is read-only: {}", cause.getMessage());
       return unavailable(
-          failure,
           "The database is read-only (SQL state 25006), as during a failover. Nothing was changed. Retry shortly.");
     }
+    // The pool's timeout has the driver's failure as its cause, unless the pool was only busy.
+    if (cause instanceof SQLTransientConnectionException) {
+      log.warn("No database connection was free: {}", cause.getMessage());
+      return unavailable("No database connection was free in time. Retry the same request.");
+    }
     if (isDatabaseUnavailable(failure)) {
+      log.warn("The database is not available: {}", cause.getMessage());
       return unavailable(
-          failure,
           "The database did not respond, and the request may have taken effect. Retry with the same orderNumber, reference or Idempotency-Key.");
     }
     if (DisconnectedClientHelper.isClientDisconnectedException(failure)) {
@@ -129,8 +135,7 @@ class HttpProblems extends ResponseEntityExceptionHandler {
         .body(body);
   }
 
-  private static ResponseEntity<Object> unavailable(Exception failure, String detail) {
-    log.warn("The database is not available: {}", getMostSpecificCause(failure).getMessage());
+  private static ResponseEntity<Object> unavailable(String detail) {
     return ResponseEntity.status(503)
         .header(HttpHeaders.RETRY_AFTER, RETRY_SECONDS)
         .contentType(MediaType.APPLICATION_PROBLEM_JSON)
