@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Makes text storable and printable. Each change is reported without quoting the text. */
-final class TextRepair {
+public final class TextRepair {
 
   private static final Pattern NOT_IN_A_LINE = Pattern.compile(TypedText.NOT_IN_A_LINE);
   private static final Pattern NOT_IN_LINES =
@@ -37,7 +37,7 @@ final class TextRepair {
         : shortened(text, rules.max(), warn);
   }
 
-  private static String shortened(String text, int max, Consumer<String> warn) {
+  public static String shortened(String text, int max, Consumer<String> warn) {
     if (text.codePointCount(0, text.length()) <= max) {
       return text;
     }

@@ -6,6 +6,7 @@ import id.kabar.orders.api.FieldReader;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.api.TextRepair;
 import id.kabar.orders.customer.EmailAddress;
 import java.util.List;
 import java.util.Map;
@@ -163,11 +164,7 @@ class MessageReader implements FieldReader<NewMessage> {
 
     @Nullable String line(String name, Pattern forbidden, int max) {
       String line = without(forbidden, name, " ").strip();
-      if (line.codePointCount(0, line.length()) > max) {
-        warn(name, "was shortened to " + max + " characters");
-        return line.substring(0, line.offsetByCodePoints(0, max - 1)) + "…";
-      }
-      return line.isEmpty() ? null : line;
+      return line.isEmpty() ? null : TextRepair.shortened(line, max, it -> warn(name, it));
     }
 
     private String without(Pattern forbidden, String name, String replacement) {
