@@ -125,6 +125,19 @@ class KabarScriptIT {
     assertThat(output.contains(BUILD)).as(output).isEqualTo(rebuilt);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"libraries/operator-access", "libraries/service-support"})
+  void changedLibraryCausesARebuild(String library) throws Exception {
+    assertThat(CHECKOUT.resolve(library, "src/main")).isDirectory();
+    Path checkout = checkout("pulled");
+    Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
+    Files.setLastModifiedTime(
+        Files.createFile(target.resolve("fault-testing.jar")), FileTime.fromMillis(0));
+    Files.createDirectories(checkout.resolve(library, "src/main"));
+
+    assertThat(run(checkout, Map.of("KABAR_BUILD", ""), "./kabar where").output()).contains(BUILD);
+  }
+
   @Test
   void serverCommandRunsWithoutTheTestTools() throws Exception {
     Path checkout = checkout("server");
