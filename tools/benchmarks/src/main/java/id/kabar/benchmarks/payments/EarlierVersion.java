@@ -28,7 +28,7 @@ public record EarlierVersion(Path location) {
     }
   }
 
-  /** Copies the Dockerfile and the services, and returns each service's jar. */
+  /** Copies the JVM options and the services, and returns each service's jar. */
   Map<String, Path> copyTo(Path folder) throws IOException {
     if (isArchive(location)) {
       return unpackTo(Files.createDirectories(folder.resolve("release"))).copyTo(folder);
@@ -39,7 +39,9 @@ public record EarlierVersion(Path location) {
       Folders.copyWithLibraries(jar(location, service), copy);
       jars.put(service, copy);
     }
-    Files.copy(location.resolve("Dockerfile"), folder.resolve("Dockerfile"));
+    Path options = folder.resolve(ImageOptions.FILE);
+    Files.createDirectories(options.getParent());
+    Files.writeString(options, ImageOptions.text(location));
     return jars;
   }
 

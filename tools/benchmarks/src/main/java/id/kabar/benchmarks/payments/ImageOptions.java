@@ -12,23 +12,31 @@ import java.util.stream.Stream;
 /** The JVM options that all images of a version share, in a container of 512 MB. */
 final class ImageOptions {
 
-  private static final Pattern FILE =
+  static final String FILE = "docker/java.options";
+
+  /** Up to 0.4.0, the Dockerfile contained that file. */
+  private static final Pattern IN_DOCKERFILE =
       Pattern.compile("(?ms)^COPY <<EOF java\\.options\\R(.*?)^EOF");
 
   private ImageOptions() {}
 
-  /** Reads them from the Dockerfile of a checkout or release. */
+  /** Reads them from a checkout or release. */
   static List<String> of(Path root) {
-    Path dockerfile = root.resolve("Dockerfile");
+    return Stream.concat(
+            Stream.of("-XX:MaxRAM=512m"), text(root).lines().filter(line -> line.startsWith("-")))
+        .toList();
+  }
+
+  static String text(Path root) {
     try {
-      Matcher file = FILE.matcher(Files.readString(dockerfile));
-      if (!file.find()) {
-        throw new IllegalStateException(dockerfile + " has no block `COPY <<EOF java.options`");
+      if (Files.exists(root.resolve(FILE))) {
+        return Files.readString(root.resolve(FILE));
       }
-      return Stream.concat(
-              Stream.of("-XX:MaxRAM=512m"),
-              file.group(1).lines().filter(line -> line.startsWith("-")))
-          .toList();
+      Matcher block = IN_DOCKERFILE.matcher(Files.readString(root.resolve("Dockerfile")));
+      if (!block.find()) {
+        throw new IllegalStateException(root + " has no " + FILE);
+      }
+      return block.group(1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -26,7 +26,8 @@ class EarlierVersionTest {
       Path jars = Files.createDirectories(folder.resolve(layout.formatted(service)));
       Files.writeString(jars.resolve(service + ".jar"), service);
     }
-    Files.copy(Path.of("../../Dockerfile"), folder.resolve("kabar/Dockerfile"));
+    Files.createDirectory(folder.resolve("kabar/docker"));
+    Files.copy(Path.of("../../docker/java.options"), folder.resolve("kabar/docker/java.options"));
     Programs.run(folder, List.of("tar", "-czf", "kabar.tar.gz", "kabar"));
     Path copies = folder.resolve("copies");
 
@@ -34,6 +35,20 @@ class EarlierVersionTest {
         .hasSize(3)
         .allSatisfy((service, jar) -> assertThat(jar).startsWith(copies).hasContent(service));
     assertThat(ImageOptions.of(copies)).contains("-XX:+ExitOnOutOfMemoryError");
+  }
+
+  @Test
+  void readsTheOptionsFromTheDockerfileOfAnOlderRelease() throws IOException {
+    Files.writeString(
+        folder.resolve("Dockerfile"),
+        """
+        COPY <<EOF java.options
+        -XX:+UseSerialGC
+        EOF
+        COPY --from=java /health-check ./
+        """);
+
+    assertThat(ImageOptions.of(folder)).containsExactly("-XX:MaxRAM=512m", "-XX:+UseSerialGC");
   }
 
   @Test
