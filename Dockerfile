@@ -62,7 +62,7 @@ FROM scratch AS runtime
 COPY --from=files /files /
 ENV PATH=/opt/java/bin JAVA_HOME=/opt/java LANG=C.UTF-8
 WORKDIR /app
-COPY --chmod=644 docker/java.options ./
+COPY --chmod=644 docker/java.options docker/quick-compiler.flags ./
 COPY --from=java /health-check ./
 ARG VERSION
 # The address of the repository that you build from, which some registries link to.

@@ -55,6 +55,7 @@ services:
     stop_grace_period: 30s
     environment:
       KAFKA_HEAP_OPTS: -Xms256m -Xmx512m
+      KAFKA_JVM_PERFORMANCE_OPTS: -XX:TieredStopAtLevel=1
       # Logs warnings to the console only. By default, the image also writes hourly files that nothing deletes, and GC logs.
       KAFKA_LOG4J_OPTS: -Dlog4j2.configurationFile=/opt/kafka/config/tools-log4j2.yaml
       KAFKA_GC_LOG_OPTS: -Xlog:gc=off
@@ -87,6 +88,8 @@ services:
 
   order-service:
     <<: *hardened
+    # The image's command with the quick compiler, because all services share one machine: docs/benchmarks.md#which-compiler
+    entrypoint: &quick-compiler [java, "-XX:Flags=quick-compiler.flags", "@java.options", -jar, app.jar]
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders
       SPRING_DATASOURCE_USERNAME: order_service
@@ -94,6 +97,7 @@ services:
 
   outbox-relay:
     <<: *hardened
+    entrypoint: *quick-compiler
     tmpfs: &executable-tmp "/tmp:size=64m,exec" # Kafka's client loads its zstd and snappy libraries from there
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://orders-db:5432/orders
@@ -104,6 +108,7 @@ services:
 
   notification-service:
     <<: *hardened
+    entrypoint: *quick-compiler
     tmpfs: *executable-tmp
     environment:
       SPRING_DATASOURCE_URL: jdbc:postgresql://notifications-db:5432/notifications

@@ -29,6 +29,7 @@ spec:
             - {name: kafka, containerPort: 9092}
           env:
             - {name: KAFKA_HEAP_OPTS, value: -Xms256m -Xmx512m}
+            - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-XX:TieredStopAtLevel=1"}
             - {name: KAFKA_LOG4J_OPTS, value: -Dlog4j2.configurationFile=/opt/kafka/config/tools-log4j2.yaml} # no log files
             - {name: KAFKA_GC_LOG_OPTS, value: "-Xlog:gc=off"}
             - {name: KAFKA_NODE_ID, value: "1"}

@@ -57,6 +57,11 @@ patches:
   - target: {kind: Deployment, name: order-service|outbox-relay|notification-service}
     patch: |- # fits all pods and a rollout into the one free CPU of a two-CPU node
       - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 50m}
+  - target: {kind: Deployment, name: order-service|outbox-relay|notification-service}
+    patch: |- # the image's command with the quick compiler: docs/benchmarks.md#which-compiler
+      - op: add
+        path: /spec/template/spec/containers/0/command
+        value: [java, "-XX:Flags=quick-compiler.flags", "@java.options", -jar, app.jar]
   - target: {kind: Service, name: order-service}
     patch: |- # k8s/kind/cluster.yaml publishes this port on 127.0.0.1
       - {op: add, path: /spec/type, value: NodePort}

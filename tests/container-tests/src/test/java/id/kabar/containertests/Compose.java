@@ -89,10 +89,17 @@ final class Compose implements AutoCloseable {
 
   /** From the next {@link #up} on, the JVMs use {@link Java#QUICK_START}. */
   void startQuickly() {
+    override("quick-start.yaml");
+  }
+
+  /** From the next {@link #up} on, the services compile as in the production overlay. */
+  void useOptimizingCompiler() {
+    override("optimizing-compiler.yaml");
+  }
+
+  private void override(String file) {
     files =
-        List.of(
-            "--file=compose.yaml",
-            "--file=tests/container-tests/src/test/resources/quick-start.yaml");
+        List.of("--file=compose.yaml", "--file=tests/container-tests/src/test/resources/" + file);
   }
 
   /** Kills a container at once. */

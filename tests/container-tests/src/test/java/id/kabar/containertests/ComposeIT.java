@@ -49,7 +49,7 @@ class ComposeIT {
     Docker.buildImages();
     stack = new Compose();
     if (!Boolean.getBoolean("kabar.prove")) {
-      stack.startQuickly(); // only the test of the memory limits needs the optimizing compiler
+      stack.startQuickly(); // only the tests of the memory limits need the delivered options
     }
     Duration untilHealthy = stack.up();
     System.out.printf("container-tests: compose.yaml was healthy after %s%n", untilHealthy);
@@ -162,9 +162,11 @@ class ComposeIT {
   }
 
   @Test
-  @Order(1) // with the JVM options as delivered
+  @Order(2)
   @LongScenario(coveredBy = {"LanesIT", "LargeAttachmentsIT"})
   void backlogOfTheLargestOrdersFitsTheMemoryLimits() {
+    stack.useOptimizingCompiler(); // it needs more memory
+    stack.up();
     int paidBefore = stack.verdict().figures().payments();
     Shop shop = stack.shop();
 
@@ -182,7 +184,7 @@ class ComposeIT {
   }
 
   @Test
-  @Order(1)
+  @Order(1) // with the JVM options as delivered
   @LongScenario(coveredBy = {"MessagesIT", "MessageHistoryIT"})
   void backlogOfMessagesFitsTheMemoryLimits() {
     int paid = stack.verdict().figures().payments();
@@ -216,7 +218,7 @@ class ComposeIT {
   }
 
   @Test
-  @Order(2) // it recreates the containers, with options that shorten every later restart
+  @Order(3) // it recreates the containers, with options that shorten every later restart
   @LongScenario(coveredBy = {"ComposeFileTest", "ReleasedServerIT"})
   void dataSurvivesDownAndUp() {
     stack.shop().buy(5);

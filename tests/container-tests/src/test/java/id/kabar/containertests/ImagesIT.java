@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -96,6 +97,37 @@ class ImagesIT {
   void startsWithoutACacheAndLogsNoError() {
     assertThat(logOfAStart(ComposeFile.image("outbox-relay")))
         .doesNotContainIgnoringCase("error", "AOT");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order-service", "outbox-relay", "notification-service"})
+  void composeAddsOnlyTheQuickCompilerToTheImagesCommand(String name) {
+    assertThat(ComposeFile.service(name).required("entrypoint"))
+        .filteredOn(argument -> !argument.asString().equals("-XX:Flags=quick-compiler.flags"))
+        .containsExactlyElementsOf(json(name, "{{json .Config.Entrypoint}}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'',                             '',                      4",
+    "-XX:Flags=quick-compiler.flags, '',                      1",
+    "-XX:Flags=quick-compiler.flags, -Dother=option,          1",
+    "-XX:Flags=quick-compiler.flags, -XX:TieredStopAtLevel=4, 4"
+  })
+  void usersCompilerLevelOverridesTheQuickCompiler(String flags, String toolOptions, int level) {
+    String printed =
+        Docker.run(
+            "run",
+            "--rm",
+            "--entrypoint=java",
+            "--env=JDK_JAVA_OPTIONS=" + flags,
+            "--env=JAVA_TOOL_OPTIONS=" + toolOptions,
+            ComposeFile.image("outbox-relay"),
+            "@java.options",
+            "-XX:+PrintFlagsFinal",
+            "-version");
+
+    assertThat(printed).containsPattern(" TieredStopAtLevel += " + level + " ");
   }
 
   @Test

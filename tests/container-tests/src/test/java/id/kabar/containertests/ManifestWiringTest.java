@@ -159,6 +159,18 @@ class ManifestWiringTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"order-service", "outbox-relay", "notification-service"})
+  void demosSelectTheQuickCompilerAndProductionDoesNot(String name) {
+    JsonNode command = ComposeFile.service(name).path("entrypoint");
+
+    assertThat(command).map(JsonNode::asString).contains("-XX:Flags=quick-compiler.flags");
+    assertThat(Manifests.rendered(Manifests.KIND).workload(name).container().path("command"))
+        .isEqualTo(command);
+    assertThat(Manifests.rendered(Manifests.PRODUCTION).workload(name).container().has("command"))
+        .isFalse();
+  }
+
   @Test
   void gracePeriodCoversAnSmtpCall() {
     Duration smtpTimeout = Duration.ofSeconds(60);
