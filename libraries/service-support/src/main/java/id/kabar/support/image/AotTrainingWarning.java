@@ -13,7 +13,7 @@ final class AotTrainingWarning
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
-    if (Boolean.getBoolean("kabar.aot-training-failed")) { // set by the Dockerfile
+    if (Boolean.getBoolean("kabar.aot-training-failed")) { // set by docker/train.sh
       log.warn(
           "The AOT training of this image failed or timed out. The service works, but starts more"
               + " slowly. Build with AOT_TRAINING=none, or free 3 GB of memory and repeat the"
