@@ -63,8 +63,8 @@ public class Inbox {
   /**
    * An email as the statement reads it.
    *
-   * @param takenAt when a server first took its row from the shop's outbox
-   * @param recoveredFrom set if order-service had lost that row after it was done
+   * @param takenAt no server applied its row of the shop's outbox earlier
+   * @param recoveredFrom set if order-service had lost that row
    * @param replayed whether version 0.1.0 republished it from a dead letter
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -4,3 +4,5 @@ set unknown_since = least(now(), greatest(last_failed_at, cast(:intactUntil as t
     unknown_provider = (select doubt_provider from ledger_checkpoint)
 where event_id = any(:events) and state not in ('SENT', 'ERASED') and unknown_since is null
   and exists (select from dead_letter where event_id = e.event_id and state in ('OPEN', 'REPLAYED') offset 0)
+  and exists (select from possibly_sent_since(
+      coalesce(copy_of, event_id), least(coalesce(paid_at, '-infinity'), received_at)) offset 0)

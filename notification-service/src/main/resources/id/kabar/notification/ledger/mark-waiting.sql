@@ -1,6 +1,5 @@
 -- The key window starts at the earliest time at which the email can have been sent.
-select count(*) filter (where mark_possibly_sent(event_id, greatest(earliest.at, cast(:intactUntil as timestamptz))))
-from inbox, first_occurrence(coalesce(copy_of, event_id), occurred_at) earliest
+select count(*) filter (where mark_possibly_sent(event_id, greatest(doubt.since, cast(:intactUntil as timestamptz))))
+from inbox i, possibly_sent_since(
+    coalesce(copy_of, event_id), least(i.since, coalesce(occurred_at, origin_at)), missing => :recovered) doubt
 where event_id = any(:events)
-  and least(since, coalesce(earliest.at, origin_at))
-      <= (select case when :recovered then restarted_at else lost_until end from ledger_checkpoint)

@@ -4,8 +4,8 @@ with event as materialized (
            case when in_doubt then occurred_at end as unknown_since,
            case when in_doubt then 'unknown' end as unknown_provider
     from cast(:occurredAt as timestamptz) as occurred_at,
-         lateral (select length(cast(:payload as bytea)) > 0 or occurred_at <= restarted_at as in_doubt
-                  from ledger_checkpoint) c
+         lateral (select length(cast(:payload as bytea)) > 0
+                         or exists (select from possibly_sent_since(:event, occurred_at, missing => true)) as in_doubt) c
 ), doubted as (
     update processed_event
     set (unknown_since, unknown_provider) = (select unknown_since, unknown_provider from event)

@@ -30,7 +30,8 @@ class RestoredClaimsIT {
   @BeforeEach
   void enqueue() {
     store.empty();
-    store.run("update ledger_checkpoint set lost_until = null, restore_declared_at = null");
+    store.run(
+        "update ledger_checkpoint set server = null, lost_until = null, restore_declared_at = null");
     store.enqueue(email);
   }
 
@@ -137,6 +138,53 @@ class RestoredClaimsIT {
     }
 
     assertThat(store.claimOnly(email).unknown() != null).isEqualTo(inDoubt);
+  }
+
+  @Test
+  void rowThatOnlyOrdersHasLostIsMailed() {
+    NewEmail recovered = enqueueRecoveredRow();
+
+    assertThat(store.claimOnly(recovered).unknown()).isNull();
+  }
+
+  @Test
+  void recoveredRowIsInDoubtIfTheLedgersLossIsDetectedLater() {
+    NewEmail recovered = enqueueRecoveredRow();
+
+    store.run("update ledger_checkpoint set lost_until = now() - interval '30 minutes'");
+    store.possiblySent.markAllUnsent(Instant.EPOCH);
+
+    assertThat(store.claimOnly(recovered).unknown()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1 minute, true", "-1 minute, false"})
+  void deadLetterMayHaveBeenReplayedOnlyIfItsEventPrecedesTheLoss(String end, boolean inDoubt) {
+    store.deadLetter(store.claimOnly(email), Cause.REJECTED);
+
+    store.run("update ledger_checkpoint set lost_until = now() + cast(? as interval)", end);
+
+    assertThat(store.possiblySent.markAllUnsent(Instant.EPOCH)).isEqualTo(inDoubt ? 1 : 0);
+  }
+
+  @Test
+  void moveIsDeclaredByAFunction() {
+    store.texts("select declare_move()");
+
+    assertThat(store.checkpoints.read().isDeclaredMoved()).isTrue();
+  }
+
+  /** The row is an hour old, and the ledger has been verified for a day. */
+  private static NewEmail enqueueRecoveredRow() {
+    store.empty();
+    store.run("update reconciliation set covered_from = now() - interval '1 day'");
+    store.run(
+        "update ledger_checkpoint set server = ledger_server(), restarted_at = now() - interval '1 day'");
+    NewEmail recovered = receipt();
+    byte[] time = Instant.now().minus(Duration.ofHours(1)).toString().getBytes(UTF_8);
+    recovered.headers().add("kabar-recovered-from", time).add("kabar-taken-at", time);
+    store.enqueue(recovered);
+    return recovered;
   }
 
   private static void detectRestore() {
