@@ -3,18 +3,16 @@
 # It needs only the service's own role, because it keeps the database, the schema and their privileges.
 set -euo pipefail
 
-declare_restore=false
-shop_restored=false
-if [ "${1:-}" = --declare ]; then
-  declare_restore=true
-  shift
-elif [ "${1:-}" = --shop-restored ]; then
-  shop_restored=true
-  shift
-fi
+declaration=true
+case "${1:-}" in
+  --declare) declaration=declare_ledger_restore; shift ;;
+  --moved) declaration=declare_move; shift ;;
+  --shop-restored) declaration=declare_shop_restore; shift ;;
+esac
 if [ $# -ne 2 ]; then
-  echo 'Usage: restore.sh [--declare | --shop-restored] DATABASE_URL DUMP' >&2
+  echo 'Usage: restore.sh [--declare | --moved | --shop-restored] DATABASE_URL DUMP' >&2
   echo '--declare, for the notifications database: treat every unsent email as possibly sent.' >&2
+  echo '--moved, for the notifications database: the dump is complete, and Kafka is new.' >&2
   echo "--shop-restored, for the orders database: the shop's outbox has gone back too." >&2
   echo 'Example: restore.sh postgresql://order_service@localhost:5432/orders orders.dump' >&2
   exit 2
@@ -126,12 +124,18 @@ end $$;
 SQL
 }
 
-distrust_shop_outbox() {
+# This and the next do not call the SQL functions of the same names, which a dump of version 0.4.0 lacks.
+declare_move() {
+  echo "update public.ledger_checkpoint set server = 'moved';"
+}
+
+# order-service recognizes it by a time after that of the audit entry.
+declare_shop_restore() {
   cat <<'SQL'
 do $$
 begin
   if to_regclass('public.row_comparison') is not null then
-    update public.row_comparison set untraced_at = now();
+    update public.row_comparison set untraced_at = clock_timestamp();
   end if;
 end $$;
 SQL
@@ -175,12 +179,7 @@ trap 'echo "The restore failed. An error about the role of another service means
   load_dump
   check_dump
   audit_restore
-  if $shop_restored; then
-    distrust_shop_outbox
-  fi
-  if $declare_restore; then
-    declare_ledger_restore
-  fi
+  "$declaration"
   report_dropped_tables
   echo 'commit;'
 } | psql --no-psqlrc --quiet --set=ON_ERROR_STOP=on --output=/dev/null --dbname="$database"

@@ -77,15 +77,16 @@ class RestoreScriptIT {
     assertRestored(orders, restore(superuser(), dump));
   }
 
-  @Test
-  void declaresTheRestoreInTheSameTransaction() {
-    assertRejected(restore(orders, dump, "--declare"), "ledger_checkpoint");
+  @ParameterizedTest
+  @CsvSource({"--declare, restored", "--moved, moved"})
+  void declaresTheRestoreInTheSameTransaction(String option, String server) {
+    assertRejected(restore(orders, dump, option), "ledger_checkpoint");
 
     orders.execute("create table ledger_checkpoint as select 'verified' as server");
-    Programs.Result restore = restore(orders, dump(orders), "--declare");
+    Programs.Result restore = restore(orders, dump(orders), option);
 
     assertThat(restore.code()).as(restore.text()).isZero();
-    assertThat(orders.texts("table ledger_checkpoint")).containsExactly("restored");
+    assertThat(orders.texts("table ledger_checkpoint")).containsExactly(server);
   }
 
   @Test
@@ -94,7 +95,7 @@ class RestoreScriptIT {
         """
         alter table flyway_schema_history add installed_on timestamp default now();
         create table orders as select timestamptz '2026-02-15' as created_at;
-        create table outbox_audit (operator text, action text, selected text, count int);
+        create table outbox_audit (at timestamptz default clock_timestamp(), operator text, action text, selected text, count int);
         create table row_comparison as select null::timestamptz as untraced_at;
         """);
 
@@ -103,7 +104,7 @@ class RestoreScriptIT {
     assertThat(restore.code()).as(restore.text()).isZero();
     assertThat(
             orders.texts(
-                "select action from outbox_audit, orders, row_comparison where selected::timestamptz = created_at and untraced_at is not null"))
+                "select action from outbox_audit, orders, row_comparison where selected::timestamptz = created_at and untraced_at >= at"))
         .containsExactly("restore");
   }
 
