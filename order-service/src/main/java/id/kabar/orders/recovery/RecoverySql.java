@@ -3,15 +3,20 @@ package id.kabar.orders.recovery;
 /** The statements of {@link RecoveryState}. databases/restore.sh audits each restore. */
 final class RecoverySql {
 
-  /** A restore by other means leaves no record, so a recent one is assumed. */
+  /**
+   * A restore by other means leaves no record, so a recent one is assumed. Only the declaration of
+   * the shop's restore sets {@code untraced_at} between a restore and its comparison.
+   */
   static final String SERVER =
       """
       select orders_server() as id, compared_ms, table_has_all_reports(greatest(
-               (select max(at) from outbox_audit where action = 'restore'), now() - interval '30 days')) as table_has_all_reports
+               (select max(at) from outbox_audit where action = 'restore'), now() - interval '30 days')) as table_has_all_reports,
+             case when untraced_at >= uncompared_restore() then untraced_at end as shop_restored_at
       from row_comparison
       """;
 
-  static final String UNTRACED = "update row_comparison set untraced_at = now()";
+  static final String UNTRACED =
+      "update row_comparison set untraced_at = greatest(untraced_at, coalesce(uncompared_restore() - interval '1 ms', now()))";
 
   static final String COMPARED =
       """
@@ -62,16 +67,23 @@ final class RecoverySql {
       """
       select min(cast(selected as timestamptz)) as "from", max(at) as "to"
       from outbox_audit
-      where action = 'restore' and not table_has_all_reports(at) and at > now() - interval '45 days'
+      where action = 'restore' and not table_has_all_reports(at)
         and at > all (select at from outbox_audit where action = 'accept-restore')
       having count(*) > 0
       """;
 
-  static final String IS_COMPARED =
+  /** A shop that starts to use HTTP much later says nothing about these restores. */
+  static final String ACCEPT_COMPLETE =
       """
-      select coalesce(compared_at, '-infinity') >= all (select at from outbox_audit where action = 'restore')
-      from row_comparison
+      insert into outbox_audit (at, operator, action, selected, count)
+      select max(at), 'order-service', 'accept-restore', '', 0
+      from outbox_audit
+      where action = 'restore' and at < now() - interval '45 days'
+        and at > all (select at from outbox_audit where action = 'accept-restore')
+      having bool_and(table_has_all_reports(at))
       """;
+
+  static final String IS_COMPARED = "select uncompared_restore() is null";
 
   static final String ACCEPT =
       "insert into outbox_audit (operator, action, selected, count) values (?, 'accept-restore', '', 0)";

@@ -20,8 +20,13 @@ public class RecoveryState {
    * The running database server.
    *
    * @param comparedMs it has the rows that were done by this time of the shop; null if unknown
+   * @param shopRestoredAt set from the declaration of the shop's restore until the next comparison
    */
-  public record Server(String id, @Nullable Long comparedMs, boolean tableHasAllReports) {}
+  public record Server(
+      String id,
+      @Nullable Long comparedMs,
+      boolean tableHasAllReports,
+      @Nullable Instant shopRestoredAt) {}
 
   /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
   public record UncheckedPeriod(Instant from, Instant to) {}
@@ -60,6 +65,11 @@ public class RecoveryState {
 
   public void noteServerChange() {
     serverChangedAt = clock.instant();
+  }
+
+  /** Whether a row that was taken at this time can have been applied only on the running server. */
+  public boolean isSinceServerChange(long takenAt) {
+    return takenAt >= serverChangedAt.toEpochMilli();
   }
 
   /** Notes a report that arrived over HTTP. */
@@ -103,6 +113,7 @@ public class RecoveryState {
   public void prune(long beforeShopTime) {
     jdbc.sql(RecoverySql.PRUNE).param("before", beforeShopTime).update();
     jdbc.sql(RecoverySql.PRUNE_ORIGINS).update();
+    jdbc.sql(RecoverySql.ACCEPT_COMPLETE).update();
   }
 
   /** Adds the headers of its row to a new event, in its transaction. */

@@ -13,12 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key identifies the row across restores of the shop's database
  * @param takenAt no server has applied it earlier
+ * @param takenAtIsReliable false if it is only an estimate, as for a shop that writes local time
  * @param recovered whether it was done, and this database had lost it
  * @param timeIsNoEvidence whether the reported time cannot reveal a repeated report: the table has
  *     all reports, or the time is only that of the row
  */
 public record RowOrigin(
-    String key, Instant createdAt, Instant takenAt, boolean recovered, boolean timeIsNoEvidence)
+    String key,
+    Instant createdAt,
+    Instant takenAt,
+    boolean takenAtIsReliable,
+    boolean recovered,
+    boolean timeIsNoEvidence)
     implements Origin {
 
   public RowOrigin {
@@ -32,7 +38,13 @@ public record RowOrigin(
 
   @Override
   public RowOrigin reporting(@Nullable Instant reported) {
-    return new RowOrigin(key, createdAt, takenAt, recovered, timeIsNoEvidence || reported == null);
+    return new RowOrigin(
+        key,
+        createdAt,
+        takenAt,
+        takenAtIsReliable,
+        recovered,
+        timeIsNoEvidence || reported == null);
   }
 
   public RowPosition position() {
@@ -41,7 +53,12 @@ public record RowOrigin(
 
   Map<String, String> headers() {
     Map<String, String> headers = new HashMap<>();
-    headers.put(recovered ? "kabar-recovered-from" : "kabar-taken-at", takenAt.toString());
+    if (takenAtIsReliable) {
+      headers.put("kabar-taken-at", takenAt.toString());
+    }
+    if (recovered) {
+      headers.put("kabar-recovered-from", takenAt.toString());
+    }
     if (timeIsNoEvidence) {
       headers.put("kabar-ignore-reported-time", "true");
     }

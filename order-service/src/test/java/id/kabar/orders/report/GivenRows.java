@@ -18,6 +18,6 @@ public final class GivenRows {
 
   public static RowOrigin withKey(String key) {
     Instant now = Instant.now();
-    return new RowOrigin(key, now, now, false, false);
+    return new RowOrigin(key, now, now, true, false, false);
   }
 }

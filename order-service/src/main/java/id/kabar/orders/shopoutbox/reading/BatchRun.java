@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.RelatedRow;
@@ -47,21 +48,26 @@ final class BatchRun {
   }
 
   private final Reports reports;
+  private final RecoveryState recovery;
   private final WaitClock clock;
   private final Map<String, List<RelatedRow>> corrections;
   private final boolean tableHasAllReports;
+  private final long shopClockAhead;
   private final long deadline = System.nanoTime() + BUDGET.toNanos();
   private final Map<Long, Mark> marks = new ConcurrentHashMap<>();
   private volatile @Nullable String outage;
 
   BatchRun(
       Reports reports,
+      RecoveryState recovery,
       WaitClock clock,
       Map<String, List<RelatedRow>> corrections,
       boolean tableHasAllReports) {
     this.tableHasAllReports = tableHasAllReports;
     this.reports = reports;
+    this.recovery = recovery;
     this.clock = clock;
+    this.shopClockAhead = Math.max(0, clock.now() - recovery.now());
     this.corrections = corrections;
   }
 
@@ -149,12 +155,14 @@ final class BatchRun {
     }
   }
 
+  /** A lost row's mark is by the shop's clock, and is its creation unless that was implausible. */
   private RowOrigin originOf(Row row) {
     Taken taken = Objects.requireNonNull(row.taken());
     return new RowOrigin(
         row.key(),
         Instant.ofEpochMilli(row.createdAt()),
-        Instant.ofEpochMilli(taken.at()),
+        Instant.ofEpochMilli(taken.at() - (taken.lost() ? shopClockAhead : 0)),
+        !taken.lost() || (taken.at() == row.createdAt() && taken.at() <= clock.now()),
         taken.lost(),
         tableHasAllReports);
   }
@@ -178,9 +186,15 @@ final class BatchRun {
     return switch (outcome) {
       case Outcome.Accepted(List<String> warnings, boolean erased) ->
           erased ? Mark.erased(row, warnings, clock.now()) : Mark.done(row, warnings, clock.now());
-      case Outcome.Rejected(String error) -> Mark.rejected(row, error, payload);
+      case Outcome.Rejected(String error) ->
+          Mark.rejected(row, error, payload, isTriedOnlyHere(row));
       case Outcome.Early(String reason) -> clock.postpone(row, reason);
     };
+  }
+
+  /** An earlier server may have accepted and mailed a row that this one rejects. */
+  private boolean isTriedOnlyHere(Row row) {
+    return !row.isLost() && recovery.isSinceServerChange(Objects.requireNonNull(row.taken()).at());
   }
 
   /** Any failure of a database that the row's values do not explain. It never fails a row. */

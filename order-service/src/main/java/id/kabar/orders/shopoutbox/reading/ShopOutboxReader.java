@@ -194,7 +194,8 @@ class ShopOutboxReader implements SmartLifecycle {
         batch.sequences().stream()
             .map(it -> it.rows().getFirst().sequence())
             .collect(Collectors.toSet());
-    BatchRun run = new BatchRun(reports, clock, corrections.of(orders, shop, rows), hasAllReports);
+    BatchRun run =
+        new BatchRun(reports, recovery, clock, corrections.of(orders, shop, rows), hasAllReports);
     List<Mark> marks = run.apply(batch.taken(), workers);
     lost.recordDone(marks, clock.now());
     unmarkable.addAll(rows.mark(marks, settings.payloadRetention().isPositive()));

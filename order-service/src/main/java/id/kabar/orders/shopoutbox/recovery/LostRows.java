@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -73,6 +75,9 @@ public final class LostRows {
     if (since > 0 && since < now - retention) {
       runInKabar(state::recordUntracedReport); // a lost server may have deleted done rows
     }
+    if (server.shopRestoredAt() != null) {
+      markUnfinishedAsLost(shop, server.shopRestoredAt().toEpochMilli());
+    }
     var rows = new DoneRows(Math.min(since, now) - OVERLAP);
     boolean olderVersion = false;
     List<Done> page;
@@ -86,6 +91,19 @@ public final class LostRows {
       reopenLost(shop, compared);
     } while (rows.advancePast(page));
     recordComparison(server.id(), now, olderVersion);
+  }
+
+  /** In a restored table, any waiting or failed row may have been done since its backup. */
+  private static void markUnfinishedAsLost(ShopConnection shop, long restoredAt) {
+    RowMapper<MapSqlParameterSource> mark =
+        (row, _) -> {
+          var taken = new Taken(Math.clamp(row.getLong("created_ms"), 0, restoredAt), true);
+          return new MapSqlParameterSource("id", row.getLong("id"))
+              .addValue("warnings", taken.stored());
+        };
+    shop.inTransaction(_ -> shop.sql(ShopOutboxSql.UNFINISHED).query(mark).list()).stream()
+        .gather(Gatherers.windowFixed(DoneRows.PAGE_SIZE))
+        .forEach(marks -> shop.inTransaction(_ -> shop.batch(ShopOutboxSql.MARK_LOST, marks)));
   }
 
   private void reopenLost(ShopConnection shop, List<Done> rows) {

@@ -36,10 +36,15 @@ public record Mark(
     return new Mark(row, "failed", error, takenOf(row), 0, 0);
   }
 
-  /** A correction keeps what shows at its retry whether its address was edited. */
-  public static Mark rejected(Row row, String error, byte @Nullable [] payload) {
+  /**
+   * A correction keeps what shows at its retry whether its address was edited.
+   *
+   * @param neverApplied whether it cannot have caused an email, so that a retry takes it anew
+   */
+  public static Mark rejected(
+      Row row, String error, byte @Nullable [] payload, boolean neverApplied) {
     long address = row.hasType("correction") ? RelatedRow.addressHash(payload) : 0;
-    return new Mark(row, "failed", error, takenOf(row), 0, address);
+    return new Mark(row, "failed", error, neverApplied ? null : takenOf(row), 0, address);
   }
 
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {

@@ -127,6 +127,16 @@ public final class ShopOutboxSql {
       where id = :id and lower(status) = 'done' and error is null
       """;
 
+  public static final String UNFINISHED =
+      """
+      select id, EPOCH_MS[created_at] as created_ms
+      from kabar_outbox
+      where status in ('waiting', 'failed')
+      """;
+
+  public static final String MARK_LOST =
+      TAKE + " and lower(status) <> 'done' and coalesce(warnings, '') not like 'lost:%'";
+
   public static final String EXPIRED_DONE =
       """
       select id

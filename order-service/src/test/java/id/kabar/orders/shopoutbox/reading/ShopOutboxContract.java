@@ -78,6 +78,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.CannotCreateTransactionException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What holds on every supported database, with the restricted role and the real use cases. Most
@@ -1100,7 +1101,7 @@ public abstract class ShopOutboxContract {
   }
 
   @Test
-  void markIsCommittedBeforeTheFirstAttemptAndOutlastsAFailure() {
+  void markIsCommittedBeforeEachAttemptAndRemovedIfTheFirstIsRejected() {
     insert("payment", "A", PAID);
     List<String> committed = new CopyOnWriteArrayList<>();
     interceptor =
@@ -1109,14 +1110,109 @@ public abstract class ShopOutboxContract {
           return committed.size() == 1 ? new Outcome.Rejected("failed") : null;
         };
     drain();
+    assertThat(column("warnings")).containsOnlyNulls();
     outbox.retryAll();
 
     assertThat(drain()).containsExactly("done");
+    assertThat(committed).hasSize(2).allMatch(mark -> mark.startsWith("taken:"));
     assertThat(headers("A").getFirst())
         .contains(
-            Instant.ofEpochMilli(requireNonNull(Taken.parse(committed.getFirst())).at())
-                .toString());
+            Instant.ofEpochMilli(requireNonNull(Taken.parse(committed.getLast())).at()).toString());
     assertThat(column("warnings")).containsOnlyNulls();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"taken:1000", "lost:1000", "lost:99999999999999"})
+  void rejectedRowKeepsItsMarkIfALostServerMayHaveAppliedIt(String mark) {
+    insert("payment", "A", PAID);
+    shop.execute("update kabar_outbox set warnings = '" + mark + "'");
+    interceptor = _ -> new Outcome.Rejected("failed");
+
+    assertThat(drain()).containsExactly("failed");
+
+    assertThat(column("warnings")).containsExactly(mark);
+  }
+
+  @Test
+  void recoveredRowIsDatedByKabarsClockIfTheShopsIsAhead() {
+    insert("payment", "A", PAID);
+    drainOnAServerThatIsLost();
+    RecoveryState behind = Mockito.spy(recovery);
+    Instant kabarsTime = Instant.now().minus(Duration.ofHours(2));
+    Mockito.doReturn(kabarsTime.toEpochMilli()).when(behind).now();
+    reader = new ShopOutboxReader(settings(kabar), behind, reports, erasures(kabar), secrets(), 10);
+
+    drain();
+
+    JsonNode headers = JsonMapper.shared().readTree(headers("A").getFirst());
+    assertThat(Instant.parse(headers.path("kabar-recovered-from").asString()))
+        .isBeforeOrEqualTo(kabarsTime);
+  }
+
+  @Test
+  void recoveredRowHasATimeOfTakingOnlyIfItsCreationIsPlausible() {
+    insert("payment", "utc", PAID);
+    insert("payment", "local", PAID);
+    shop.execute(
+        "update kabar_outbox set created_at = created_at + interval '7' hour where id = 2");
+    drainOnAServerThatIsLost();
+
+    drain();
+
+    assertThat(headers("utc").getFirst()).contains("kabar-recovered-from", "kabar-taken-at");
+    assertThat(headers("local").getFirst())
+        .contains("kabar-recovered-from")
+        .doesNotContain("kabar-taken-at");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          select declare_shop_restore()                 | true
+          update row_comparison set untraced_at = now() | true
+          a request                                     | false
+          """)
+  void unfinishedRowsOfARestoredShopMayHaveBeenMailed(String afterRestore, boolean inDoubt) {
+    insert("payment", "failed", PAID);
+    interceptor = _ -> new Outcome.Rejected("failed");
+    drain();
+    drainOnAServerThatIsLost();
+    insert("payment", "unread", PAID);
+    if (inDoubt) {
+      api.sql().execute(afterRestore);
+    } else {
+      api.post("/payments", json("other", PAID));
+    }
+
+    drain();
+    insert("payment", "later", PAID);
+    outbox.retryAll();
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(List.of("failed", "unread"))
+        .allMatch(order -> headers(order).getFirst().contains("kabar-recovered-from") == inDoubt);
+    assertThat(headers("later").getFirst()).doesNotContain("kabar-recovered-from");
+    assertThat(recovery.unchecked()).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void oldRestoreStaysUncheckedOnlyIfItWasSoWithin45Days(boolean unchecked) {
+    drainOnAServerThatIsLost();
+    drain();
+    api.sql()
+        .update("update outbox_audit set at = at - interval '46 days' where action = 'restore'");
+    api.sql().update("update row_comparison set older_version_at = null");
+    if (unchecked) {
+      recovery.recordUntracedReport();
+    }
+
+    recovery.prune(0);
+    recovery.recordUntracedReport();
+
+    assertThat(recovery.unchecked().isPresent()).isEqualTo(unchecked);
   }
 
   /** The waiting rows become done, and the running reader finds a database that lacks them. */
