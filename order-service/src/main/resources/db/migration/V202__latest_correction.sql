@@ -36,7 +36,9 @@ begin atomic
 	insert into latest_correction (order_number, row_id, created_ms)
 	select order_number, at_row, at_ms from orders where id = corrected and order_number is not null and at_ms is not null
 	on conflict (order_number) do update
-	set (row_id, created_ms, address, reason, requested_by, applies_until, row_key) = (at_row, at_ms, null, null, null, null, null);
+	set row_id = at_row,
+		created_ms = greatest(at_ms, case when at_row is null then latest_correction.created_ms end), -- the shop's clock may be ahead
+		(address, reason, requested_by, applies_until, row_key) = (null, null, null, null, null);
 end;
 
 -- The position of a request that did not see the table: it follows at least the rows that had failed.

@@ -94,7 +94,9 @@ class Erasures {
     jdbc.sql(ErasureSql.REASONS)
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
-    rejected.erase(customer);
+    if (!formerOnly) { // a corrected order keeps the same digest
+      rejected.erase(customer);
+    }
     return transaction.execute(_ -> eraseOrdersAndEmails(customer, events, found, begun, kept));
   }
 

@@ -217,13 +217,21 @@ public class Order implements Persistable<UUID> {
   }
 
   public void notePayLater(@Nullable Long revision) {
-    if (status != OrderStatus.PAID && OrderChanges.exceeds(revision, payLaterRevision)) {
-      payLaterRevision = revision;
+    if (status != OrderStatus.PAID) {
+      payLaterRevision =
+          Math.max(
+              requireNonNullElse(revision, Long.MIN_VALUE),
+              requireNonNullElse(payLaterRevision(), Long.MIN_VALUE));
     }
   }
 
+  /** Version 0.4.0 does not record which reports had payLater, so all of its count. */
+  private @Nullable Long payLaterRevision() {
+    return payLaterRevision == null && isPaidLater() ? changes().revision() : payLaterRevision;
+  }
+
   public boolean isOutdated(Cancellation request) {
-    return changes().isOutdatedCancellation(request.revision(), status, payLaterRevision);
+    return changes().isOutdatedCancellation(request.revision(), status, payLaterRevision());
   }
 
   public void placedBy(RowOrigin row) {
@@ -232,12 +240,13 @@ public class Order implements Persistable<UUID> {
 
   /**
    * Whether the payment has overtaken this row while it waited for the order. Revisions decide
-   * instead if both reports have one.
+   * instead if both reports have one. A recovered row has only the shop's times, which do not
+   * compare with a payment that Kabar has dated.
    */
   public boolean wasPaidAfter(Cancellation request, RowOrigin row) {
     boolean waited =
         placedByRow == null
-            ? !row.recovered() && row.takenAt().isBefore(createdAt)
+            ? row.takenAt().isBefore(createdAt) && (!row.recovered() || paymentRecordedAt != null)
             : requireNonNull(row.position().id()) < placedByRow;
     return waited
         && paidAt != null

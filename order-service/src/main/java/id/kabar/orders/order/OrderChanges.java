@@ -27,15 +27,10 @@ public final class OrderChanges {
       long total,
       Instant now,
       @Nullable Instant reportedAt) {
+    Long own = type == ChangeType.UNCHANGED ? null : revision; // 0.4.0 would overwrite it in part
     var change =
         new OrderChange(
-            type,
-            isHigher(revision) ? revision : revision(),
-            revision,
-            total(),
-            total,
-            now,
-            reportedAt);
+            type, isHigher(revision) ? revision : revision(), own, total(), total, now, reportedAt);
     if (!type.isVisible() && !all().isEmpty() && all().getLast().type() == ChangeType.UNCHANGED) {
       stored.set(stored.size() - 1, change); // a shop may report the same order periodically
     } else {
@@ -120,7 +115,7 @@ public final class OrderChanges {
         .orElse(null);
   }
 
-  static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
+  private static boolean exceeds(@Nullable Long revision, @Nullable Long other) {
     return revision != null && (other == null || revision > other);
   }
 

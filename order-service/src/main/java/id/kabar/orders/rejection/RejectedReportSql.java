@@ -20,7 +20,11 @@ final class RejectedReportSql {
           + """
         )
         on conflict (coalesce(order_number, order_id::text), kind, reference) do update
-        set attempts = r.attempts + 1, last_at = now(), problem = excluded.problem, disputed_address = excluded.disputed_address
+        set attempts = r.attempts + 1, last_at = now(),
+            disputed_address = coalesce(excluded.disputed_address, r.disputed_address),
+            problem = case when excluded.disputed_address is null and r.disputed_address is not null
+                            and exists (select from rejected_row where report_id = r.id and row_key is distinct from cast(:row as text))
+                           then r.problem else excluded.problem end -- the error of another report ends no dispute
         returning id
       ), linked as (
         insert into rejected_row as l (row_key, report_id)
@@ -33,13 +37,14 @@ final class RejectedReportSql {
 
   /**
    * A report that was rejected without a valid reference is resolved by any reference. One that
-   * named another customer is not resolved by a repeated report, which may be the other store's.
+   * named another customer is not resolved by a repeated report, which may be the other store's,
+   * nor by any report while its row is failed.
    */
   private static final String RESOLVE =
       """
       delete from rejected_report
       where kind = :kind
-        and (:created or not
+        and ((:created and not exists (select from rejected_row where report_id = rejected_report.id)) or not
       """
           + NAMES_ANOTHER_CUSTOMER
           + """

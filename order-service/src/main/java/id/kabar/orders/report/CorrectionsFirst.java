@@ -89,7 +89,9 @@ record CorrectionsFirst(
   void keepEarly(RowOrigin own, List<RelatedRow> related, Duration wait) {
     for (RelatedRow row : related) {
       try {
-        if (row.kind() == Kind.WAITING_CORRECTION) {
+        if (row.kind() == Kind.ORDER_OR_PAYMENT) {
+          return; // it may dispute the number, and applies the corrections after it itself
+        } else if (row.kind() == Kind.WAITING_CORRECTION) {
           NewCorrection correction =
               read(row, CorrectAddress.class).toNewCorrection(NewCorrection.BY_ROW);
           early.keep(row.orderNumber(), correction, placed(row, own, related), wait);

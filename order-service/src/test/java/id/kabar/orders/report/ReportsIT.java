@@ -155,6 +155,16 @@ class ReportsIT {
   }
 
   @Test
+  void disputeOutlastsOtherReportsOfItsNumberWhileItsRowIsFailed() {
+    apply(1, "order", ORDER);
+    error(apply(2, "payment", ORDER.replace("#@", "other-#@")));
+    error(apply(3, "payment", ORDER.replace(": 100", ": -1")));
+    apply(3, "payment", ORDER);
+
+    assertThat(error(apply(4, "shipment", SHIPMENT))).contains("another customer");
+  }
+
+  @Test
   void reportWaitsOnlyForAnOrderThatCanStillBePaid() {
     assertThat(apply(1, "correction", correction("b"))).isInstanceOf(Early.class);
     assertThat(apply(2, "shipment", SHIPMENT)).isInstanceOf(Early.class);

@@ -84,7 +84,8 @@ public class OrderCorrections {
 
   /**
    * Gives a new order the address of the correction that preceded it. A late order that has another
-   * address keeps it in doubt, because the correction's number may have been mistyped.
+   * address keeps it in doubt, because the correction's number may have been mistyped. The row
+   * counts as recovered, because a restore may have lost the order and a later correction.
    */
   public void applyEarly(Order order) {
     String number = requireNonNull(order.orderNumber());
@@ -100,7 +101,7 @@ public class OrderCorrections {
                       NewCorrection.BY_ROW,
                       it.requestedBy(),
                       it.reason()),
-                  new CorrectionRow(it.rowKey(), RowPosition.of(it.rowKey()), false, false));
+                  new CorrectionRow(it.rowKey(), RowPosition.of(it.rowKey()), true, false));
               corrections.setPosition(number, it.rowId(), it.createdMs(), it.rowKey());
             });
   }

@@ -19,7 +19,7 @@ import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
-import id.kabar.orders.recovery.RowPosition;
+import id.kabar.orders.recovery.TableEnd;
 import id.kabar.orders.security.Caller;
 import java.time.Duration;
 import java.util.UUID;
@@ -125,8 +125,7 @@ public class OrderRequests {
     return followUps.ship(selector, request.parcel(origin), report);
   }
 
-  /** {@code end} is that of the shop's outbox when the request arrived. */
-  public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, RowPosition end) {
+  public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, TableEnd end) {
     caller.requireWholeShop();
     if (request.requestedBy() == null) { // the runbook has support repeat its own
       recovery.noteReport(Origin.Http.REQUEST);
@@ -134,6 +133,6 @@ public class OrderRequests {
     return corrections.correct(
         new OrderSelector(id, request.orderNumber(), null),
         request.toNewCorrection(caller.name()),
-        end);
+        end.now());
   }
 }

@@ -73,7 +73,7 @@ class CorrectionController {
 
   private ResponseEntity<OrderView> recordCorrection(
       @Nullable UUID id, CorrectAddress request, @Nullable List<InvalidField> warnings) {
-    Recorded<Order> order = requests.correct(id, request, tableEnd.now());
+    Recorded<Order> order = requests.correct(id, request, tableEnd);
     return RecordedResponse.of(order).body(OrderView.of(order.value(), warnings));
   }
 }

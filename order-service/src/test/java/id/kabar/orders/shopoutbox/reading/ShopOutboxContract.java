@@ -744,6 +744,17 @@ public abstract class ShopOutboxContract {
   }
 
   @Test
+  void correctionOfAnotherCustomerIsNotKeptForAnUnknownOrder() {
+    insert("shipment", "A", SHIPMENT);
+    insert("order", "A", PAID);
+    insert("payment", "A", PAID.replace("ani", "citra"));
+    insert("correction", "A", correctionTo("dewi"));
+
+    assertThat(drain()).containsExactly("failed", "done", "failed", "failed");
+    assertThat(orderView("A", "customer").get("customerEmail").asString()).startsWith("ani@");
+  }
+
+  @Test
   void correctionOfAnUnknownOrderIsErasedWithItsAddress() {
     insert("correction", "A", correctionTo(prefix + "x"));
     drain();

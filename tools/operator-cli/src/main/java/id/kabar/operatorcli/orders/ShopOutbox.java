@@ -47,7 +47,7 @@ public final class ShopOutbox implements Callable<Integer> {
 
   @Option(
       names = "--retry-all",
-      description = "Retry every failed row except corrections, which could undo a newer one.")
+      description = "Retry every failed row except corrections, whose number may be mistyped.")
   private boolean retryAll;
 
   @Option(
