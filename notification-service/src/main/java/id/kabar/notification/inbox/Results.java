@@ -23,8 +23,8 @@ public class Results {
 
   private static final String MARK_SENT = SqlFile.read(Results.class, "mark-sent.sql");
   private static final String MARK_SENT_BY_EVIDENCE =
-      SqlFile.read(Results.class, "mark-sent-by-evidence.sql");
-  private static final String MARK_ERASED = SqlFile.read(Results.class, "mark-erased.sql");
+      "select mark_sent_by_evidence(:event, :message, :at)";
+  private static final String MARK_ERASED = "select mark_erased(:events)";
   private static final String RELEASE = SqlFile.read(Results.class, "release.sql");
 
   /** PostgreSQL rejects these; in one server's reply they would fail the whole batch. */
@@ -85,9 +85,9 @@ public class Results {
             storableId(messageId),
             "at",
             acceptedAt.atOffset(ZoneOffset.UTC));
-    return !statements
-        .query(MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getString(1))
-        .isEmpty();
+    return statements
+        .query(MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getBoolean(1))
+        .getFirst();
   }
 
   /** Closes the emails of erased customers without sending them. */
