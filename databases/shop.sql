@@ -6,4 +6,4 @@
 create role kabar login password :'shop_outbox_password';
 revoke connect, temporary on database shop from public;
 grant connect on database shop to kabar;
-grant select, update, delete on kabar_outbox to kabar;
+grant select, insert, update, delete on kabar_outbox to kabar;

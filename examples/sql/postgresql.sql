@@ -1,4 +1,4 @@
--- The outbox of a shop on PostgreSQL. Kabar needs select, update and delete on it.
+-- The outbox of a shop on PostgreSQL. Kabar needs select, insert, update and delete on it.
 -- The shop inserts only type and payload.
 create table kabar_outbox (
   id           bigint generated always as identity primary key,
@@ -12,7 +12,8 @@ create table kabar_outbox (
   order_number text,
   processed_at timestamptz,
   due_ms       bigint not null default 0,
-  waited_ms    bigint not null default 0
+  waited_ms    bigint not null default 0,
+  outcome      text  -- sent, failed, discarded or erased, then a space and the event id
 ) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000, vacuum_index_cleanup = on);
 
 create index kabar_outbox_due on kabar_outbox (status, due_ms, id);

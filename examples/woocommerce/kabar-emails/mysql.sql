@@ -1,4 +1,4 @@
--- The outbox of a shop on MySQL 8 and MariaDB. Kabar needs select, update and delete on it.
+-- The outbox of a shop on MySQL 8 and MariaDB. Kabar needs select, insert, update and delete on it.
 -- The shop inserts only type and payload.
 create table kabar_outbox (
   id           bigint not null auto_increment primary key,
@@ -13,6 +13,7 @@ create table kabar_outbox (
   processed_at datetime(6),
   due_ms       bigint not null default 0,
   waited_ms    bigint not null default 0,
+  outcome      text,     -- sent, failed, discarded or erased, then a space and the event id
   index kabar_outbox_due (status, due_ms, id),
   index kabar_outbox_order (status, order_number),
   index kabar_outbox_correction (status, type(10))

@@ -13,7 +13,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * A shop's database that has {@code kabar_outbox}.
  *
  * @param owner the shop's own role
- * @param reader Kabar's role, which can only select, update and delete rows of that table
+ * @param reader Kabar's role, which can only select, insert, update and delete rows of that table
  */
 record ExampleDatabase(Database owner, Database reader) {
 
@@ -27,7 +27,7 @@ record ExampleDatabase(Database owner, Database reader) {
     admin.execute("create role %1$s login password '%1$s'".formatted(reader.user()));
     admin.execute("create database %1$s owner %1$s".formatted(name));
     owner.execute(Files.readString(Script.CHECKOUT.resolve("examples/sql/postgresql.sql")));
-    owner.execute("grant select, update, delete on kabar_outbox to " + reader.user());
+    owner.execute("grant select, insert, update, delete on kabar_outbox to " + reader.user());
     return new ExampleDatabase(owner, reader);
   }
 
@@ -36,7 +36,8 @@ record ExampleDatabase(Database owner, Database reader) {
     Database owner = server.createDatabase(name);
     owner.execute(Files.readString(Script.CHECKOUT.resolve("examples/sql/mysql.sql")));
     return new ExampleDatabase(
-        owner, server.createUser(name, name + "_kabar", "select, update, delete on kabar_outbox"));
+        owner,
+        server.createUser(name, name + "_kabar", "select, insert, update, delete on kabar_outbox"));
   }
 
   /** Returns the owner's connection as a URL, which frameworks read. */

@@ -38,7 +38,8 @@ record LaravelShop(ExampleDatabase database, String url) implements ExampleShop 
     Database owner = server.createDatabase("shop");
     String url = "mysql://shop:shop@127.0.0.1:" + server.port() + "/shop";
     Programs.output(SOURCES, php("migrate.php", url));
-    Database reader = server.createUser("shop", "kabar", "select, update, delete on kabar_outbox");
+    Database reader =
+        server.createUser("shop", "kabar", "select, insert, update, delete on kabar_outbox");
     return new LaravelShop(new ExampleDatabase(owner, reader), url);
   }
 

@@ -84,7 +84,8 @@ class DatabaseScriptsIT {
       run(server, "shop", "shop.sql");
       Database reader = new Database(server.jdbcUrl("shop"), "kabar", PASSWORD);
       reader.execute("delete from kabar_outbox where status = 'done'");
-      assertThatThrownBy(() -> reader.execute("insert into kabar_outbox default values"))
+      reader.execute("insert into kabar_outbox default values"); // needs no right to the sequence
+      assertThatThrownBy(() -> reader.execute("truncate kabar_outbox"))
           .hasStackTraceContaining("permission denied for table");
     } finally {
       server.stop();

@@ -126,8 +126,9 @@ public record ShopDatabase(String url, String password) {
         if (isTrue(shop, "select to_regclass('kabar_outbox') is null")) {
           statement.execute(Files.readString(table));
         }
+        statement.execute("alter table kabar_outbox add column if not exists outcome text");
         statement.execute("grant connect on database shop to " + ROLE);
-        statement.execute("grant select, update, delete on kabar_outbox to " + ROLE);
+        statement.execute("grant select, insert, update, delete on kabar_outbox to " + ROLE);
       }
     } catch (SQLException | IOException e) {
       throw new ServerFailed(

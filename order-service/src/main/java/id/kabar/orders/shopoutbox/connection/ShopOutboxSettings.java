@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param url JDBC URL of the shop's database, starting with jdbc:postgresql:, jdbc:mariadb: or
  *     jdbc:mysql:. If it is empty, no table is read.
- * @param username A role with select, update and delete on the table kabar_outbox.
+ * @param username A role with select, insert, update and delete on the table kabar_outbox.
  * @param password That role's password.
  * @param maxWait How long a row waits for its order or payment before it fails. Outages and
  *     backlogs do not count.

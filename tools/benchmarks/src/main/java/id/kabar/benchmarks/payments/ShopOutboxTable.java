@@ -58,7 +58,7 @@ final class ShopOutboxTable {
         """
         create role %1$s login password '%1$s';
         grant connect on database %2$s to %1$s;
-        alter default privileges grant select, update, delete on tables to %1$s;
+        alter default privileges grant select, insert, update, delete on tables to %1$s;
         create schema unused;
         create schema used
         """
