@@ -455,6 +455,15 @@ CREATE FUNCTION public.row_position(row_key text) RETURNS bigint[]
     LANGUAGE sql IMMUTABLE
     RETURN ARRAY[("substring"(row_key, '@(-?[0-9]+)$'::text))::bigint, ("substring"(row_key, '^([0-9]+)@'::text))::bigint];
 
+-- The rows of the shop's outbox that report an event, the outcome of its email, and whether that is still to be written to them.
+CREATE TABLE public.row_outcome (
+    event_id uuid NOT NULL,
+    row_keys text[] DEFAULT '{}'::text[] NOT NULL,
+    outcome text,
+    due boolean DEFAULT false NOT NULL,
+    changed_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+);
+
 -- One row: how far the shop's outbox was compared with applied_row, and the signs that it lacks reports.
 CREATE TABLE public.row_comparison (
     only_row boolean DEFAULT true NOT NULL,

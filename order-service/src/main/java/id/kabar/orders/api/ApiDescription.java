@@ -36,7 +36,8 @@ class ApiDescription {
           .forEach(
               (path, item) -> {
                 if (OrderPaths.include(path)
-                    || path.matches("/(events.*|corrected-orders|rejected-reports|shop-outbox)")) {
+                    || path.matches(
+                        "/(events.*|corrected-orders|email-outcomes|rejected-reports|shop-outbox)")) {
                   item.readOperations()
                       .forEach(
                           operation ->

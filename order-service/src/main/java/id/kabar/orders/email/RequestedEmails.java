@@ -95,7 +95,7 @@ class RequestedEmails {
     if (request.isSecret()) {
       emails.addSecretRow(row.key(), secretExpiry(request, row, clock.instant()));
     }
-    return email;
+    return email.withEvent(email.value().eventId());
   }
 
   /** The response lists the given repairs before its own warnings. */

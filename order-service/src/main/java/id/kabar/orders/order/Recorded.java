@@ -1,5 +1,6 @@
 package id.kabar.orders.order;
 
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,19 +10,25 @@ import org.jspecify.annotations.Nullable;
  * @param attachmentWarning why the request's files were not stored; null if they were, or if it has
  *     none
  * @param ignored why the request did not have its usual effect
+ * @param eventId the event that this or the earlier request has caused, if any
  */
 public record Recorded<T>(
     T value,
     boolean created,
     @Nullable String attachmentWarning,
-    Mismatch.@Nullable Difference ignored) {
+    Mismatch.@Nullable Difference ignored,
+    @Nullable UUID eventId) {
 
   public Recorded(T value, boolean created) {
     this(value, created, null);
   }
 
   public Recorded(T value, boolean created, @Nullable String attachmentWarning) {
-    this(value, created, attachmentWarning, null);
+    this(value, created, attachmentWarning, null, null);
+  }
+
+  public Recorded<T> withEvent(@Nullable UUID id) {
+    return new Recorded<>(value, created, attachmentWarning, ignored, id);
   }
 
   public Recorded<T> outdated(Order order) {
@@ -32,6 +39,6 @@ public record Recorded<T>(
 
   public Recorded<T> ignoring(String field, String message) {
     return new Recorded<>(
-        value, created, attachmentWarning, new Mismatch.Difference(field, message));
+        value, created, attachmentWarning, new Mismatch.Difference(field, message), eventId);
   }
 }

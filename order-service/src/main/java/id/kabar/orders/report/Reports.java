@@ -15,6 +15,7 @@ import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.rejection.Report;
 import java.time.Duration;
@@ -175,6 +176,9 @@ public class Reports {
           Recorded<?> result =
               corrections.applyBefore(
                   request, row, () -> type.useCase().apply(request, row), related);
+          if (result.eventId() != null) {
+            jdbc.sql(RowOutcomeSql.ADD_ROW).params(result.eventId(), row.key()).update();
+          }
           erased.forEach(address -> keepMatching(report, address));
           rejected.resolve(report, result.created(), row.key());
           keepRejected(related); // an older correction has resolved the report that they share

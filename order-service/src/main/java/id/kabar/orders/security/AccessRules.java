@@ -32,6 +32,7 @@ class AccessRules {
     "/shipments/**",
     "/corrections/**",
     "/corrected-orders/**",
+    "/email-outcomes/**",
     "/rejected-reports/**",
     "/search/**",
     "/shop-outbox/**",
@@ -66,7 +67,8 @@ class AccessRules {
                 : shopOnly(Scope.PAY, Scope.WRITE));
     routes.requestMatchers("/payments").access(shopOnly(Scope.PAY, Scope.WRITE));
     routes
-        .requestMatchers("/corrections", "/orders/*/corrections", "/emails/*/recipients")
+        .requestMatchers(
+            "/corrections", "/orders/*/corrections", "/emails/*/recipients", "/email-outcomes")
         .access(shopOnly(Scope.CORRECT, Scope.WRITE));
     routes.requestMatchers("/emails/**").access(shopOnly(Scope.SEND_EMAILS));
     routes.requestMatchers(API).access(shopOnly(Scope.WRITE));

@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.rejection.FailedRows;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.Fault;
@@ -87,6 +88,7 @@ public class ShopOutbox implements FailedRows {
   private final ShopOutboxSettings settings;
   private final Reports reports;
   private final SpareConnection spare;
+  private volatile boolean keepsOutcomes;
 
   public ShopOutbox(ShopOutboxSettings settings, Reports reports) {
     this.settings = settings;
@@ -96,6 +98,16 @@ public class ShopOutbox implements FailedRows {
 
   public boolean isEnabled() {
     return settings.isEnabled();
+  }
+
+  /** Whether the table had the column {@code outcome} when it was last read. */
+  public boolean keepsOutcomes() {
+    return keepsOutcomes;
+  }
+
+  boolean findOutcomeColumn(ShopConnection shop) {
+    keepsOutcomes = shop.sql(RowOutcomeSql.HAS_COLUMN).query(Boolean.class).single();
+    return keepsOutcomes;
   }
 
   /** Empty if no shop's outbox is configured. */
@@ -128,12 +140,13 @@ public class ShopOutbox implements FailedRows {
             || oldest.compareTo(settings.maxWait().plus(GRACE)) > 0);
   }
 
-  private static Total total(ShopConnection shop, String status, long now) {
+  private Total total(ShopConnection shop, String status, long now) {
     return shop.sql(ShopOutboxSql.TOTAL)
         .param("status", status)
         .query(
             (row, _) -> {
               long rows = row.getLong("total");
+              keepsOutcomes = row.getBoolean("keeps_outcomes");
               return new Total(
                   rows,
                   rows == 0 ? null : Duration.ofMillis(Math.max(0, now - row.getLong("oldest_ms"))),

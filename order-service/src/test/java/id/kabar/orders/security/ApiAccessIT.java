@@ -114,6 +114,22 @@ class ApiAccessIT {
   }
 
   @Test
+  void postingOutcomesRequiresTheScopeOfCorrections() {
+    String body =
+        "{\"outcomes\": [{\"eventId\": \"%s\", \"outcome\": \"sent\"}]}"
+            .formatted(UUID.randomUUID());
+
+    assertThat(
+            Stream.of(
+                    token("orders:correct orders:all", Map.of()),
+                    token("emails:send orders:read orders:all", Map.of()),
+                    of("ani@example.com"))
+                .map(token -> shop.post("/email-outcomes", body, token).status()))
+        .containsExactly(204, 403, 403);
+    assertThat(shop.get("/email-outcomes", of("ani@example.com")).status()).isEqualTo(403);
+  }
+
+  @Test
   void customerCanNeitherAttachNorReadFiles() {
     String[] ani = of("ani@files.example");
     String pay = "/orders/" + order("ani@files.example", ani).text("id") + "/pay";

@@ -57,7 +57,8 @@ public class EventPublisher {
 
   <T> Recorded<T> recorded(
       T value, boolean created, @Nullable UUID eventId, @Nullable NewAttachments files) {
-    return new Recorded<>(value, created, attachments.warningUnlessStored(eventId, files, created));
+    return new Recorded<>(value, created, attachments.warningUnlessStored(eventId, files, created))
+        .withEvent(eventId);
   }
 
   void requireRoomFor(int receiptBytes) {

@@ -39,6 +39,12 @@ record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, Shop
       findings.add(Finding.error(backlog.problem(), "Run the check again when that is fixed."));
     }
     findings.addAll(access);
+    if (backlog.problem() == null && !outbox.keepsOutcomes()) {
+      findings.add(
+          Finding.warning(
+              "kabar_outbox has no column outcome, so a restore leaves more unknown outcomes.",
+              "As the table's owner, run: alter table kabar_outbox add column outcome text"));
+    }
     if (backlog.failed() > 0) {
       findings.add(
           Finding.warning(

@@ -1,5 +1,7 @@
 package id.kabar.orders.shopoutbox.table;
 
+import id.kabar.orders.recovery.RowOutcomeSql;
+
 /**
  * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code EPOCH_MS[time]},
  * and two macros that return bytes: {@code UTF8[text]}, and {@code ASCII[text]}, which never fails
@@ -169,8 +171,11 @@ public final class ShopOutboxSql {
       "update kabar_outbox set due_ms = 1 where id = :id and lower(status) = :status";
 
   public static final String TOTAL =
-      """
-      select count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms,
+      "select ("
+          + RowOutcomeSql.HAS_COLUMN
+          + ") as keeps_outcomes, "
+          + """
+      count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms,
              min(case when due_ms = 0 then EPOCH_MS[created_at] else due_ms end) as first_due_ms
       from kabar_outbox
       where status = :status

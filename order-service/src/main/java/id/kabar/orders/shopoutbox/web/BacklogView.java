@@ -25,7 +25,9 @@ record BacklogView(
     @Schema(description = "The oldest 100 failed rows, then the oldest 100 waiting rows")
         List<Row> rows,
     @Schema(description = "A restore may have lost reports of this period; also without a table")
-        @Nullable UncheckedPeriod unchecked) {
+        @Nullable UncheckedPeriod unchecked,
+    @Schema(description = "Whether the table is readable and has the column outcome")
+        boolean keepsOutcomes) {
 
   @Schema(name = "ShopOutboxRow")
   record Row(
@@ -55,7 +57,8 @@ record BacklogView(
       boolean enabled,
       ShopOutbox.Backlog backlog,
       List<ShopOutbox.Entry> rows,
-      @Nullable UncheckedPeriod unchecked) {
+      @Nullable UncheckedPeriod unchecked,
+      boolean keepsOutcomes) {
     return new BacklogView(
         enabled,
         backlog.problem(),
@@ -65,7 +68,8 @@ record BacklogView(
         backlog.failed(),
         seconds(backlog.oldestFailed()),
         rows.stream().map(Row::of).toList(),
-        unchecked);
+        unchecked,
+        keepsOutcomes && backlog.problem() == null);
   }
 
   private static @Nullable Long seconds(@Nullable Duration age) {

@@ -52,7 +52,8 @@ class ShopOutboxController {
         outbox.isEnabled(),
         backlog,
         empty ? List.of() : outbox.oldest(MAX_LISTED),
-        recovery.unchecked().orElse(null));
+        recovery.unchecked().orElse(null),
+        outbox.keepsOutcomes());
   }
 
   @Tag(name = "operators")

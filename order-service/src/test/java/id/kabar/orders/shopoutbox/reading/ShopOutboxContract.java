@@ -18,6 +18,8 @@ import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.RowOutcomes;
+import id.kabar.orders.shopoutbox.RowOutcomes.EmailOutcome;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.GivenHandshakes;
@@ -172,6 +174,112 @@ public abstract class ShopOutboxContract {
     assertThat(column("order_number")).containsExactly(prefix + "A");
     assertThat(column("warnings").getFirst()).startsWith("customerName");
     assertThat(events("A")).singleElement().asString().contains("René");
+  }
+
+  @Test
+  void eachRowGetsTheOutcomeOfItsOwnEvent() {
+    insert("payment", "A", PAID);
+    insert("refund", "A", REFUND);
+    insert("email", "A", ORDER_EMAIL);
+    insert("correction", "A", correctionTo("citra"));
+    insert("payment", "A", PAID);
+    drain();
+    String paid = eventId("A", "OrderPaid");
+    String requested = eventId("A", "EmailRequested");
+    RowOutcomes outcomes = outcomes(kabar);
+
+    outcomes.add(List.of(new EmailOutcome(paid, "sent"), new EmailOutcome(requested, "erased")));
+    outcomes.write();
+    assertThat(column("outcome"))
+        .containsExactly("sent " + paid, null, "erased " + requested, null, "sent " + paid);
+
+    finish(outcomes, paid, "failed");
+    insert("payment", "A", PAID);
+    drain();
+    outcomes.write();
+    shop.execute("update kabar_outbox set outcome = 'sent by hand' where id = 2");
+    RowOutcomes.OutcomePage page = outcomes.page(0);
+    assertThat(page.outcomes())
+        .extracting(it -> it.outcome() + " " + it.eventId())
+        .containsExactly(
+            "failed " + paid, "erased " + requested, "failed " + paid, "failed " + paid);
+    assertThat(outcomes.page(page.next())).isEqualTo(new RowOutcomes.OutcomePage(List.of(), null));
+  }
+
+  @Test
+  void outcomeWaitsForALockedRowAndForAnUnavailableShop() throws SQLException {
+    insert("payment", "A", PAID);
+    insert("payment", "B", PAID);
+    drain();
+    RowOutcomes unreachable = outcomes(new Database(kabar.jdbcUrl(), kabar.user(), "outdated"));
+    finish(unreachable, eventId("A", "OrderPaid"), "sent");
+    finish(unreachable, eventId("B", "OrderPaid"), "discarded");
+    assertThatThrownBy(() -> unreachable.page(0)).isInstanceOf(ShopOutbox.Unavailable.class);
+    Connection batch = transaction();
+    batch.createStatement().execute("update kabar_outbox set warnings = 'held' where id = 1");
+
+    outcomes(kabar).write();
+    assertThat(column("left(outcome, 4)")).containsExactly(null, "disc");
+
+    batch.commit();
+    assertThat(outcomes(kabar).page(0).outcomes())
+        .extracting(EmailOutcome::outcome)
+        .containsExactly("sent", "discarded");
+  }
+
+  @Test
+  void outcomeSkipsARowThatHasReusedTheId() {
+    insert("payment", "A", PAID);
+    drain();
+    shop.execute("update kabar_outbox set created_at = '2026-01-01 00:00:00'");
+
+    finish(outcomes(kabar), eventId("A", "OrderPaid"), "sent");
+
+    assertThat(column("outcome")).containsOnlyNulls();
+    assertThat(api.sql().queryForList("select 1 from row_outcome where due")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5c86e2f", "20ffe7b"})
+  void releasedTableWorksAndGainsOutcomesWithTheStatementOfDoctor(String release)
+      throws IOException {
+    administer("drop table kabar_outbox");
+    shop.execute(
+        Files.readString(Path.of("src/test/resources/released", release + "-" + script())));
+    administer("grant select, update, delete on kabar_outbox to " + kabar.user());
+    insert("payment", "A", PAID);
+    assertThat(drain()).containsExactly("done");
+    RowOutcomes outcomes = new RowOutcomes(outbox, JdbcClient.create(api.sql()), settings(kabar));
+    finish(outcomes, eventId("A", "OrderPaid"), "sent");
+    assertThat(outcomes.page(0).next()).isNull();
+    assertThat(outbox.backlog().problem()).isNull();
+    assertThat(outbox.keepsOutcomes()).isFalse();
+
+    shop.execute(doctor(kabar).toString().replaceFirst("(?s).*(alter table [\\w ]+).*", "$1"));
+    outcomes.write();
+    assertThat(column("outcome")).as("an idle shop is not queried").containsOnlyNulls();
+
+    finish(outcomes, UUID.randomUUID().toString(), "sent");
+    assertThat(column("outcome")).containsExactly("sent " + eventId("A", "OrderPaid"));
+    assertThat(outbox.keepsOutcomes()).isTrue();
+  }
+
+  private RowOutcomes outcomes(Database database) {
+    return new RowOutcomes(outbox(database), JdbcClient.create(api.sql()), settings(database));
+  }
+
+  private static void finish(RowOutcomes outcomes, String event, String outcome) {
+    outcomes.add(List.of(new EmailOutcome(event, outcome)));
+    outcomes.write();
+  }
+
+  private String eventId(String order, String type) {
+    return api.sql()
+        .queryForObject(
+            "select id::text from outbox_event where payload ->> 'orderNumber' = ? and event_type = ?",
+            String.class,
+            prefix + order,
+            type);
   }
 
   @Test

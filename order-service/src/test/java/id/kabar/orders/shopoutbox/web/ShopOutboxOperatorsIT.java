@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -103,6 +104,43 @@ class ShopOutboxOperatorsIT {
 
   private String address() {
     return shop.get("/orders?orderNumber=" + number).text("orders/0/customerEmail");
+  }
+
+  @Test
+  void retriedRowGetsThePostedOutcome() {
+    String row = failedRow("payment", payment(-1));
+    act(row + "/retry", payment(1));
+    awaitStatus(row, "done");
+    String order = shop.get("/orders?orderNumber=" + number).text("orders/0/id");
+    String event = shop.get("/orders/" + order + "/events").text("events/0/eventId");
+    String outcome = "{\"eventId\":\"" + event + "\",\"outcome\":\"sent\"}";
+
+    assertThat(
+            shop.post("/email-outcomes", "{\"outcomes\":" + Collections.nCopies(500, outcome) + "}")
+                .status())
+        .isEqualTo(204);
+
+    await().until(() -> TABLE.texts("select outcome from kabar_outbox").contains("sent " + event));
+    assertThat(shop.get("/email-outcomes").body())
+        .isEqualTo("{\"outcomes\":[%s],\"next\":%s}".formatted(outcome, row));
+    assertThat(backlog().get("keepsOutcomes").asBoolean()).isTrue();
+  }
+
+  @Test
+  void invalidOutcomesAreRejectedWithTheirFields() {
+    Shop.Response response =
+        shop.post(
+            "/email-outcomes", "{\"outcomes\":[{\"eventId\":\"7\",\"outcome\":\"lost\"},{}]}");
+
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.json().findValuesAsString("field"))
+        .containsExactlyInAnyOrder(
+            "outcomes[0].eventId",
+            "outcomes[0].outcome",
+            "outcomes[1].eventId",
+            "outcomes[1].outcome");
+    assertThat(shop.post("/email-outcomes", "{}").status()).isEqualTo(400);
+    assertThat(shop.get("/email-outcomes?after=x").status()).isEqualTo(400);
   }
 
   @Test

@@ -1,0 +1,144 @@
+package id.kabar.orders.shopoutbox;
+
+import id.kabar.orders.recovery.RowOutcomeSql;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.namedparam.SimplePropertySqlParameterSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Keeps the outcome of each email in its rows of the shop's outbox, which outlive a restore. */
+@Component
+public class RowOutcomes {
+
+  private static final Logger log = LoggerFactory.getLogger(RowOutcomes.class);
+
+  private static final String KIND = "(sent|failed|discarded|erased)";
+  private static final String ID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+
+  public record EmailOutcome(
+      @NotNull @Pattern(regexp = ID, message = "must be a UUID") String eventId,
+      @NotNull @Pattern(regexp = KIND) String outcome) {}
+
+  /** The outcomes of some rows, and the last id of those rows; null if there are none. */
+  public record OutcomePage(List<EmailOutcome> outcomes, @Nullable Long next) {}
+
+  private record Due(UUID eventId, String text, long id, long createdMs, String version) {}
+
+  private record Cell(long id, @Nullable String text) {}
+
+  private final ShopOutbox outbox;
+  private final JdbcClient jdbc;
+  private final ShopOutboxSettings settings;
+  private final Semaphore writing = new Semaphore(1);
+
+  /** Without the column, only a new outcome causes a query, so an idle shop gets none. */
+  private volatile boolean added = true;
+
+  private volatile boolean failing;
+
+  public RowOutcomes(ShopOutbox outbox, JdbcClient jdbc, ShopOutboxSettings settings) {
+    this.outbox = outbox;
+    this.jdbc = jdbc;
+    this.settings = settings;
+  }
+
+  /** Stores outcomes until their rows are known and the shop's database is available. */
+  public void add(List<EmailOutcome> outcomes) {
+    if (outbox.isEnabled()) {
+      jdbc.sql(RowOutcomeSql.ADD_OUTCOMES)
+          .param(outcomes.stream().map(EmailOutcome::eventId).toArray(String[]::new))
+          .param(outcomes.stream().map(EmailOutcome::outcome).toArray(String[]::new))
+          .update();
+      added = true;
+    }
+  }
+
+  /** Not a fixed delay: such tasks share one thread, and this one may wait for the shop. */
+  @Scheduled(fixedRate = 1, timeUnit = TimeUnit.SECONDS)
+  public void write() {
+    if (!writing.tryAcquire()) {
+      return;
+    }
+    try {
+      while (outbox.isEnabled() && (added || outbox.keepsOutcomes()) && writeBatch()) {}
+      failing = false;
+    } catch (ShopOutbox.Unavailable | DataAccessException failure) {
+      if (!failing) {
+        log.warn(
+            "Failed to write outcomes to the shop's outbox; retrying. {}", failure.getMessage());
+      }
+      failing = true;
+    } finally {
+      writing.release();
+    }
+  }
+
+  /** Returns whether more may follow. A row that another transaction holds stays due. */
+  private boolean writeBatch() {
+    List<Due> due = jdbc.sql(RowOutcomeSql.DUE).param(RowOutcomeSql.BATCH).query(Due.class).list();
+    if (due.isEmpty()) {
+      return false;
+    }
+    List<Due> written =
+        outbox.inTransaction(
+            (shop, _) -> outbox.findOutcomeColumn(shop) ? write(shop, due) : List.of());
+    added = false;
+    jdbc.sql(RowOutcomeSql.WRITTEN)
+        .param(written.stream().map(Due::version).toArray(String[]::new))
+        .param(written.stream().map(Due::eventId).toArray(UUID[]::new))
+        .update();
+    return due.size() >= RowOutcomeSql.BATCH && !written.isEmpty();
+  }
+
+  private static List<Due> write(ShopConnection shop, List<Due> due) {
+    List<Long> ids = due.stream().map(Due::id).toList();
+    Set<Long> held =
+        new HashSet<>(
+            ShopConnection.inSlices(
+                ids, some -> ShopConnection.ids(shop.sql(RowOutcomeSql.ROWS).param("ids", some))));
+    shop.lock(ids).forEach(held::remove);
+    var waiting = due.stream().filter(it -> held.contains(it.id())).map(Due::eventId).toList();
+    List<Due> free = due.stream().filter(it -> !waiting.contains(it.eventId())).toList();
+    shop.batch(
+        RowOutcomeSql.WRITE, free.stream().map(SimplePropertySqlParameterSource::new).toList());
+    return free;
+  }
+
+  /** Reads the rows after an id, in any status. Ignores a value that Kabar has not written. */
+  public OutcomePage page(long after) {
+    while (after == 0 && outbox.isEnabled() && writeBatch()) {} // those of an outage of the shop
+    List<Cell> rows =
+        outbox.inTransaction(
+            (shop, _) ->
+                outbox.findOutcomeColumn(shop)
+                    ? shop.sql(RowOutcomeSql.PAGE).param("after", after).query(Cell.class).list()
+                    : List.of());
+    return new OutcomePage(
+        rows.stream()
+            .map(row -> String.valueOf(row.text()))
+            .filter(text -> text.matches(KIND + " " + ID))
+            .map(text -> text.split(" ", 2))
+            .map(parts -> new EmailOutcome(parts[1], parts[0]))
+            .toList(),
+        rows.isEmpty() ? null : rows.getLast().id());
+  }
+
+  @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
+  void prune() {
+    jdbc.sql(RowOutcomeSql.PRUNE).param(settings.retention().plusDays(1).toString()).update();
+  }
+}
