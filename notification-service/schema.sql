@@ -981,6 +981,25 @@ CREATE TABLE public.expected_event_count (
     events bigint NOT NULL
 );
 
+-- The emails whose outcomes are still to be posted to order-service.
+CREATE TABLE public.finished_email (
+    id bigint NOT NULL,
+    event_id uuid NOT NULL
+);
+
+-- One row: since when the outcomes in the shop's outbox must be read, and the database server on which they last were.
+CREATE TABLE public.outcome_recovery (
+    only_row boolean DEFAULT true NOT NULL,
+    wanted_at timestamp with time zone,
+    read_on text
+);
+
+-- The outcomes from the shop's outbox whose emails have not arrived since a restore.
+CREATE TABLE public.restored_outcome (
+    event_id uuid NOT NULL,
+    outcome text NOT NULL
+);
+
 -- The queue: unsent emails with their payloads and due times. While an email is claimed, due_at is the end of its claim.
 CREATE TABLE public.inbox (
     event_id uuid NOT NULL,

@@ -22,6 +22,7 @@ public final class GivenFeed implements AutoCloseable {
   private final HttpServer server;
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
   public volatile boolean forbidden;
+  public volatile boolean shopOutboxFails;
 
   /** The period of entries that were deleted unread, if any. */
   public volatile Map<String, Instant> expired;
@@ -54,6 +55,7 @@ public final class GivenFeed implements AutoCloseable {
             "/events",
             this::respond);
     server.createContext("/corrected-orders", this::respond);
+    server.createContext("/shop-outbox", this::respond);
     server.start();
   }
 
@@ -76,7 +78,8 @@ public final class GivenFeed implements AutoCloseable {
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
-      if (entries.stream().anyMatch(each -> each.rebuildFails && path.endsWith("/" + each.id))) {
+      if (entries.stream().anyMatch(each -> each.rebuildFails && path.endsWith("/" + each.id))
+          || (shopOutboxFails && path.equals("/shop-outbox"))) {
         exchange.sendResponseHeaders(500, -1);
         return;
       }
@@ -90,6 +93,9 @@ public final class GivenFeed implements AutoCloseable {
   private Map<String, ?> body(String uri) {
     if (uri.startsWith("/corrected-orders")) {
       return Map.of("orderIds", List.of(), "next", Instant.now());
+    }
+    if (uri.startsWith("/shop-outbox")) {
+      return Map.of();
     }
     if (uri.contains("after=")) {
       long read = Math.max(0, Long.parseLong(uri.replaceFirst(".*after=", "")) - FIRST_POSITION);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the table cannot be read; the counts are then unknown
  * @param late whether a row has waited too long
  * @param rows the oldest 100 failed and the oldest 100 waiting rows
+ * @param keepsOutcomes whether the table has the column {@code outcome}; null from version 0.4.0
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ShopOutbox(
@@ -24,14 +25,15 @@ public record ShopOutbox(
     long failed,
     @Nullable Long oldestFailedSeconds,
     List<Row> rows,
-    @Nullable UncheckedPeriod unchecked) {
+    @Nullable UncheckedPeriod unchecked,
+    @Nullable Boolean keepsOutcomes) {
 
   /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record UncheckedPeriod(Instant from, Instant to) {}
 
   static final ShopOutbox NONE =
-      new ShopOutbox(false, null, 0, null, false, 0, null, List.of(), null);
+      new ShopOutbox(false, null, 0, null, false, 0, null, List.of(), null, false);
 
   /** A waiting or failed row, without its payload. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -45,6 +47,6 @@ public record ShopOutbox(
       @Nullable String error) {}
 
   public static ShopOutbox unreadable(String problem) {
-    return new ShopOutbox(true, problem, 0, null, false, 0, null, List.of(), null);
+    return new ShopOutbox(true, problem, 0, null, false, 0, null, List.of(), null, false);
   }
 }

@@ -33,7 +33,9 @@ class ReconciliationDiagnostic implements Diagnostic {
               Finding.ok(
                   "Running; " + report.balance().expected() + " events compared with the ledger.");
           case STARTING ->
-              Finding.warning("The first run has not completed.", "Check again in a minute.");
+              Finding.warning(
+                  "The first run has not completed, or the outcomes in the shop's outbox have not been read since a restore.",
+                  "Check again in a minute.");
           case DISABLED ->
               Finding.warning(
                   "Reconciliation is disabled, so lost events are not detected.",

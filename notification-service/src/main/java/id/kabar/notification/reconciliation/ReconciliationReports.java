@@ -27,6 +27,7 @@ class ReconciliationReports {
       @Nullable String problem,
       boolean failedAfterFeed,
       @Nullable Instant rewoundAt,
+      boolean readsOutcomes,
       boolean stale) {}
 
   private final JdbcClient jdbc;
@@ -52,6 +53,7 @@ class ReconciliationReports {
   }
 
   ReconciliationReport of(@Nullable Instant from, @Nullable Instant to) {
+    boolean verified = ledger.state() != LedgerState.UNVERIFIED; // first: a rewind changes both
     Status status = status();
     String problem = problem(status);
     return new ReconciliationReport(
@@ -61,7 +63,7 @@ class ReconciliationReports {
         status.recoveredAt(),
         status.coveredFrom(),
         gaps.overlapping(from, to).orElse(null),
-        new Ledger(ledger.state() != LedgerState.UNVERIFIED, status.rewoundAt()),
+        new Ledger(verified, status.rewoundAt()),
         expected.balance(from, to),
         expected.withStatus(EventStatus.MISSING, null, MAX_LISTED),
         null,
@@ -90,6 +92,6 @@ class ReconciliationReports {
     if (problem != null) {
       return settings.enabled() ? State.FAILING : State.DISABLED;
     }
-    return status.succeededAt() == null ? State.STARTING : State.OK;
+    return status.succeededAt() == null || status.readsOutcomes() ? State.STARTING : State.OK;
   }
 }

@@ -86,7 +86,8 @@ class ConditionsTest {
   @Test
   void countsLateEventsAndLateAndFailedRows() {
     when(orders.findShopOutbox())
-        .thenReturn(Optional.of(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of(), null)));
+        .thenReturn(
+            Optional.of(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of(), null, true)));
 
     assertThat(conditions.ofOrders())
         .filteredOn(Observation::holds)

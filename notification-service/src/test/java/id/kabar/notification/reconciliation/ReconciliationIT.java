@@ -108,6 +108,20 @@ class ReconciliationIT extends SeveralInstances {
   }
 
   @Test
+  void recoveryIsIncompleteWhileTheShopsOutboxMayHaveUnreadOutcomes() {
+    eventually().until(() -> report().get("state").asString(), "OK"::equals);
+    feed.shopOutboxFails = true;
+    try {
+      jdbc.sql("update ledger_checkpoint set rewound_at = rewound_at").update();
+
+      assertThat(report().get("state").asString()).isEqualTo("STARTING");
+    } finally {
+      feed.shopOutboxFails = false;
+    }
+    eventually().until(() -> report().get("state").asString(), "OK"::equals);
+  }
+
+  @Test
   void recoversALostStandaloneEmailUnderItsKind() {
     Entry lost =
         feed.add(

@@ -68,13 +68,19 @@ public final class GivenStore implements AutoCloseable {
   private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 
   public GivenStore(Database database) {
+    this(database, Duration.ZERO);
+  }
+
+  /** With a provider that keeps idempotency keys for this long. */
+  public GivenStore(Database database, Duration keyWindow) {
     connection =
         new SingleConnectionDataSource(
             database.jdbcUrl(), database.user(), database.password(), true);
     jdbc = JdbcClient.create(connection);
     EmailProviders providers = mock();
-    when(providers.primary())
-        .thenReturn(new SelectedProvider("smtp", mock(), LIFETIME, Duration.ZERO));
+    var provider = new SelectedProvider("smtp", mock(), LIFETIME, keyWindow);
+    when(providers.primary()).thenReturn(provider);
+    when(providers.all()).thenReturn(List.of(provider));
     when(providers.claimLifetime()).thenReturn(LIFETIME);
     List.of(
             connection,

@@ -1,0 +1,321 @@
+package id.kabar.notification.reconciliation;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.noContent;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
+import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
+import static id.kabar.notification.store.GivenStore.id;
+import static id.kabar.notification.store.GivenStore.receipt;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.tomakehurst.wiremock.WireMockServer;
+import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.Erased;
+import id.kabar.notification.orderservice.GivenClient;
+import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.GivenStore;
+import id.kabar.testservers.Database;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The outcomes that go to the shop's outbox, and those that come back after a restore. */
+@Tag("sql")
+class ShopOutcomesIT {
+
+  private static final Database database = GivenStore.migratedDatabase();
+
+  @AutoClose private static final GivenStore store = new GivenStore(database, Duration.ofDays(1));
+
+  @AutoClose("stop")
+  private static final WireMockServer orders = new WireMockServer(wireMockConfig().dynamicPort());
+
+  private final NewEmail email = receipt();
+  private FinishedEmails finished;
+  private RestoredOutcomes restored;
+
+  @BeforeEach
+  void start() {
+    orders.start();
+    orders.resetAll();
+    orders.stubFor(post("/email-outcomes").willReturn(noContent()));
+    store.empty();
+    store.run(
+        """
+        delete from finished_email; delete from restored_outcome; delete from resend;
+        update outcome_recovery set wanted_at = null, read_on = null; update ledger_checkpoint set lost_until = null
+        """);
+    OrderServiceClient client = GivenClient.with(Map.of("orders.url", orders.baseUrl()));
+    TransactionTemplate transaction = store.component(TransactionTemplate.class);
+    finished = new FinishedEmails(store.statements, transaction, client);
+    restored =
+        new RestoredOutcomes(store.statements, transaction, GivenClient.orders(client), client);
+  }
+
+  @Test
+  void postsEachFinishedEmailOnceAndNoOther() {
+    NewEmail erased = receipt();
+    NewEmail discarded = receipt();
+    NewEmail rejected = receipt();
+    NewEmail resend = receipt();
+    send(email);
+    send(GivenStore.shopCopyOf(receipt()));
+    store.run(
+        "insert into resend (event_id, order_id, operator, reason, recipient) values (?, ?, 'a', 'b', 'c')",
+        id(resend),
+        UUID.randomUUID());
+    send(resend);
+    store.enqueue(erased);
+    store.results.markErased(List.of(new Erased(store.claimOnly(erased))));
+    store.enqueue(rejected);
+    store.deadLetter(store.claimOnly(rejected), Cause.REJECTED);
+    store.enqueue(discarded, receipt());
+    store.waiting.discard(id(discarded), "ani", "test");
+
+    assertThat(posted())
+        .isEqualTo(Map.of(id(email), "sent", id(erased), "erased", id(discarded), "discarded"));
+    finished.post();
+    assertThat(orders.getAllServeEvents()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BOUNCED", "NOT_SENT_BY_PROVIDER"})
+  void reportedFailureOverwritesSentUntilTheEmailIsDelivered(String cause) {
+    send(email);
+    posted();
+
+    store.texts(
+        "select open_dead_letter(event_id, order_id, '"
+            + cause
+            + "', '', 1, now(), now(), true) from processed_event");
+    assertThat(posted()).isEqualTo(Map.of(id(email), "failed"));
+
+    store.texts("select resolve_dead_letters(array[event_id]) from processed_event");
+    assertThat(posted()).isEqualTo(Map.of(id(email), "sent"));
+  }
+
+  @Test
+  void emailThatCommitsAfterALaterOneIsPosted() {
+    NewEmail later = receipt();
+    store.enqueue(email);
+    var claimed = store.claimOnly(email);
+    try (GivenStore other = new GivenStore(database)) {
+      other
+          .component(TransactionTemplate.class)
+          .executeWithoutResult(
+              _ -> {
+                other.markSent(claimed);
+                store.enqueue(later);
+                store.markSent(store.claims.claim(GivenStore.upTo(1)).getFirst());
+                assertThat(posted()).containsOnlyKeys(id(later));
+              });
+    }
+
+    assertThat(posted()).containsOnlyKeys(id(email));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 404, 503})
+  void rejectedPostIsRepeated(int status) {
+    send(email);
+    var rejection =
+        orders.stubFor(post("/email-outcomes").willReturn(okJson("{}").withStatus(status)));
+    assertThat(posted()).containsOnlyKeys(id(email));
+
+    orders.removeStub(rejection);
+
+    assertThat(posted()).containsOnlyKeys(id(email));
+    assertThat(posted()).isEmpty();
+  }
+
+  @Test
+  void postsABacklogInBatches() {
+    store.enqueue(Stream.generate(GivenStore::receipt).limit(501).toArray(NewEmail[]::new));
+    store.texts("select add_waiting_to_ledger(event_id) from inbox");
+    store.texts("select mark_erased(array(select event_id from inbox))");
+
+    finished.post();
+
+    orders.verify(2, postRequestedFor(urlEqualTo("/email-outcomes")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sent,      waiting,     SENT,      ",
+    "sent,      dead letter, SENT,      ",
+    "sent,      later,       SENT,      ",
+    "sent,      lost,        SENT,      ",
+    "failed,    waiting,     SENT,      BOUNCED",
+    "failed,    dead letter, SENT,      BOUNCED",
+    "failed,    sent,        SENT,      BOUNCED",
+    "failed,    later,       SENT,      BOUNCED",
+    "discarded, waiting,     DISCARDED, ",
+    "discarded, dead letter, DISCARDED, ",
+    "discarded, later,       DISCARDED, ",
+    "discarded, sent,        SENT,      ",
+    "erased,    waiting,     ERASED,    ",
+    "erased,    dead letter, ERASED,    ",
+    "erased,    later,       ERASED,    "
+  })
+  void outcomeSettlesItsEmailAfterARestore(
+      String outcome, String where, String status, String openCause) {
+    if (!where.equals("later") && !where.equals("lost")) {
+      store.enqueue(email);
+    }
+    if (where.equals("dead letter")) {
+      store.deadLetter(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
+    } else if (where.equals("sent")) {
+      store.markSent(store.claimOnly(email));
+    }
+    tableHas(outcome);
+
+    rewind();
+    restored.read();
+    if (where.equals("lost")) {
+      store.possiblySent.deadLetter(email.envelope(), email.headers(), Instant.now(), "lost");
+    }
+    store.enqueue(email);
+
+    assertThat(store.claim()).isEmpty();
+    assertThat(store.texts("select event_id from inbox")).isEmpty();
+    assertThat(store.texts("select status from email_status('" + id(email) + "')"))
+        .containsExactly(status);
+    assertThat(store.texts("select cause from dead_letter where state = 'OPEN'"))
+        .isEqualTo(Stream.ofNullable(openCause).toList());
+    assertThat(posted())
+        .isEqualTo(Map.of(id(email), where.equals("sent") && openCause == null ? "sent" : outcome));
+  }
+
+  @Test
+  void outcomeCountsOnlyForItsEventId() {
+    NewEmail sameOrder = GivenStore.refundAfter(email);
+    tableHas("sent");
+    rewind();
+    restored.read();
+
+    store.enqueue(email, sameOrder);
+
+    assertThat(store.claimOnly(sameOrder).unknown()).isNotNull();
+  }
+
+  @Test
+  void failureThatAnOperatorHasHandledIsNotListedAgain() {
+    tableHas("failed");
+    store.enqueue(email);
+    rewind();
+    restored.read();
+    store.texts("select discard_dead_letters(array(select id from dead_letter), 'ani', 'called')");
+
+    rewind();
+    restored.read();
+
+    assertThat(store.texts("select state from dead_letter")).containsExactly("DISCARDED");
+  }
+
+  @Test
+  void eachRestoreReadsTheTableOnce() {
+    tableHas();
+    rewind();
+    restored.read();
+    store.enqueue(email);
+    tableHas("sent", "failed");
+    orders.resetRequests();
+    restored.read();
+    assertThat(orders.getAllServeEvents()).isEmpty();
+
+    rewind();
+    restored.read();
+
+    assertThat(posted()).isEqualTo(Map.of(id(email), "failed"));
+  }
+
+  @Test
+  void doubtWithoutADetectedRestoreReadsTheTable() {
+    tableHas("sent");
+    store.enqueue(email);
+    store.texts("select mark_possibly_sent(event_id, now()) from inbox");
+
+    restored.read();
+
+    assertThat(store.texts("select state from processed_event")).containsExactly("SENT");
+  }
+
+  @Test
+  void unreadableTableHoldsBackOnlyRepeatsAndPosts() {
+    NewEmail fresh = receipt();
+    store.enqueue(email);
+    rewind();
+    store.run("update ledger_checkpoint set lost_until = null");
+    table("\"problem\":\"unreachable\"");
+
+    restored.read();
+    send(fresh);
+    assertThat(posted()).isEmpty();
+
+    table("\"keepsOutcomes\":false");
+    restored.read();
+    assertThat(store.claimOnly(email).unknown().keyValid()).isTrue();
+    assertThat(posted()).containsOnlyKeys(id(fresh));
+  }
+
+  private static void send(NewEmail email) {
+    store.enqueue(email);
+    store.markSent(store.claimOnly(email));
+  }
+
+  private static void rewind() {
+    store.checkpoints.recordRewind(store.checkpoints.read(), 0, false, Duration.ofMinutes(1));
+  }
+
+  private static void table(String field) {
+    orders.stubFor(
+        get("/shop-outbox")
+            .willReturn(
+                okJson(
+                    "{\"enabled\":true,\"waiting\":0,\"late\":false,\"failed\":0,\"rows\":[],"
+                        + field
+                        + "}")));
+  }
+
+  /** The email's rows are on the second page. */
+  private void tableHas(String... outcomes) {
+    var rows = Stream.of(outcomes).map(it -> Map.of("eventId", id(email), "outcome", it)).toList();
+    table("\"keepsOutcomes\":true");
+    orders.stubFor(
+        get("/email-outcomes?after=0").willReturn(okJson("{\"outcomes\":[],\"next\":7}")));
+    orders.stubFor(
+        get("/email-outcomes?after=7")
+            .willReturn(okJson(JsonMapper.shared().writeValueAsString(Map.of("outcomes", rows)))));
+  }
+
+  /** Runs the step, and returns the outcomes in its requests. */
+  private Map<UUID, String> posted() {
+    finished.post();
+    Map<UUID, String> outcomes = new HashMap<>();
+    orders.findAll(postRequestedFor(urlEqualTo("/email-outcomes"))).stream()
+        .flatMap(it -> JsonMapper.shared().readTree(it.getBody()).get("outcomes").valueStream())
+        .forEach(
+            it ->
+                outcomes.put(
+                    UUID.fromString(it.get("eventId").asString()), it.get("outcome").asString()));
+    orders.resetRequests();
+    return outcomes;
+  }
+}
