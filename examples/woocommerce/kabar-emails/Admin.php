@@ -12,6 +12,14 @@ final class Admin
 {
     private const ACTION = 'kabar_emails_resolve';
 
+    /** By the first word of the column `outcome`. */
+    private const OUTCOMES = [
+        'sent' => 'Sent by Kabar.',
+        'failed' => 'Sent by Kabar, but it bounced or was not delivered.',
+        'discarded' => 'Discarded in Kabar, or expired.',
+        'erased' => "Not sent, because the customer's data was erased.",
+    ];
+
     public function __construct(private readonly Database $db, private readonly Problems $problems)
     {
     }
@@ -92,7 +100,8 @@ final class Admin
     {
         $order = $shown instanceof WC_Order ? $shown : wc_get_order($shown);
         $emails = $this->db->attempt(fn (): array => $this->db->select(
-            'select e.*, o.status, o.error from {prefix}kabar_emails e left join kabar_outbox o on o.id = e.outbox_id
+            'select e.*, o.status, o.error' . ($this->db->keepsOutcomes() ? ', o.outcome' : '') . '
+                from {prefix}kabar_emails e left join kabar_outbox o on o.id = e.outbox_id
                 where e.order_id = %d order by e.created_at, e.outbox_id',
             $order->get_id(),
         ));
@@ -115,7 +124,7 @@ final class Admin
     private function outcome(object $email): string
     {
         return match ($email->state) {
-            'kabar' => match ($email->status) {
+            'kabar' => self::OUTCOMES[explode(' ', $email->outcome ?? '')[0]] ?? match ($email->status) {
                 'waiting' => 'Waiting for Kabar.',
                 'failed' => "Rejected by Kabar: $email->error",
                 default => 'Handed to Kabar.',

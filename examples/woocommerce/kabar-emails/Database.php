@@ -38,6 +38,26 @@ final class Database
             index (order_id), index (unseen)) engine = InnoDB default character set utf8mb4");
     }
 
+    public function keepsOutcomes(): bool
+    {
+        return (bool) $this->select("show columns from kabar_outbox like 'outcome'");
+    }
+
+    /** Upgrades an older table. New rows wait while this waits for a lock, as during a backup, so it gives up soon. */
+    public function addOutcomeColumn(): void
+    {
+        if ($this->keepsOutcomes()) {
+            return;
+        }
+        $timeout = (int) $this->select('select @@lock_wait_timeout as seconds')[0]->seconds;
+        $this->execute('set lock_wait_timeout = 3');
+        try {
+            $this->execute('alter table kabar_outbox add column outcome text');
+        } finally {
+            $this->execute('set lock_wait_timeout = %d', $timeout);
+        }
+    }
+
     /** @return int the number of affected rows */
     public function execute(string $sql, int|string ...$values): int
     {

@@ -18,6 +18,8 @@ final class Site
         register_activation_hook($file, $this->install(...));
         // A network runs the activation hook only for its main site.
         add_action('init', fn () => $this->isInstalled() || $this->install(), 1);
+        // Replacing the plugin's files runs no hook.
+        add_action('admin_init', fn () => wp_doing_ajax() || $this->db->attempt($this->db->addOutcomeColumn(...)));
     }
 
     /** If not, the plugin leaves every email to WordPress. */
@@ -73,6 +75,7 @@ final class Site
         $this->db->attempt(function (): void {
             $this->db->createTables();
             add_option(self::OPTION, ['id' => $this->liveId(), 'secret' => bin2hex(random_bytes(16))], '', true);
+            $this->db->addOutcomeColumn(); // last, because the plugin works without it
         });
     }
 }

@@ -348,6 +348,21 @@ final class Cases
         $this->expect('', $this->notices());
     }
 
+    private function checkAnOlderTableGainsTheOutcomes(): void
+    {
+        $this->sql('alter table {prefix}rows drop column outcome');
+        $this->request(fn () => Story::step('pay', self::order('card')));
+        $this->expectText('Waiting for Kabar.', $this->orderPage());
+
+        $this->page(fn () => do_action('admin_init'));
+        $this->sql("update {prefix}rows set status = 'done',
+            outcome = concat(elt(id, 'sent', 'failed', 'discarded', 'erased'), ' ', uuid())");
+        $page = $this->orderPage();
+        foreach (['Sent by Kabar.', 'it bounced', 'Discarded in Kabar', 'was erased', 'Handed to Kabar.'] as $text) {
+            $this->expectText($text, $page);
+        }
+    }
+
     private static function order(string $story): WC_Order
     {
         return wc_get_order(array_search($story, get_option('check_orders'), true));
