@@ -24,6 +24,8 @@ public class WaitingEmails {
   private static final String MATCH = SqlFile.read(WaitingEmails.class, "match-waiting.sql");
   private static final String WITHDRAW = SqlFile.read(WaitingEmails.class, "withdraw.sql");
   private static final String DISCARD = SqlFile.read(WaitingEmails.class, "discard-withdrawn.sql");
+  private static final String COUNT_IN_DOUBT =
+      "select count(*) from inbox join processed_event using (event_id) where unknown_since is not null";
 
   /**
    * The waiting emails that a filter selects.
@@ -50,6 +52,11 @@ public class WaitingEmails {
         LIST,
         Map.of("limit", limit, "lifetime", lifetime),
         new SimplePropertyRowMapper<>(WaitingEmail.class));
+  }
+
+  /** Counts those that a provider may have accepted. Reads the whole table once. */
+  public long countMayHaveBeenSent() {
+    return statements.query(COUNT_IN_DOUBT, Map.of(), (row, _) -> row.getLong(1)).getFirst();
   }
 
   /** Finds the emails of these types that were queued at or after one time and before another. */

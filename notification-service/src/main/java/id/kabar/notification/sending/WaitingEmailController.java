@@ -33,7 +33,8 @@ class WaitingEmailController {
   /** Each takes a transaction, and the request must end before its client times out. */
   private static final int MAX_DISCARDED = 500;
 
-  record WaitingEmailList(List<WaitingEmail> emails) {}
+  /** The count is of all waiting emails, whatever the limit. */
+  record WaitingEmailList(List<WaitingEmail> emails, long mayHaveBeenSent) {}
 
   record DiscardEmailRequest(@Nullable String reason) {}
 
@@ -80,7 +81,7 @@ class WaitingEmailController {
   @GetMapping
   WaitingEmailList listWaiting(@RequestParam(defaultValue = "100") int limit) {
     Problems.within("limit", limit, MAX_LIMIT);
-    return new WaitingEmailList(emails.list(limit));
+    return new WaitingEmailList(emails.list(limit), emails.countMayHaveBeenSent());
   }
 
   @Operation(

@@ -60,6 +60,7 @@ public final class Notifications {
             Terminal.info("No emails are waiting.");
           } else {
             Table.print(response.path("emails"));
+            Terminal.info("May have been sent: %s", text(response, "mayHaveBeenSent"));
           }
         });
   }
