@@ -35,6 +35,9 @@ const dateTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeS
 /** @param {string} at */
 export const formatTime = at => dateTime.format(new Date(at));
 
+/** What to search the provider's log for. @param {{messageId?: string | null, rowAt?: string | null}} email */
+export const logClues = ({ messageId, rowAt }) => [messageId && `Message-ID ${messageId}`, rowAt && `Row of ${formatTime(rowAt)}`];
+
 /** @param {string} at */
 export function time(at, text = formatTime(at)) {
   const made = element('time', '', text);

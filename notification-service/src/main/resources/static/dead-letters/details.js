@@ -15,6 +15,8 @@ let shown = null;
 
 export const orderLink = ({ orderId, orderNumber, key, standalone }) => orderId ? link((standalone ? key : orderNumber) ?? orderId, '../#' + orderId) : 'Unknown';
 
+export const isUnknown = ({ state, cause }) => state === 'OPEN' && cause === 'OUTCOME_UNKNOWN';
+
 export function retryOf(letter) {
   if (letter.state !== 'OPEN') return '';
   if (!letter.redrivesItself) return letter.quarantined ? 'No automatic retry; every replay failed' : 'No automatic retry';
@@ -39,6 +41,8 @@ function summaryOf(letter) {
     ['Key', !letter.standalone && letter.key],
     ['Recipient', letter.customer],
     ['Email', letter.kind],
+    ['Message-ID', letter.messageId],
+    ['Time of its row', letter.rowAt && time(letter.rowAt)],
     ['First failed', time(letter.firstFailedAt)],
     ['Last failed', time(letter.lastFailedAt)],
     ['Replays', `${letter.replays} manual, ${letter.redrives} automatic`]]);
@@ -77,6 +81,7 @@ function showDetails(details, full) {
   byId('letter-discard').hidden = letter.state !== 'OPEN';
   byId('letter-replay').hidden = !['OPEN', 'REPLAYED'].includes(letter.state) || Boolean(obstacle && !obstacle.yieldsToForce);
   byId('letter-replay').textContent = obstacle ? 'Force replay…' : 'Replay…';
+  byId('letter-replay').className = isUnknown(letter) ? '' : 'main';
 }
 
 byId('letter-close').addEventListener('click', () => byId('letter').close());

@@ -1,10 +1,10 @@
 // The dead-letter list, its filter and bulk actions.
 import { confirmAction } from '../confirm.js';
 import { button, byId, element, notify, showProblem } from '../dom.js';
-import { CAUSES, UUID, causeName, formatTime, plural, time } from '../format.js';
+import { CAUSES, UUID, causeName, formatTime, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
-import { STATES, openDetails, orderLink, retryOf } from './details.js';
+import { STATES, isUnknown, openDetails, orderLink, retryOf } from './details.js';
 
 const PAGE = 50;
 
@@ -116,11 +116,13 @@ async function cancelJob(id) {
 let pages = 1;
 
 function row(letter) {
+  const box = Object.assign(element('input'), { type: 'checkbox', value: letter.id, ariaLabel: 'Select dead letter ' + letter.id });
   const made = element('tr', '',
       element('td', 'id', button(letter.id, () => openDetails(letter.id))),
       element('td', 'order', orderLink(letter), element('span', 'detail customer')),
       element('td', 'when', time(letter.lastFailedAt)),
-      element('td', 'what', element('span', 'cause'), element('span', 'detail failure')),
+      element('td', 'what', element('span', 'cause'), element('span', 'detail failure'), element('span', 'detail clues'),
+          element('label', 'check may-operate', box, 'Select')),
       element('td', 'where', element('span', 'state'), element('span', 'detail retry')),
       element('td', 'number attempts'), element('td', 'number replays'));
   made.id = 'letter-' + letter.id;
@@ -138,6 +140,8 @@ function showLetters(letters, more) {
     item.querySelector('.when').replaceChildren(time(letter.lastFailedAt));
     item.querySelector('.cause').textContent = causeName(letter.cause);
     item.querySelector('.failure').textContent = letter.detail;
+    item.querySelector('.clues').textContent = isUnknown(letter) ? logClues(letter).filter(Boolean).join(' · ') : '';
+    item.querySelector('.check').hidden = !isUnknown(letter);
     item.querySelector('.customer').textContent = [letter.customer, letter.kind, !letter.standalone && letter.key].filter(Boolean).join(' · ');
     item.querySelector('.retry').textContent = retryOf(letter);
     item.querySelector('.state').textContent = STATES[letter.state];
@@ -149,6 +153,8 @@ function showLetters(letters, more) {
   byId('more').hidden = !more;
   const actable = letters.length > 0 && (filter().state ?? 'OPEN') === 'OPEN';
   byId('replay-all').disabled = byId('discard-all').disabled = !actable;
+  byId('arrived').hidden = !letters.some(isUnknown);
+  byId('replay-all').className = byId('arrived').hidden ? 'main' : '';
 }
 
 async function letters(get) {
@@ -221,6 +227,16 @@ byId('discard-all').addEventListener('click', async () => {
   } catch (problem) {
     showProblem(problem);
   }
+});
+
+byId('arrived').addEventListener('click', () => {
+  const ids = [...byId('letters').querySelectorAll('.check:not([hidden]) :checked')].map(box => Number(box.value));
+  confirmAction({
+    title: `It arrived: ${plural(ids.length, 'selected email')}`, reason: 'optional', label: 'It arrived', none: ids.length === 0,
+    text: ids.length > 0 ? 'Confirm that the recipient or the provider has each one. Nothing is sent.' : 'First select the emails that are in the provider’s log.',
+    run: ({ reason }) => request('POST', '/dead-letters/arrived', { ids, reason }),
+    done: ({ arrived }) => notify(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`, arrived < ids.length),
+  });
 });
 
 keepUpdated(load);

@@ -1,5 +1,6 @@
 // One email of an order: one sentence, one primary action and its history.
 import { button, element, link } from '../dom.js';
+import { logClues } from '../format.js';
 import { confirmArrived, correctAddress, discard, preview, sendAgain } from './actions.js';
 import { plainHistory, technicalDetails } from './history.js';
 import { orderUrl } from './route.js';
@@ -26,7 +27,8 @@ function buttons(order, email) {
   if (!email.id) return [];
   const addressAtFault = email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation);
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
-  const primary = email.needsAttention && actions[0]; // an email that is fine invites no action
+  // An email that is fine invites no action, and only the provider's log can decide an unknown outcome.
+  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0];
   if (email.state !== 'ERASED' && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
   if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
   return actions.map(action => {
@@ -48,7 +50,8 @@ export function emailCard(order, email) {
   const title = link(emailName(order, email), orderUrl(order.orderId, email.id));
   title.id = `title-${id}`;
   const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, attachmentsOf(email.attachments),
-    (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`].filter(Boolean).join(' · ');
+    (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`,
+    ...logClues(email)].filter(Boolean).join(' · ');
   const deadLetter = email.deadLetter && element('span', '', element('span', 'support-only', String(email.deadLetter)),
       link(`Open dead letter ${email.deadLetter}`, `dead-letters/#${email.deadLetter}`, 'may-monitor'));
   const card = element('li', 'card email',

@@ -41,6 +41,8 @@
  * @property {boolean} private
  * @property {boolean} redirected
  * @property {string | null} replacedBy
+ * @property {string | null} messageId
+ * @property {string | null} rowAt
  */
 
 /** @typedef {{name: string | null, contentType: string, available: boolean}} Attachment */

@@ -3,12 +3,15 @@ package id.kabar.notification.deadletter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import id.kabar.operators.Reasons;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +78,14 @@ public record DeadLetter(
     return originTopic == null || originAt == null
         ? null
         : new Origin(originTopic, originPartition, originOffset, originAt);
+  }
+
+  /** The time of its row in the shop's outbox; it cannot have been sent earlier. */
+  @JsonProperty
+  public @Nullable Instant rowAt() {
+    Headers all = StoredHeaders.read(headers);
+    String lost = StoredHeaders.text(all, "kabar-recovered-from");
+    return StoredEvent.parseTime(lost != null ? lost : StoredHeaders.text(all, "kabar-taken-at"));
   }
 
   /** A failed attempt at its email. */

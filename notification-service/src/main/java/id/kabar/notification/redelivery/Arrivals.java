@@ -6,6 +6,7 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.inbox.Results;
 import id.kabar.notification.status.EmailFacts;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,6 +29,22 @@ public class Arrivals {
     this.results = results;
     this.jdbc = jdbc;
     this.audit = audit;
+  }
+
+  /** Takes a transaction for each, and returns how many have arrived. */
+  public int confirmAll(List<DeadLetter> unknown, String operator, @Nullable String reason) {
+    int arrived = 0;
+    for (DeadLetter each : unknown) {
+      try {
+        if (each.orderId() != null && each.eventId() != null) {
+          confirm(each.orderId(), each.eventId(), operator, reason);
+          arrived++;
+        }
+      } catch (RedeliveryRejected skipped) {
+        // It was replayed or closed meanwhile, which the count shows.
+      }
+    }
+    return arrived;
   }
 
   /** Works while order-service is unavailable. */

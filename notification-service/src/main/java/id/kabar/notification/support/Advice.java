@@ -194,14 +194,7 @@ record Advice(String summary, List<EmailAction> actions) {
       case BOUNCED, SUPPRESSED, ADDRESS_IN_DOUBT ->
           List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
       case BLOCKED, UNDELIVERED -> List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
-      case OUTCOME_UNKNOWN ->
-          // After a restore, nothing shows that a provider was ever called.
-          email
-                  .openDeadLetter()
-                  .filter(open -> open.reason() == FailureReason.RECORD_LOST)
-                  .isPresent()
-              ? List.of(EmailAction.SEND_AGAIN, EmailAction.CONFIRM_ARRIVED)
-              : List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
+      case OUTCOME_UNKNOWN -> List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
       case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED, DISCARDED ->
           List.of(EmailAction.SEND_AGAIN);
       case WAITING, TEMPLATES_MISSING, COMPLAINED, REPLACED, EXPIRED, EXPIRED_IN_DOUBT, ERASED ->

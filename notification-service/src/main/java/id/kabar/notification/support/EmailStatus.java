@@ -11,6 +11,7 @@ import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Progress;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
+import id.kabar.notification.support.deadletters.DeadLetterSummaries;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * @param until when the wait in the summary ends, if that is known
  * @param actions what support staff can do, the most suitable first
  * @param replacedBy the resend that has taken its place
+ * @param messageId what to search a mail server's log for; like rowAt, only for an unknown outcome
+ * @param rowAt the time of its row in the shop's outbox
  */
 record EmailStatus(
     @Nullable UUID id,
@@ -67,9 +70,11 @@ record EmailStatus(
     String summary,
     @Nullable Instant until,
     List<EmailAction> actions,
-    @Nullable UUID replacedBy) {
+    @Nullable UUID replacedBy,
+    @Nullable String messageId,
+    @Nullable Instant rowAt) {
 
-  static EmailStatus of(EmailFacts email, EmailOrigins origins) {
+  static EmailStatus of(EmailFacts email, EmailOrigins origins, DeadLetterSummaries summaries) {
     StoredEmail stored = email.stored();
     EmailOrigins.Origin origin =
         stored == null
@@ -78,6 +83,7 @@ record EmailStatus(
     Progress now = email.progress();
     Situation situation = email.situation();
     Advice advice = Advice.of(email);
+    var unknown = email.openDeadLetter().filter(_ -> situation == Situation.OUTCOME_UNKNOWN);
     return new EmailStatus(
         email.id(),
         origin.kind(),
@@ -105,6 +111,8 @@ record EmailStatus(
         advice.summary(),
         now.until(),
         advice.actions(),
-        email.replacement().map(StoredEmail::eventId).orElse(null));
+        email.replacement().map(StoredEmail::eventId).orElse(null),
+        unknown.map(summaries::messageId).orElse(null),
+        unknown.map(DeadLetter::rowAt).orElse(null));
   }
 }

@@ -14,6 +14,7 @@ import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
+import id.kabar.notification.support.deadletters.DeadLetterSummaries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,12 +37,19 @@ class Histories {
   private final EmailStatuses statuses;
   private final OrderService orders;
   private final EmailKinds kinds;
+  private final DeadLetterSummaries summaries;
 
-  Histories(HistoryQueries queries, EmailStatuses statuses, OrderService orders, EmailKinds kinds) {
+  Histories(
+      HistoryQueries queries,
+      EmailStatuses statuses,
+      OrderService orders,
+      EmailKinds kinds,
+      DeadLetterSummaries summaries) {
     this.queries = queries;
     this.statuses = statuses;
     this.orders = orders;
     this.kinds = kinds;
+    this.summaries = summaries;
   }
 
   /**
@@ -84,7 +92,7 @@ class Histories {
     var origins = new EmailOrigins(events, records, attachments, kinds, full);
     List<EmailStatus> emails =
         statuses.facts(activity, records, attachments).stream()
-            .map(email -> EmailStatus.of(email, origins))
+            .map(email -> EmailStatus.of(email, origins, summaries))
             .toList();
     List<Step> steps = Timeline.of(order, activity, records, origins);
     List<Wait> waits = waits(order, emails, records);

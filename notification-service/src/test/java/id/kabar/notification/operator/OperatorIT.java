@@ -107,6 +107,7 @@ class OperatorIT extends RunningService {
           POST | /dead-letters/1/replay  | {}
           POST | /dead-letters/1/discard | {}
           POST | /dead-letters/discard   | {}
+          POST | /dead-letters/arrived   | {}
           GET  | /dead-letters/jobs      |
           POST | /dead-letters/jobs/1/cancel | {}
           GET  | /actuator/metrics       |

@@ -204,7 +204,7 @@ class LostOrderIT extends RunningService {
         .contains("<" + event + "@kabar.id>", "RECORD_LOST");
     assertThat(get("/diagnostics").toString()).contains("with an unknown outcome");
     assertThat(get("/orders/" + reportedAgain).toString())
-        .contains("in a restore", "[\"SEND_AGAIN\",\"CONFIRM_ARRIVED\"]")
+        .contains("in a restore", "[\"CONFIRM_ARRIVED\",\"SEND_AGAIN\"]")
         .doesNotContain("did not confirm");
 
     // As after a replay that failed for another reason.

@@ -164,13 +164,15 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void doubtAfterARestoreOffersItArrivedWithoutSuggestingIt() throws IOException {
+  void doubtAfterARestoreShowsTheMessageIdAndSuggestsNeitherAction() throws IOException {
     UUID order = orderWithUnknownOutcome();
     browser.size(360, 740);
     open("#/orders/" + order, "agent");
 
     browser.shows("#emails .summary", "so it may have arrived or never been sent");
-    assertThat(browser.text("#emails .main")).isEqualTo("Send again");
+    assertThat(browser.text("#emails .facts")).contains("<" + event + "@kabar.id>");
+    assertThat(browser.isVisible("#emails .main")).isFalse();
+    assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("order-unknown-phone");
     browser.click("#emails .arrived");
     browser.click("#act-do");

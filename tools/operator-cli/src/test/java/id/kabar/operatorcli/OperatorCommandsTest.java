@@ -37,6 +37,7 @@ class OperatorCommandsTest {
           dead-letters replay 7 --force --dry-run        | POST /dead-letters/replay {"dryRun":true,"force":true,"ids":[7]}
           dead-letters replay --all --force --reason=moved | POST /dead-letters/replay {"dryRun":false,"force":true,"reason":"moved"}
           dead-letters replay --kind=low-stock           | POST /dead-letters/replay {"dryRun":false,"kind":"low-stock"}
+          dead-letters arrived 7 9 --reason=logged       | POST /dead-letters/arrived {"dryRun":false,"ids":[7,9],"reason":"logged"}
           dead-letters cancel 3                  | POST /dead-letters/jobs/3/cancel {}
           outbox pause --reason=moving           | POST /outbox/pause {"reason":"moving"}
           outbox retry --type=OrderPaid --all    | POST /outbox/parked/retry {"all":true,"dryRun":false,"eventType":"OrderPaid"}
@@ -59,6 +60,7 @@ class OperatorCommandsTest {
     "dead-letters replay, Select dead letters",
     "dead-letters replay --force --reason moved, Select dead letters",
     "dead-letters replay --all --force, --reason",
+    "dead-letters arrived, Select dead letters",
     "dead-letters discard --all, --reason"
   })
   void rejectsIncompleteCommandsWithoutARequest(String words, String missing) throws IOException {
@@ -121,6 +123,19 @@ class OperatorCommandsTest {
     assertThat(output(page, "dead-letters", "list").lines())
         .allMatch(line -> line.length() <= 120)
         .contains("    Message-ID: <e-1@shop.example>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"letters, dead-letters list", "emails, order " + ID})
+  void unknownOutcomeShowsWhatToSearchTheLogFor(String list, String words) throws IOException {
+    String response =
+        """
+        {"LIST":[{"id":7,"at":"2026-11-30T12:00:00Z","summary":"It may have arrived.",
+          "messageId":"<e-1@shop.example>","rowAt":"2026-11-30T11:59:58Z"}]}
+        """;
+
+    assertThat(output(response.replace("LIST", list), words.split(" ", -1)))
+        .contains("Message-ID: <e-1@shop.example>", "Time of its row: 2026-11-30T11:59:58Z");
   }
 
   @Test

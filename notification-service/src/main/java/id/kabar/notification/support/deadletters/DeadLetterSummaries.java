@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
  * may carry no address; order-service is queried for those.
  */
 @Component
-class DeadLetterSummaries {
+public class DeadLetterSummaries {
 
   private static final Logger log = LoggerFactory.getLogger(DeadLetterSummaries.class);
 
@@ -45,6 +45,11 @@ class DeadLetterSummaries {
     this.kinds = kinds;
     this.orders = orders;
     this.templates = templates;
+  }
+
+  /** What to search a mail server's log for; only for an unknown outcome of this event. */
+  public @Nullable String messageId(DeadLetter deadLetter) {
+    return fromPayload(deadLetter).messageId();
   }
 
   DeadLetterSummary of(DeadLetter deadLetter) {

@@ -6,6 +6,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.deadletter.Refusal;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.redelivery.Arrivals;
 import id.kabar.notification.redelivery.RedeliveryPolicy;
 import id.kabar.notification.redelivery.ReplayJob;
 import id.kabar.notification.redelivery.ReplayJob.Refused;
@@ -36,7 +37,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Replays and discards all dead letters that match a filter. */
+/** Replays or discards all dead letters that match a filter, or closes them as arrived. */
 @RestController
 @RequestMapping("/dead-letters")
 class ReplayController {
@@ -48,6 +49,7 @@ class ReplayController {
   private final Replays replays;
   private final ReplayJobs jobs;
   private final DeadLetters deadLetters;
+  private final Arrivals arrivals;
   private final NotificationSettings settings;
 
   ReplayController(
@@ -55,11 +57,13 @@ class ReplayController {
       Replays replays,
       ReplayJobs jobs,
       DeadLetters deadLetters,
+      Arrivals arrivals,
       NotificationSettings settings) {
     this.queries = queries;
     this.replays = replays;
     this.jobs = jobs;
     this.deadLetters = deadLetters;
+    this.arrivals = arrivals;
     this.settings = settings;
   }
 
@@ -196,6 +200,23 @@ class ReplayController {
             : deadLetters.discard(ids, operator.getName(), reason, request.filter().describe());
     long notLookedAt = Math.max(0, matched - ids.size());
     return new Discarded(request.isDryRun(), matched, discarded, notLookedAt);
+  }
+
+  /** The result of "It arrived", which skips the matches that have another cause. */
+  record Arrived(boolean dryRun, long matched, int arrived, long notLookedAt) {}
+
+  @Operation(summary = "Close matching unknown outcomes as arrived")
+  @PostMapping("/arrived")
+  Arrived confirmArrivals(@RequestBody Many request, Principal operator) {
+    String reason = Problems.optionalReason(request.reason());
+    long matched = queries.countUnresolved(request.filter());
+    List<DeadLetter> found = matching(request);
+    var unknown = found.stream().filter(each -> each.cause() == Cause.OUTCOME_UNKNOWN).toList();
+    int arrived =
+        request.isDryRun()
+            ? unknown.size()
+            : arrivals.confirmAll(unknown, operator.getName(), reason);
+    return new Arrived(request.isDryRun(), matched, arrived, Math.max(0, matched - found.size()));
   }
 
   /** One page; the next one starts after {@code next}, if there is any. */

@@ -8,6 +8,7 @@ import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -122,6 +123,33 @@ class DeadLetterPageIT extends RunningService {
     assertThat(deadLetterOf(unconfirmed)).isEqualTo("OPEN REJECTED");
     assertThat(events)
         .allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("DISCARDED REJECTED"));
+  }
+
+  @Test
+  void selectedUnknownOutcomesAreClosedAsArrivedAndNoActionIsSuggested() throws IOException {
+    rejected();
+    List<UUID> events =
+        Stream.generate(() -> UnknownOutcomesIT.recoveredRow(records())).limit(3).toList();
+    events.forEach(event -> awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN"));
+    browser.size(360, 1200);
+    open();
+
+    browser.shows(
+        "#letter-" + idOf(events.getFirst()), "<" + events.getFirst() + "@kabar.id> · Row of");
+    assertThat(browser.all("#letters .check:not([hidden])")).hasSize(3);
+    assertThat(browser.isVisible("main .main")).isFalse();
+    assertThat(browser.fitsTheWidth()).isTrue();
+    browser.assertAccessible("unknown-outcomes-phone");
+    browser.click("#letter-%d input".formatted(idOf(events.get(0))));
+    browser.click("#letter-%d input".formatted(idOf(events.get(2))));
+    browser.click("#arrived");
+    browser.click("#act-do");
+
+    browser.shows("#notice", "2 of 2 emails recorded as arrived.");
+    assertThat(events).map(this::stateOf).containsExactly("SENT", "UNSENT", "SENT");
+    browser.click("#letter-%d button".formatted(idOf(events.get(1))));
+    browser.shows("#letter-body", "<" + events.get(1) + "@kabar.id>");
+    assertThat(browser.isVisible("#letter .main")).isFalse();
   }
 
   @Test

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Prints a page of dead letters within 120 columns; {@code show} and {@code --json} omit nothing.
  */
-final class DeadLetterList {
+public final class DeadLetterList {
 
   private static final int WIDTH = 120;
 
@@ -40,15 +40,22 @@ final class DeadLetterList {
                   + ": "
                   + Table.text(letter, "detail"),
               WIDTH));
-      letter
-          .path("messageId")
-          .stringValueOpt()
-          .ifPresent(id -> Terminal.info("    Message-ID: %s", id));
+      printLogClues(letter);
     }
     if (letters.isEmpty()) {
       Terminal.info("(none)");
     } else if (page.hasNonNull("next")) {
       Terminal.info("Next page: --after %s", Table.text(page, "next"));
+    }
+  }
+
+  /** What to search the provider's log for, if the outcome of an email is unknown. */
+  public static void printLogClues(JsonNode email) {
+    if (email.hasNonNull("messageId")) {
+      Terminal.info("    Message-ID: %s", Table.text(email, "messageId"));
+    }
+    if (email.hasNonNull("rowAt")) {
+      Terminal.info("    Time of its row: %s", Table.text(email, "rowAt"));
     }
   }
 

@@ -340,6 +340,12 @@ public final class DeadLetters implements Callable<Integer> {
     return selection.post(call, "/discard", (_, report) -> report);
   }
 
+  @Command(description = "Record that emails with an unknown outcome arrived; they count as sent.")
+  int arrived(@Mixin OperatorCall call, @Mixin Selection selection) {
+    selection.require();
+    return selection.post(call, "/arrived", (_, report) -> report);
+  }
+
   @Command(description = "Cancel a replay job; its remaining dead letters stay open.")
   void cancel(
       @Mixin OperatorCall call,

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.operatorcli.emails.DeadLetterList;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
@@ -396,6 +397,7 @@ public final class Order implements Runnable {
     if (email.hasNonNull("summary")
         && !List.of("SENT", "DELIVERED").contains(text(email, "situation"))) {
       Terminal.info("%s%s", labels.getOrDefault(text(email, "id"), ""), text(email, "summary"));
+      DeadLetterList.printLogClues(email);
     }
   }
 

@@ -1,0 +1,89 @@
+package id.kabar.notification.support.deadletters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.RunningService;
+import id.kabar.notification.content.EmailKinds;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** What an operator sees of the unknown outcomes after a restore, and closes as arrived. */
+class UnknownOutcomesIT extends RunningService {
+
+  /** Before this installation, so no idempotency key protects its email. */
+  private static final String ROW_AT = "2020-01-02T03:04:05Z";
+
+  @Test
+  void deadLetterAndHistoryShowTheMessageIdAndTheTimeOfTheRow() {
+    UUID event = unknownOutcome();
+
+    JsonNode letter = get("/dead-letters/" + idOf(event)).required("letter");
+    JsonNode email = get("/orders/" + letter.required("orderId").asString()).at("/emails/0");
+
+    for (JsonNode shown : List.of(letter, email)) {
+      assertThat(shown.required("messageId").asString()).isEqualTo("<" + event + "@kabar.id>");
+      assertThat(shown.required("rowAt").asString()).isEqualTo(ROW_AT);
+    }
+  }
+
+  @Test
+  void selectedUnknownOutcomesCountAsSentAndOtherDeadLettersAreSkipped() {
+    List<UUID> events = List.of(unknownOutcome(), rejected(), unknownOutcome());
+    UUID unselected = unknownOutcome();
+    String request = "{\"ids\":" + events.stream().map(this::idOf).toList() + ",\"dryRun\":";
+    String result = "\"matched\":3,\"arrived\":2,\"notLookedAt\":0";
+
+    assertThat(post("/dead-letters/arrived", request + "true}").text()).contains(result);
+    assertThat(events).map(this::stateOf).containsOnly("UNSENT");
+    assertThat(post("/dead-letters/arrived", request + "false}").text()).contains(result);
+
+    assertThat(events).map(this::stateOf).containsExactly("SENT", "UNSENT", "SENT");
+    assertThat(deadLetterOf(unselected)).isEqualTo("OPEN OUTCOME_UNKNOWN");
+    assertThat(get("/dead-letters/" + idOf(events.getFirst())).at("/history/0/action").asString())
+        .isEqualTo("ARRIVED");
+    assertThat(PROVIDER.callsOf(events.getFirst())).isEmpty();
+  }
+
+  @Test
+  void waitingEmailsThatMayHaveBeenSentAreCountedWhileSendingIsPaused() {
+    post("/provider/pause", "{\"reason\":\"test\"}").expect(200);
+    UUID fresh = UUID.randomUUID();
+    UUID lost;
+    try {
+      paidOrder(fresh);
+      lost = recoveredRow(records());
+      eventually()
+          .until(
+              () -> get("/waiting-emails").toString(),
+              list -> list.contains(fresh.toString()) && list.contains(lost.toString()));
+
+      assertThat(get("/waiting-emails?limit=1").required("mayHaveBeenSent").asInt()).isOne();
+    } finally {
+      post("/provider/resume", "{\"reason\":\"test\"}").expect(200);
+    }
+    awaitSent(fresh);
+    awaitDeadLetter(lost, "OPEN OUTCOME_UNKNOWN");
+  }
+
+  private UUID unknownOutcome() {
+    UUID event = recoveredRow(records());
+    awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN");
+    return event;
+  }
+
+  /** Publishes the event of a row that Kabar had lost, and returns its id. */
+  static UUID recoveredRow(OrderPaidRecords records) {
+    UUID event = UUID.randomUUID();
+    UUID order = ORDERS.paid();
+    records.send(
+        null,
+        order.toString(),
+        OrderPaidRecords.json(event, order),
+        Map.of("ce_type", EmailKinds.RECEIPT_TYPE, "kabar-recovered-from", ROW_AT));
+    return event;
+  }
+}
