@@ -32,8 +32,8 @@ public final class ReconciliationWatch {
   }
 
   /**
-   * Waits for a run that started after this call and left no event unread or missing, and until the
-   * shop's outbox is readable and not late.
+   * Waits until the shop's outbox is readable and not late, and then for a run that starts later
+   * and leaves no event unread or missing.
    *
    * @return false on timeout, or if reconciliation is off
    * @throws ServerFailed if the service is still unavailable at the timeout
@@ -45,13 +45,13 @@ public final class ReconciliationWatch {
       boolean expired = System.nanoTime() - deadline > 0;
       try {
         JsonNode report = report();
+        JsonNode shop = report.path("shopOutbox");
+        if (shop.isNull() || new ShopBacklog(shop).isStalled()) {
+          runs.clear(); // no run has seen the events of those rows
+        }
         runs.add(report.path("lastRunAt"));
         // The first run had ended before this call, and the second may have started before it.
-        if (runs.size() > 2
-            && isBalanced(report)
-            && report.at("/balance/unread").asLong() == 0
-            && !report.path("shopOutbox").isNull()
-            && !new ShopBacklog(report.path("shopOutbox")).isStalled()) {
+        if (runs.size() > 2 && isBalanced(report) && report.at("/balance/unread").asLong() == 0) {
           return true;
         }
         if (expired || report.path("state").asString().equals("DISABLED")) {

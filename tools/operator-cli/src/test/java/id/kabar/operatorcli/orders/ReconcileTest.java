@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.operatorcli.FakeDeployment;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -85,6 +87,23 @@ class ReconcileTest {
       assertThat(result.toString())
           .contains("from 2026-12-03T00:00:00Z to 2026-12-05T00:00:00Z expired")
           .doesNotContain("No event is missing", "--wait");
+    }
+  }
+
+  @Test
+  void waitRequiresARunThatStartedAfterTheLateRowsWereApplied() throws IOException {
+    var run = new AtomicInteger();
+    try (var deployment =
+        new FakeDeployment(
+            _ -> {
+              String shop = "{\"shopOutbox\":{\"late\":" + (run.incrementAndGet() <= 2) + "},";
+              return shop + REPORT.formatted("OK", run, true, 0).substring(1);
+            })) {
+      assertThat(
+              new ReconciliationWatch(deployment.client(), "").awaitCaughtUp(Duration.ofMinutes(1)))
+          .isTrue();
+
+      assertThat(run).hasValue(4);
     }
   }
 
