@@ -104,12 +104,18 @@ class ReleasedServerIT {
   private void assertRestores(Released released) throws IOException {
     unpackFixtures(released);
 
-    assertThat(sh("kabar restore --yes '%s-backup.zip'".formatted(released.fixture())))
+    String restore = "kabar restore '%s-backup.zip'".formatted(released.fixture());
+    String keys = "echo yes; echo yes; echo"; // confirmed, nothing to repeat, the period is left
+    assertThat(sh(UnpackedRelease.onTerminal(restore, keys, original.resolve("screen"))))
         .contains(
             "(Kabar " + released.version() + ")",
-            "Sending is paused",
+            "Sending is paused by operator",
             "has every event of the backup",
-            "cannot check");
+            "cannot check",
+            "of which 2 may have been sent",
+            "nothing is left to repeat",
+            "The restore has finished");
+    assertThat(operator().get("/provider").path("manual").asString()).isEqualTo("PAUSED");
 
     assertRunsThisReleaseWithTheOwnersFiles();
     resumeAndRepeatPayments();

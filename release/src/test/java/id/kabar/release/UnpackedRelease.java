@@ -50,6 +50,17 @@ record UnpackedRelease(Path root) {
     return result.output();
   }
 
+  /**
+   * Returns a script that runs a command on a pseudo-terminal, and copies its screen to a file.
+   *
+   * @param keys a script that prints what the owner types
+   */
+  static String onTerminal(String command, String keys, Path screen) {
+    // A build that runs in the background ignores SIGINT, and Ctrl-C would inherit that.
+    return "{ %s; } | env --default-signal=INT %s --quiet --flush --return --command %s '%s'"
+        .formatted(keys, ExternalProgram.require("script"), Programs.quoted(command), screen);
+  }
+
   /** With this release on the PATH, a strict umask and no terminal. */
   Programs.Result run(Path folder, String script) {
     Programs.Result result =

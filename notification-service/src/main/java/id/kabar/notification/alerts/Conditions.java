@@ -97,7 +97,7 @@ class Conditions {
           case OUTAGE -> "The provider is unavailable. ";
           case REFUSED -> "The provider rejects the account. ";
           case THROTTLED -> "The provider's quota or rate limit is reached. ";
-          case MANUAL -> "An operator paused it. ";
+          case MANUAL -> "An operator or a restore paused it. ";
         };
     return routes.activeFallback().isPresent()
         ? cause + "Emails go through the fallback provider. "

@@ -72,7 +72,7 @@ class AlertsIT extends SeveralInstances {
         .singleElement()
         .asString()
         .startsWith("[Kabar, Toko Ani] Problem: Sending is suspended")
-        .contains("An operator paused it. Waiting emails: 0.")
+        .contains("An operator or a restore paused it. Waiting emails: 0.")
         .doesNotContain("ani@example.com");
 
     operator.post("/provider/resume", Map.of("reason", "test"));

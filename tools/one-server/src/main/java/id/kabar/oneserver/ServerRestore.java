@@ -1,6 +1,7 @@
 package id.kabar.oneserver;
 
 import id.kabar.oneserver.Backups.Occasion;
+import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
@@ -19,6 +20,17 @@ import java.util.stream.Stream;
  * release. It can be repeated after an interruption at any step.
  */
 public final class ServerRestore {
+
+  /** Keeps a pause that was in the backup. Every released version has these columns. */
+  private static final String PAUSE =
+      """
+      with audit as (
+          insert into provider_audit (operator, manual, reason)
+          values ('%s', 'PAUSED', 'finish it with `kabar restore FILE --continue`') returning *)
+      update provider p
+      set (manual, manual_since, manual_by, manual_reason) = (select manual, at, operator, reason from audit)
+      where p.manual <> 'PAUSED'
+      """;
 
   private final BackupFile backup;
   private final ServerFolder folder;
@@ -55,11 +67,13 @@ public final class ServerRestore {
   public String plan() {
     String source =
         "the backup of %s (Kabar %s)".formatted(backedUpAt(), backup.manifest().version());
+    String lost =
+        "HTTP reports and pauses since the backup are lost. Kabar recovers only what the shop's table has kept.";
     return isNew()
-        ? "This sets up Kabar %s in %s from %s, and starts sending. If the old server still runs, first stop its services, and restore a backup made after that."
-            .formatted(release.version(), folder, source)
-        : "%sThis replaces both databases of %s with %s, and starts Kabar %s. Everything since then is undone."
-            .formatted(otherDeployment(), folder, source, release.version());
+        ? "This sets up and starts Kabar %s in %s from %s. If the old server still runs, first stop its services, and restore a backup made after that. %s"
+            .formatted(release.version(), folder, source, lost)
+        : "%sThis replaces both databases of %s with %s, and starts Kabar %s. %s"
+            .formatted(otherDeployment(), folder, source, release.version(), lost);
   }
 
   /** A warning, or nothing. A server that was set up from a backup has kept only the password. */
@@ -77,9 +91,10 @@ public final class ServerRestore {
    * Returns when the services are healthy.
    *
    * @param save whether to back up the current state first
+   * @param pause whether to pause sending until {@link RestoreRecovery#finish}
    * @param restored runs when the data is restored, before the services start
    */
-  public void run(boolean save, boolean shopRestored, Runnable restored) {
+  public void run(boolean save, boolean shopRestored, boolean pause, Runnable restored) {
     try (var _ = backups.lock()) {
       if (isNew()) {
         markUnfinished();
@@ -91,7 +106,7 @@ public final class ServerRestore {
       if (otherRelease) {
         containers.build(release, backups.work());
       }
-      replaceDatabases(save, shopRestored);
+      replaceDatabases(save, shopRestored, pause);
       Files.deleteIfExists(backups.upgradeMarker());
       Files.delete(backups.restoreMarker());
       restored.run();
@@ -101,12 +116,55 @@ public final class ServerRestore {
     }
   }
 
-  private void replaceDatabases(boolean save, boolean shopRestored) {
+  /** Starts the services of a paused restore of this file, which may have been interrupted. */
+  public void continuePaused() {
+    if (isNew() || Files.exists(backups.restoreMarker()) || !hasPaused()) {
+      throw new IllegalArgumentException(
+          "No restore of this file has paused sending in %s. Run it without --continue."
+              .formatted(folder));
+    }
+    start(/* built= */ false);
+  }
+
+  private boolean hasPaused() {
+    try (var _ = backups.lock()) {
+      containers.startDatabases();
+      String sql = "select exists (select from provider_audit where operator = '%s')";
+      return containers
+          .query(Database.NOTIFICATIONS, sql.formatted(pausedBy()), backups.work())
+          .equals("t");
+    } catch (IOException e) {
+      throw backups.failure(e);
+    }
+  }
+
+  /** Once the services run. */
+  public RestoreRecovery recovery(boolean shopRestored) {
+    return new RestoreRecovery(
+        folder.deployment().operator(OperatorApi.NOTIFICATION_SERVICE),
+        folder.deployment().operator(OperatorApi.ORDER_SERVICE),
+        pausedBy(),
+        tableIsWhole(shopRestored));
+  }
+
+  boolean tableIsWhole(boolean shopRestored) {
+    return !shopRestored && !Release.isNewer("0.5.0", backup.manifest().version());
+  }
+
+  /** No pause in the backup has this operator, not even that of an earlier restore. */
+  private String pausedBy() {
+    return "the restore of " + backedUpAt();
+  }
+
+  private void replaceDatabases(boolean save, boolean shopRestored, boolean pause) {
     containers.stopServices();
     saveState(save);
     try {
       markUnfinished();
       containers.restore(backup, release, backups.work(), shopRestored);
+      if (pause) {
+        containers.query(Database.NOTIFICATIONS, PAUSE.formatted(pausedBy()), backups.work());
+      }
       folder.install(release);
     } catch (ServerFailed | IOException e) {
       throw stoppedBy(e, "Fix the cause and repeat the restore.");
@@ -152,7 +210,7 @@ public final class ServerRestore {
       containers.start(built);
     } catch (ServerFailed e) {
       throw new ServerFailed(
-          "%s The data is restored; do not repeat the restore. Fix the cause, run `docker compose up -d --wait%s` there, and continue with the steps above."
+          "%s The data is restored; do not repeat the restore. Fix the cause, run `docker compose up -d --wait%s` there, and continue as shown above."
               .formatted(e.getMessage(), built ? " --build" : ""),
           e);
     }

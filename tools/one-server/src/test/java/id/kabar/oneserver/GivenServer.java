@@ -35,10 +35,14 @@ final class GivenServer implements Compose, InstantSource {
   /** When the databases were first migrated. */
   String migratedAt = "1";
 
+  /** Whether a restore pauses sending. */
+  boolean pausing;
+
   /** Runs during each step. */
   Consumer<String> during = _ -> {};
 
   private final Path root;
+  private String audited = "";
   private Instant now = Instant.parse("2026-12-01T00:00:00Z");
 
   GivenServer(Path root) throws IOException {
@@ -79,7 +83,7 @@ final class GivenServer implements Compose, InstantSource {
 
   void restore(Path file, Path target, String version) throws IOException {
     new ServerRestore(file, target, release(version), this, this)
-        .run(true, false, () -> steps.add("duties"));
+        .run(true, false, pausing, () -> steps.add("duties"));
   }
 
   String upgrade(String version) throws IOException {
@@ -107,11 +111,13 @@ final class GivenServer implements Compose, InstantSource {
         switch (words.getFirst()) {
           case "up" -> words.contains("orders-db") ? "start databases" : "start";
           case "exec" ->
-              "%s %s%s"
-                  .formatted(
-                      words.get(3).replace("bash", "restore"),
-                      words.get(2),
-                      words.contains("--declare") ? " declared" : "");
+              words.toString().contains("update provider")
+                  ? "pause"
+                  : "%s %s%s"
+                      .formatted(
+                          words.get(3).replace("bash", "restore"),
+                          words.get(2),
+                          words.contains("--declare") ? " declared" : "");
           case "restart" -> "restart " + words.getLast();
           default -> words.getFirst();
         };
@@ -124,6 +130,10 @@ final class GivenServer implements Compose, InstantSource {
         write(output, health);
       } else if (step.startsWith("psql") && words.get(5).contains("installed_on")) {
         write(output, migratedAt);
+      } else if (step.equals("pause")) {
+        audited = words.get(5);
+      } else if (step.startsWith("psql") && words.get(5).contains("provider_audit")) {
+        write(output, audited.contains(words.get(5).replaceAll(".*('.*').*", "$1")) ? "t" : "f");
       } else if (step.startsWith("psql")) {
         write(output, databases.containsKey(words.get(2)) ? "t" : "f");
       } else if (step.startsWith("pg_dump")) {

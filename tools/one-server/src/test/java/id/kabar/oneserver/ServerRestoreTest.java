@@ -55,6 +55,67 @@ class ServerRestoreTest {
   }
 
   @Test
+  void pausesBeforeTheServicesStartAndContinuesWithoutRestoringAgain() throws IOException {
+    Path file = server.backUp(14);
+    server.pausing = true;
+    server.failing = "start";
+    assertThatThrownBy(() -> restore(file)).hasMessageContaining("The data is restored");
+    assertThat(server.steps).endsWith("restore orders-db", "pause", "duties", "start");
+    server.failing = "";
+    server.steps.clear();
+
+    restoreOf(file).continuePaused();
+
+    assertThat(server.steps).containsExactly("start databases", "start");
+  }
+
+  @Test
+  void failedPauseStartsNothingAndCannotBeContinued() {
+    Path file = server.backUp(14);
+    server.pausing = true;
+    server.failing = "pause";
+
+    assertThatThrownBy(() -> restore(file)).hasMessageContaining("repeat the restore");
+
+    assertThatThrownBy(() -> restoreOf(file).continuePaused())
+        .hasMessageContaining("without --continue");
+    assertThat(server.steps).doesNotContain("start");
+  }
+
+  @Test
+  void continuesOnlyTheFileThatWasRestored() throws IOException {
+    Path other = server.backUp(14);
+    server.pausing = true;
+    restore(server.backUp(14));
+    server.steps.clear();
+
+    assertThatThrownBy(() -> restoreOf(other).continuePaused())
+        .hasMessageContaining("without --continue");
+
+    assertThat(server.steps).doesNotContain("start");
+  }
+
+  @Test
+  void shopsTableIsNotTrustedIfItWentBackOrTheBackupIsOfAnOlderVersion() throws IOException {
+    ServerRestore current = restoreOf(server.backUp(14));
+    server.folder.install(server.release("0.4.0"));
+
+    assertThat(current.tableIsWhole(false)).isTrue();
+    assertThat(current.tableIsWhole(true)).isFalse();
+    assertThat(restoreOf(server.backUp(14)).tableIsWhole(false)).isFalse();
+  }
+
+  @Test
+  void planSaysWhatIsLost() throws IOException {
+    Path file = server.backUp(14);
+    var onNewServer =
+        new ServerRestore(file, root.resolve("new"), server.release("1.9.0"), server, server);
+
+    assertThat(List.of(restoreOf(file).plan(), onNewServer.plan()))
+        .allMatch(plan -> plan.contains("HTTP reports and pauses since the backup are lost."));
+  }
+
+  @Test
   void databaseThatWasUnhealthyAtItsLastCheckIsRestarted() throws IOException {
     Path file = server.backUp(14);
     server.health = "notifications-db healthy\norders-db unhealthy\n";
@@ -135,7 +196,7 @@ class ServerRestoreTest {
       Files.delete(zip.getPath("folder/order-service.env"));
     }
 
-    assertThatThrownBy(() -> restore.run(true, false, () -> {}))
+    assertThatThrownBy(() -> restore.run(true, false, false, () -> {}))
         .hasMessageContaining("has no folder/order-service.env");
 
     assertThat(target.resolve("templates/receipt/en/subject.txt")).exists();
@@ -189,9 +250,7 @@ class ServerRestoreTest {
 
   @Test
   void planWarnsOfTheBackupOfAnotherDeploymentButNotOfAMovedOne() throws IOException {
-    var restore =
-        new ServerRestore(
-            server.backUp(14), server.folder.path(), server.release("1.9.0"), server, server);
+    ServerRestore restore = restoreOf(server.backUp(14));
 
     server.folder.set(Map.of("COMPOSE_PROJECT_NAME", "kabar-new"));
     assertThat(restore.plan()).startsWith("This replaces");
@@ -299,6 +358,10 @@ class ServerRestoreTest {
 
   private void restore(Path file) throws IOException {
     server.restore(file, server.folder.path(), "1.9.0");
+  }
+
+  private ServerRestore restoreOf(Path file) throws IOException {
+    return new ServerRestore(file, server.folder.path(), server.release("1.9.0"), server, server);
   }
 
   private static String permissions(Path path) {

@@ -1,0 +1,188 @@
+package id.kabar.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.localstack.servers.Ports;
+import id.kabar.serviceclient.Programs;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.ExternalProgram;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A server folder with a mail server and a shop's database, which both outlive Kabar's volumes. The
+ * name of an order is also its address; those named row-… come through the shop's outbox.
+ */
+abstract class ServerWithShop {
+
+  @TempDir Path home;
+
+  private final int ordersPort = Ports.free();
+  private final URI mailpit = URI.create("http://127.0.0.1:" + Ports.free());
+  private final List<Path> folders = new ArrayList<>();
+  private final String shopVolume = "kabar-test-shop-" + UUID.randomUUID();
+  UnpackedRelease release;
+  Path folder;
+  ServiceClient shop;
+
+  @BeforeEach
+  void requireDocker() {
+    UnpackedRelease.requireDocker();
+  }
+
+  @AfterEach
+  void removeContainersAndImages() {
+    folders.forEach(each -> release.removeContainersAndImages(each));
+    if (!folders.isEmpty()) {
+      sh("docker volume rm --force " + shopVolume);
+    }
+  }
+
+  void initAndStart() throws IOException {
+    release = UnpackedRelease.in(home.resolve("first"));
+    folder = home;
+    JsonNode created =
+        json(
+            """
+            init server --shop-name Toko --from toko@toko.example --currency EUR --time-zone UTC \
+            --provider smtp --smtp-host mail --smtp-port 1025 \
+            --orders-port %s --operator-port %s --webhook-port %s\
+            """
+                .formatted(ordersPort, Ports.free(), Ports.free()));
+    enter(home.resolve("server"));
+    addMailServer();
+    addShopDatabase();
+    sh("docker compose up -d --wait");
+    shop =
+        ServiceClient.of(URI.create("http://127.0.0.1:" + ordersPort))
+            .withTimeout(Duration.ofMinutes(1))
+            .with("Authorization", "Bearer " + created.required("key").asString());
+  }
+
+  /** Its messages are outside the volumes, and a backup carries this file to the new server. */
+  private void addMailServer() throws IOException {
+    Files.writeString(
+        folder.resolve("compose.override.yaml"),
+        """
+        services:
+          mail:
+            image: eclipse-temurin:25-jre
+            entrypoint: [/mailpit, --database=/mail/mailpit.db, --disable-version-check, --smtp-disable-rdns, --block-remote-css-and-fonts]
+            user: "%s"
+            volumes: ["%s:/mailpit:ro", "%s:/mail"]
+            ports: ["127.0.0.1:%s:8025"]
+        """
+            .formatted(
+                Files.getAttribute(home, "unix:uid"),
+                ExternalProgram.require("mailpit").toRealPath(),
+                Files.createDirectory(home.resolve("mail")),
+                mailpit.getPort()));
+  }
+
+  /** Its volume is external, so it outlives those of Kabar. */
+  private void addShopDatabase() throws IOException {
+    Path override = folder.resolve("compose.override.yaml");
+    Files.writeString(
+        override,
+        Files.readString(override)
+            + """
+          shop:
+            image: postgres:18-alpine
+            environment: {POSTGRES_PASSWORD: shop}
+            volumes: ["shop:/var/lib/postgresql"]
+          order-service:
+            environment:
+              ORDERS_SHOP_OUTBOX_URL: jdbc:postgresql://shop:5432/postgres
+              ORDERS_SHOP_OUTBOX_USERNAME: postgres
+              ORDERS_SHOP_OUTBOX_PASSWORD: shop
+        volumes:
+          shop: {external: true, name: %s}
+        """
+                .formatted(shopVolume));
+    sh("docker volume create %s && docker compose up -d shop".formatted(shopVolume));
+    eventually()
+        .until(
+            () ->
+                run("docker compose exec -T shop pg_isready --host=127.0.0.1 </dev/null").code()
+                    == 0);
+    inShop(Files.readString(Path.of("../examples/sql/postgresql.sql")));
+  }
+
+  void sell(String order) {
+    insertRow(
+        "payment",
+        "{\"orderNumber\": \"%1$s\", \"customerEmail\": \"%1$s@table.example\", \"totalAmount\": 1500}"
+            .formatted(order));
+  }
+
+  void insertRow(String type, String payload) {
+    inShop("insert into kabar_outbox (type, payload) values ('%s', '%s')".formatted(type, payload));
+  }
+
+  String inShop(String sql) {
+    return sh(
+        "docker compose exec -T shop psql -qAt --username=postgres --set=ON_ERROR_STOP=on <<'SQL'\n"
+            + sql
+            + "\nSQL");
+  }
+
+  void awaitEmail(String order) {
+    eventually().alias(order).until(() -> emails(order) > 0);
+  }
+
+  int emails(String order) {
+    return ServiceClient.of(mailpit)
+        .get(
+            "/api/v1/search?query=to:"
+                + order
+                + (order.startsWith("row-") ? "@table.example" : "@example.com"))
+        .required("messages")
+        .size();
+  }
+
+  void enter(Path server) {
+    folder = server;
+    folders.add(server);
+  }
+
+  JsonNode json(String arguments) {
+    return JsonMapper.shared().readTree(kabar(arguments + " --json"));
+  }
+
+  String kabar(String arguments) {
+    return sh("kabar " + arguments);
+  }
+
+  String sh(String script) {
+    return release.sh(folder, script);
+  }
+
+  Programs.Result run(String script) {
+    return release.run(folder, script);
+  }
+
+  static Consumer<Programs.Result> failsWith(String text) {
+    return result -> {
+      assertThat(result.text()).contains(text);
+      assertThat(result.code()).isNotZero();
+    };
+  }
+
+  static ConditionFactory eventually() {
+    return await().pollInterval(Duration.ofSeconds(1)).atMost(Duration.ofMinutes(5));
+  }
+}

@@ -1,0 +1,132 @@
+package id.kabar.oneserver;
+
+import static id.kabar.operatorcli.output.Table.sentence;
+import static id.kabar.operatorcli.output.Table.text;
+
+import id.kabar.operatorcli.orders.ReconciliationWatch;
+import id.kabar.operatorcli.orders.ShopBacklog;
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServiceClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The part of a restore in which the services run. It keeps no state, so it can be repeated.
+ *
+ * @param pausedBy the operator of the restore's own pause
+ * @param tableIsWhole false if the shop's table has gone back too, or was written by a version that
+ *     kept no corrections, erasures and outcomes in it
+ */
+public record RestoreRecovery(
+    ServiceClient notifications, ServiceClient orders, String pausedBy, boolean tableIsWhole) {
+
+  /** docs/guides/one-server.md has the same list. */
+  public static final String STEPS =
+      """
+      1. Unless the shop's table has kept them, repeat support's address corrections since the backup, then the erasures and discards. Use their original options, such as `--former-only`.
+      2. If `./kabar reconcile` names an unchecked period, have the shop report again what happened then, with corrected addresses and the original times, and without erased customers. Added tracking, requested emails and reports without their time can be mailed twice. Then run `./kabar reconcile --accept-restore`.
+      3. If sending is paused and should not be, run `./kabar notifications resume --reason TEXT`. Run `./kabar backup`.
+      4. Search the provider's log for each email of `./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN`. If it is there, run `./kabar dead-letters arrived ID...`, otherwise `./kabar dead-letters replay ID... --force --reason TEXT`.
+      5. Retry or dismiss the failed rows that `./kabar shop-outbox` lists, and run `./kabar doctor --strict`. On a new machine, set up TLS and the backup schedule again.
+      """;
+
+  /** Prints what was recovered and what was not, and returns whether recovery is complete. */
+  public boolean await(Duration timeout) {
+    var watch = new ReconciliationWatch(notifications, "");
+    Terminal.info(
+        "Waiting for recovery. %s", watch.report().at("/shopOutbox/problem").stringValue(""));
+    boolean complete = watch.awaitCaughtUp(timeout);
+    JsonNode report = watch.report();
+    var backlog = new ShopBacklog(report.path("shopOutbox"));
+    if (!backlog.faults().isEmpty()) {
+      backlog.printRows();
+      backlog.faults().forEach(fault -> Terminal.caution("%s", fault));
+    }
+    if (!complete) {
+      Terminal.error(
+          "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
+      return false;
+    }
+    Terminal.good(
+        report.hasNonNull("shopOutbox") && backlog.faults().isEmpty()
+            ? "The ledger is verified, and no event is missing from the backup or the shop's outbox."
+            : "The ledger is verified, and has every event of the backup. Later reports may be missing.");
+    printRecovered(orders.get("/shop-outbox"));
+    printUnsent(report.at("/balance/waiting").asLong(0));
+    return true;
+  }
+
+  private void printRecovered(JsonNode shop) {
+    if (shop.path("enabled").asBoolean(false)) {
+      String counts = "reports {reports}, corrections {corrections}, erasures {erasures}";
+      Terminal.good(
+          "Recovered from the shop's table: %s.", sentence(shop.path("recovered"), counts));
+    }
+    if (!keptAll(shop)) {
+      Terminal.caution("Corrections, erasures or discards since the backup may be lost.");
+    }
+  }
+
+  private void printUnsent(long waiting) {
+    // In this order, an email that becomes a dead letter meanwhile is not missed.
+    long doubted = notifications.get("/waiting-emails?limit=1").path("mayHaveBeenSent").asLong(0);
+    Terminal.info(
+        "Waiting emails: %s, of which %s may have been sent. Dead letters with an unknown outcome: %s.",
+        waiting,
+        doubted,
+        notifications.get("/dead-letters/causes").at("/OUTCOME_UNKNOWN/OPEN").asLong(0));
+    JsonNode sending = notifications.get("/provider");
+    if (text(sending, "manual").equals("PAUSED") && !text(sending, "manualBy").equals(pausedBy)) {
+      Terminal.caution(
+          "Sending is paused by %s, and stays paused until `./kabar notifications resume --reason TEXT`. Waiting emails become dead letters only then.",
+          text(sending, "manualBy"));
+    }
+  }
+
+  /** The table cannot repeat what was done to a report that it does not have. */
+  private boolean keptAll(JsonNode shop) {
+    return tableIsWhole
+        && !shop.hasNonNull("unchecked")
+        && shop.path("keepsChanges").asBoolean(false)
+        && shop.path("keepsOutcomes").asBoolean(false);
+  }
+
+  /**
+   * Ends the restore's own pause and backs up. Returns false if the operator is not ready.
+   *
+   * @param operator whether the answer to a prompt is yes; null for a script, which is ready but
+   *     accepts no unchecked period
+   */
+  public boolean finish(@Nullable Predicate<String> operator, Runnable backUp) {
+    JsonNode shop = orders.get("/shop-outbox");
+    if (operator != null && !keptAll(shop)) {
+      printStep(1);
+      if (!operator.test("Use another terminal. Type yes when nothing is left to repeat: ")) {
+        return false;
+      }
+    }
+    if (shop.hasNonNull("unchecked")) {
+      printStep(2);
+      if (operator != null
+          && operator.test("Type yes to accept it now, or press Enter for later: ")) {
+        orders.post("/shop-outbox/accept-restore", null);
+      }
+    }
+    if (text(notifications.get("/provider"), "manualBy").equals(pausedBy)) {
+      notifications.post("/provider/resume", Map.of("reason", "the restore has finished"));
+      Terminal.good("Resumed sending.");
+    }
+    backUp.run();
+    Terminal.title("The restore has finished. These steps remain:");
+    printStep(4);
+    printStep(5);
+    return true;
+  }
+
+  private static void printStep(int number) {
+    Terminal.info(STEPS.lines().toList().get(number - 1));
+  }
+}
