@@ -50,7 +50,12 @@ public class ShopOutbox implements FailedRows {
       boolean late,
       long failed,
       @Nullable Duration oldestFailed,
-      @Nullable String problem) {}
+      @Nullable String problem) {
+
+    public Backlog asLate() {
+      return new Backlog(waiting, oldestWaiting, true, failed, oldestFailed, problem);
+    }
+  }
 
   /**
    * A row without its payload.

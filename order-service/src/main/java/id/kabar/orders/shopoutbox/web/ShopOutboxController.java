@@ -46,7 +46,9 @@ class ShopOutboxController {
   @ApiResponse(responseCode = "200", description = "The backlog, or why it cannot be read")
   @GetMapping
   BacklogView getShopOutbox() {
-    ShopOutbox.Backlog backlog = outbox.backlog();
+    // Lost rows are late before the reader has found them, too. It reopens them, then records that.
+    boolean compared = !outbox.isEnabled() || recovery.isCompared();
+    ShopOutbox.Backlog backlog = compared ? outbox.backlog() : outbox.backlog().asLate();
     boolean empty = backlog.waiting() + backlog.failed() == 0;
     return BacklogView.of(
         outbox.isEnabled(),

@@ -144,6 +144,22 @@ class ShopOutboxOperatorsIT {
   }
 
   @Test
+  void emptyTableIsLateUntilItIsComparedAfterARestore() {
+    shop.sql()
+        .update(
+            """
+            insert into outbox_audit (at, operator, action, selected, count) -- later than any comparison
+            values (now() + interval '1 hour', 'test', 'restore', '2026-01-01T00:00Z', 0)
+            """);
+    try {
+      assertThat(backlog().required("late").asBoolean()).isTrue();
+    } finally {
+      shop.sql().update("delete from outbox_audit where action = 'restore'");
+    }
+    assertThat(backlog().required("late").asBoolean()).isFalse();
+  }
+
+  @Test
   void failedRowsAreRetriedAsTheyAre() {
     String first = failedRow("paid", payment(1));
     String second = failedRow("hidden@example.com", payment(1));
