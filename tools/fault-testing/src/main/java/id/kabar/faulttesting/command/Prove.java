@@ -60,7 +60,7 @@ public final class Prove implements Callable<Integer> {
       upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
       scenarios    | 14 | system-tests: *IT -Dgroups=scenario,slow&sql | crashes in a burst, Postfix, the remote CLI, MariaDB, and the slow SQL tests on PostgreSQL 18
       containers   |  7 | container-tests: id.kabar.containertests.*IT -Dgroups=scenario | Compose keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
-      one-server   | 10 | kabar-release: *IT -Dgroups=scenario | a server is upgraded, restored on a new disk and restored in place, and every email is accounted for; requires Docker
+      one-server   | 10 | kabar-release: *IT -Dgroups=scenario | a server is upgraded, lost twice and restored in place, and every email is accounted for; requires Docker
       training     |  9 | container-tests: TrainedImagesIT  | with either AOT_TRAINING, each service image has a usable cache and stays within its size; requires Docker
       soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
       """
