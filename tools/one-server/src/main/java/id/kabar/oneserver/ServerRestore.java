@@ -26,7 +26,7 @@ public final class ServerRestore {
       """
       with audit as (
           insert into provider_audit (operator, manual, reason)
-          values ('%s', 'PAUSED', 'finish it with `kabar restore FILE --continue`') returning *)
+          values ('WHO', 'PAUSED', 'finish it with `kabar restore FILE --continue`') returning *)
       update provider p
       set (manual, manual_since, manual_by, manual_reason) = (select manual, at, operator, reason from audit)
       where p.manual <> 'PAUSED'
@@ -129,10 +129,9 @@ public final class ServerRestore {
   private boolean hasPaused() {
     try (var _ = backups.lock()) {
       containers.startDatabases();
-      String sql = "select exists (select from provider_audit where operator = '%s')";
-      return containers
-          .query(Database.NOTIFICATIONS, sql.formatted(pausedBy()), backups.work())
-          .equals("t");
+      String sql =
+          "select exists (select from provider_audit where operator = '" + pausedBy() + "')";
+      return containers.query(Database.NOTIFICATIONS, sql, backups.work()).equals("t");
     } catch (IOException e) {
       throw backups.failure(e);
     }
@@ -163,7 +162,7 @@ public final class ServerRestore {
       markUnfinished();
       containers.restore(backup, release, backups.work(), shopRestored);
       if (pause) {
-        containers.query(Database.NOTIFICATIONS, PAUSE.formatted(pausedBy()), backups.work());
+        containers.query(Database.NOTIFICATIONS, PAUSE.replace("WHO", pausedBy()), backups.work());
       }
       folder.install(release);
     } catch (ServerFailed | IOException e) {
