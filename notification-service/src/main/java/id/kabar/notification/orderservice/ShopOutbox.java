@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param late whether a row has waited too long
  * @param rows the oldest 100 failed and the oldest 100 waiting rows
  * @param keepsOutcomes whether the table has the column {@code outcome}; null from version 0.4.0
+ * @param keepsChanges whether it has all of support's corrections and erasures
+ * @param recovered the reports, corrections and erasures that the responding instance has recovered
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ShopOutbox(
@@ -26,14 +29,16 @@ public record ShopOutbox(
     @Nullable Long oldestFailedSeconds,
     List<Row> rows,
     @Nullable UncheckedPeriod unchecked,
-    @Nullable Boolean keepsOutcomes) {
+    @Nullable Boolean keepsOutcomes,
+    @Nullable Boolean keepsChanges,
+    @Nullable Map<String, Long> recovered) {
 
   /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record UncheckedPeriod(Instant from, Instant to) {}
 
   static final ShopOutbox NONE =
-      new ShopOutbox(false, null, 0, null, false, 0, null, List.of(), null, false);
+      new ShopOutbox(false, null, 0, null, false, 0, null, List.of(), null, false, false, null);
 
   /** A waiting or failed row, without its payload. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -47,6 +52,7 @@ public record ShopOutbox(
       @Nullable String error) {}
 
   public static ShopOutbox unreadable(String problem) {
-    return new ShopOutbox(true, problem, 0, null, false, 0, null, List.of(), null, false);
+    return new ShopOutbox(
+        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null);
   }
 }

@@ -87,7 +87,9 @@ class ConditionsTest {
   void countsLateEventsAndLateAndFailedRows() {
     when(orders.findShopOutbox())
         .thenReturn(
-            Optional.of(new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of(), null, true)));
+            Optional.of(
+                new ShopOutbox(
+                    true, null, 9, 90L, true, 2, 5L, List.of(), null, true, true, null)));
 
     assertThat(conditions.ofOrders())
         .filteredOn(Observation::holds)

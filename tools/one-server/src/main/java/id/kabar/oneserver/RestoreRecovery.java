@@ -54,13 +54,13 @@ public record RestoreRecovery(
         report.hasNonNull("shopOutbox") && backlog.faults().isEmpty()
             ? "The ledger is verified, and no event is missing from the backup or the shop's outbox."
             : "The ledger is verified, and has every event of the backup. Later reports may be missing.");
-    printRecovered(orders.get("/shop-outbox"));
+    printRecovered(backlog.json());
     printUnsent(report.at("/balance/waiting").asLong(0));
     return true;
   }
 
   private void printRecovered(JsonNode shop) {
-    if (shop.path("enabled").asBoolean(false)) {
+    if (shop.path("enabled").asBoolean(false) && shop.hasNonNull("recovered")) {
       String counts = "reports {reports}, corrections {corrections}, erasures {erasures}";
       Terminal.good(
           "Recovered from the shop's table: %s.", sentence(shop.path("recovered"), counts));
@@ -101,7 +101,7 @@ public record RestoreRecovery(
    *     accepts no unchecked period
    */
   public boolean finish(@Nullable Predicate<String> operator, Runnable backUp) {
-    JsonNode shop = orders.get("/shop-outbox");
+    JsonNode shop = notifications.get("/reconciliation").path("shopOutbox");
     if (operator != null && !keptAll(shop)) {
       printStep(1);
       if (!operator.test("Use another terminal. Type yes when nothing is left to repeat: ")) {

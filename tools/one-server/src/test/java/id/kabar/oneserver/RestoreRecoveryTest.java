@@ -170,7 +170,6 @@ class RestoreRecoveryTest {
     String table = "{'enabled':true," + shop + "}";
     String json =
         switch (path) {
-          case "/shop-outbox" -> table;
           case "/provider" -> "{'manual':'PAUSED','manualBy':'" + pausedBy + "'}";
           case "/waiting-emails" -> "{'mayHaveBeenSent':4}";
           case "/reconciliation" ->
