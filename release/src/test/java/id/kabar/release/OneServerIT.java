@@ -71,7 +71,7 @@ class OneServerIT extends ServerWithShop {
     }
     sell("row-after");
     payAndReceive("after");
-    awaitEmail("row-after");
+    awaitRowsWithOutcomeSent(3);
     kabar("notifications pause --reason test");
     pay("unsent");
     sell("row-unsent");
@@ -88,9 +88,10 @@ class OneServerIT extends ServerWithShop {
     restoreAndAccountForEveryEmail(backup, "new");
 
     if (PROOF) {
+      awaitRowsWithOutcomeSent(5);
       // Now with the volumes intact, and a container removed as for a database that cannot start.
       sh("docker compose rm --stop --force notifications-db");
-      assertThat(restoreAndAccountForEveryEmail(backup, "newer", "new", "row-outage", "row-after"))
+      assertThat(restoreAndAccountForEveryEmail(backup, "newer", "new"))
           .contains("Saved the current state");
     }
     backUpWithAnInvalidComposeFile();
@@ -164,9 +165,7 @@ class OneServerIT extends ServerWithShop {
   /** Follows the steps that the restore prints, and returns its output. */
   private String restoreAndAccountForEveryEmail(Path backup, String newOrder, String... alsoLost) {
     List<String> unknown =
-        new ArrayList<>(
-            List.of(
-                "waiting", "between", "after", "unsent", "row-between", "row-after", "row-unsent"));
+        new ArrayList<>(List.of("waiting", "between", "after", "unsent", "row-unsent"));
     unknown.addAll(List.of(alsoLost));
     String output = kabar("restore --yes '%s'".formatted(backup));
     assertThat(output)
@@ -197,6 +196,14 @@ class OneServerIT extends ServerWithShop {
         .map(this::emails)
         .containsExactly(1, 1, 2, 0, 1);
     return output;
+  }
+
+  private void awaitRowsWithOutcomeSent(int rows) {
+    eventually()
+        .until(
+            () ->
+                inShop("select id from kabar_outbox where outcome like 'sent %'").lines().count()
+                    == rows);
   }
 
   /** Reports the payment, with the same time whenever it is repeated. */
