@@ -83,7 +83,7 @@ class ReadmeIT {
 
   /** In a temporary folder, because some pages create files. */
   private static void assertSucceeds(Path page, Path folder) throws Exception {
-    for (String name : List.of("kabar", "docs", "examples", "k8s")) {
+    for (String name : List.of("kabar", "chaos", "docs", "examples", "k8s")) {
       Files.createSymbolicLink(folder.resolve(name), Script.CHECKOUT.resolve(name));
     }
     Files.createSymbolicLink(folder.resolve("templates"), TEMPLATES);
