@@ -1,15 +1,21 @@
 package id.kabar.notification.erasure;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.CorrectedOrders.FormerAddress;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.operators.StoredAddress;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.digest.Sha256;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -86,6 +92,11 @@ class Erasures {
       Predicate<Stored<?>> erased = row -> orders.isErased(row.order(), row.event(), row.payload());
       scan(WAITING_OF_ERASED, UUID.class, LOWEST_ID, erased, this::eraseWaiting);
       scan(DEAD_LETTERS_OF_ERASED, Long.class, 0L, erased, this::eraseDeadLetter);
+      for (FormerAddress former : orders.formerAddresses()) {
+        scan(WAITING, UUID.class, LOWEST_ID, _ -> true, remover(former, data::eraseWaiting));
+        scan(DEAD_LETTERS, Long.class, 0L, _ -> true, remover(former, data::eraseDeadLetter));
+        orders.formerAddresses().remove(former);
+      }
     } catch (DataAccessException e) {
       log.warn("Failed to apply the erasures; retrying: {}", DatabaseErrors.describe(e));
     }
@@ -98,6 +109,22 @@ class Erasures {
         replacePayload.accept(row.id(), customer.removeFrom(row.payload()));
       } else {
         eraseAll.accept(row);
+      }
+    };
+  }
+
+  /** The digest is that of order-service's ErasedAddress. */
+  private static <K> Consumer<Stored<K>> remover(
+      FormerAddress former, BiConsumer<K, byte[]> replace) {
+    return row -> {
+      String to = String.valueOf(StoredEvent.of(row.payload()).text("customerEmail"));
+      if (former
+          .digest()
+          .startsWith(
+              Sha256.hex((former.salt() + "\n" + StoredAddress.fold(to)).getBytes(UTF_8)))) {
+        var customer =
+            new ErasedCustomer(new StoredAddress(List.of(to)), Set.of(), former.keptIds());
+        eraser(customer, replace, _ -> {}).accept(row); // the person's later orders stay
       }
     };
   }

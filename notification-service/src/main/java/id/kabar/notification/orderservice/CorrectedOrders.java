@@ -38,7 +38,8 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The list is requested from order-service and does not travel through Kafka, where it would
  * queue behind the very events that it corrects. It only grows, and is the union of
  * order-service's, the stored one and the one in memory, so it survives a restore of either
- * database. Sending depends on the request only if the stored list may have lost entries.
+ * database. Sending depends on the request only if the stored list may have lost entries, or while
+ * order-service recovers its own from the shop's outbox.
  */
 @Component
 public class CorrectedOrders {
@@ -65,8 +66,14 @@ public class CorrectedOrders {
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedEventIds,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<AddressState> addresses,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> failedCorrections,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<FormerAddress> erasedFormerAddresses,
+      @Nullable Boolean recovering,
       Instant next,
       @Nullable Boolean more) {}
+
+  /** An erasure with {@code formerOnly} that order-service has repeated after a restore. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record FormerAddress(UUID salt, String digest, Set<UUID> keptIds) {}
 
   private enum Received {
     NOTHING,
@@ -79,12 +86,14 @@ public class CorrectedOrders {
   private final Set<UUID> corrected = ConcurrentHashMap.newKeySet();
   private final Set<UUID> erased = ConcurrentHashMap.newKeySet();
   private final Map<UUID, Confirmed> confirmed = new HashMap<>();
+  private final Set<FormerAddress> formerAddresses = ConcurrentHashMap.newKeySet();
 
   /** Fair, so that a sender waits for one page and not for the whole list. */
   private final ReentrantLock updating = new ReentrantLock(true);
 
   private volatile long refreshAt = System.nanoTime();
   private volatile boolean current;
+  private volatile boolean recovering;
   private long requestAt = System.nanoTime();
   private Instant since = Instant.EPOCH;
   private CorrectedOrderTable.@Nullable State merged;
@@ -146,6 +155,11 @@ public class CorrectedOrders {
         || (!erased.isEmpty() && isErased(StoredEvent.of(payload).uuid("emailId"), null));
   }
 
+  /** The caller removes those that it has applied. */
+  public Set<FormerAddress> formerAddresses() {
+    return formerAddresses;
+  }
+
   /** Records corrections, so that they take effect at once and survive a restart. */
   public void add(List<UUID> orders) {
     locked(() -> store(orders, false));
@@ -166,7 +180,12 @@ public class CorrectedOrders {
       if (!refreshIfStale()) {
         throw new OrderLookupFailed(
             "the database was restarted or restored, and emails wait for the list of corrected and erased orders: "
-                + client.failure().orElse("order-service has not returned it yet"),
+                + client
+                    .failure()
+                    .orElse(
+                        recovering
+                            ? "order-service is recovering it from the shop's outbox"
+                            : "order-service has not returned it yet"),
             false);
       }
     } catch (DataAccessException e) {
@@ -203,10 +222,12 @@ public class CorrectedOrders {
     }
     merged = state;
     Received received = mayRequest && client.isConfigured() ? request() : Received.NOTHING;
-    if (received == Received.ALL && !state.isComplete()) {
+    if (received == Received.ALL && !recovering && !state.isComplete()) {
       table.markComplete(state);
     }
-    current = received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries();
+    current =
+        !recovering
+            && (received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries());
     refreshAt = System.nanoTime() + MAX_AGE.toNanos();
     return received;
   }
@@ -242,6 +263,8 @@ public class CorrectedOrders {
       store(concat(page.erasedOrderIds(), page.erasedEventIds()), true);
       store(concat(page.orderIds(), page.eventIds()), false);
       storeAddresses(page);
+      formerAddresses.addAll(page.erasedFormerAddresses());
+      recovering = Boolean.TRUE.equals(page.recovering());
       since = page.next();
       return Boolean.TRUE.equals(page.more()) ? Received.PART : Received.ALL;
     } catch (OrderServiceException e) {

@@ -8,6 +8,7 @@ import id.kabar.notification.RunningService;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.support.digest.Sha256;
 import id.kabar.testservers.Database;
 import java.util.Arrays;
 import java.util.List;
@@ -212,6 +213,39 @@ class ErasureIT extends RunningService {
     awaitSent(waiting);
     post("/dead-letters/" + idOf(event) + "/replay", "{}").orFail();
     awaitSent(event);
+  }
+
+  @Test
+  void repeatedErasureOfAFormerAddressReachesOnlyTheKeptOrders() {
+    PROVIDER.answers(422);
+    pay(event, order);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    suspendSending();
+    UUID waiting = UUID.randomUUID();
+    pay(waiting, order);
+    UUID later = UUID.randomUUID();
+    pay(later, UUID.randomUUID());
+    awaitWaiting(waiting);
+    awaitWaiting(later);
+    ORDERS.corrected(order, "right@example.com");
+    UUID salt = UUID.randomUUID();
+    ORDERS.lists(
+        "erasedFormerAddresses",
+        "{\"salt\":\"%s\",\"digest\":\"%s@kabar.invalid\",\"keptIds\":[\"%s\"]}"
+            .formatted(salt, Sha256.hex((salt + "\n" + address).getBytes(UTF_8)), order));
+
+    GivenErasures.reapply(service);
+
+    assertThat(
+            database.texts(
+                "select event_id from (select event_id, payload from inbox union all select event_id, payload from dead_letter) e where position('%s' in payload) > 0"
+                    .formatted(address)))
+        .containsExactly(later.toString());
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+    PROVIDER.reset();
+    activateSending();
+    awaitSent(waiting);
+    awaitSent(later);
   }
 
   @Test

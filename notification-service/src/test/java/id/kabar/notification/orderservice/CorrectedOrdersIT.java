@@ -84,6 +84,23 @@ class CorrectedOrdersIT {
   }
 
   @Test
+  void emailsWaitWhileOrderServiceRecoversItsList() {
+    restoreNotifications();
+    respond(list("'recovering':true,"));
+
+    CorrectedOrders instance = startInstance();
+
+    assertThatThrownBy(instance::requireCurrent)
+        .isInstanceOfSatisfying(OrderLookupFailed.class, e -> assertThat(e.isPermanent()).isFalse())
+        .hasMessageContaining("the shop's outbox");
+    respond(serviceUnavailable());
+    assertThat(startInstance().refreshIfStale()).as("the list was not complete").isFalse();
+    respond(list("'orderIds':['%s'],'erasedOrderIds':['%s'],".formatted(corrected, erased)));
+    instance.refresh();
+    assertKnowsBoth(instance);
+  }
+
+  @Test
   void runningInstanceWritesBackWhatARestoreRemoved() {
     CorrectedOrders running = startInstance();
     respond(list("")); // both are older than its next request
