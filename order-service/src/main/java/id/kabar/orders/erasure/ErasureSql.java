@@ -16,8 +16,6 @@ final class ErasureSql {
       """
           + CustomerSql.HAS_ADDRESS;
 
-  static final String LOCK_ORDERS_OF = ORDERS_OF + "order by id for no key update";
-
   /** Standalone emails, and those about other customers' orders. */
   static final String EMAILS_TO =
       """
@@ -35,7 +33,61 @@ final class ErasureSql {
           + CustomerSql.RELATED_EMAILS
           + "))";
 
-  static final String LOCK_EMAILS_TO = EMAILS_TO + "order by id for no key update";
+  static final String LOCKED = " order by id for no key update";
+
+  /** An order that was lost and reported again has a new id, and a number may have been reused. */
+  static final String LISTED_ORDERS =
+      """
+      select id::text, created_at, version, customer_email
+      from orders, repeated_erasure
+      where salt = :salt and (id = any(ids) or order_number = any(order_numbers) and (order_event_ids(id) && event_ids
+        or exists (select from unnest(former_emails || customer_email::text) address where address ~ :pattern)))
+      """;
+
+  /** A kept email still has the address if its resend to another one is lost. */
+  static final String LISTED_EMAILS =
+      """
+      select id::text, event_id::text, created_at, recipient as customer_email
+      from email_request, repeated_erasure
+      where salt = :salt and recipient is not null and (id = any(ids) or id = any(kept_ids) and recipient ~ :pattern)
+      """;
+
+  static final String RECORD =
+      """
+      insert into shop_change (type, payload)
+      select 'kabar-erasure', to_json((:salt, :digest, :formerOnly, now(),
+        :orders::uuid[] || array(select id from email_request where event_id = any(:events::uuid[])),
+        array(select order_number from orders where id = any(:orders::uuid[]) and order_number is not null),
+        array(select unnest(order_event_ids(id)) from unnest(:orders::uuid[]) id
+              union select event_id from email_request where event_id = any(:events::uuid[]) and order_id is null),
+        :kept::uuid[])::repeated_erasure)
+      """;
+
+  /** Returns the addresses that the digest may stand for, because only Java can compare it. */
+  static final String BEGIN_REPEAT =
+      """
+      insert into repeated_erasure as e select * from json_populate_record(null::repeated_erasure, ?::json)
+      on conflict (salt) do update set digest = excluded.digest
+      returning salt, digest, former_only, array(
+        select customer_email from orders where id = any(e.ids) or order_number = any(e.order_numbers)
+        union select recipient from email_request where id = any(e.ids || e.kept_ids) and recipient is not null
+        union select unnest(former_emails) from orders where former_emails is not null
+        union select unnest(former_emails) from email_redirect) as addresses
+      """;
+
+  /**
+   * Lists the lost orders and emails too. The entry of the salt has the events, and announces the
+   * rest.
+   */
+  static final String FINISH_REPEAT =
+      """
+      insert into shop_erasure select salt, digest, former_only, erased_at from repeated_erasure where salt = :salt
+      on conflict do nothing;
+      insert into erased_order
+      select id, case when id = salt then event_ids else '{}' end, clock_timestamp()
+      from repeated_erasure, unnest(ids || salt) id where salt = :salt
+      on conflict do nothing
+      """;
 
   static final String COUNT_EMAILS_OF_ORDERS =
       "select count(*) from email_request where order_id = any(:orders::uuid[])";
@@ -136,6 +188,9 @@ final class ErasureSql {
         update tracking_update
         set carrier = null, tracking_number = null, tracking_url = null, details = null
         where order_id = any(:orders::uuid[])
+      ), unwritten as (
+        delete from shop_change
+        where order_number in (select coalesce(order_number, id::text) from orders where id = any(:orders::uuid[]))
       ), corrections as (
         update address_correction
         set reason = null, requested_by = case when requested_by like '%@%' then 'erased' else requested_by end

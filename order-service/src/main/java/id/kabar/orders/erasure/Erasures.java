@@ -4,10 +4,15 @@ import static java.util.function.Predicate.not;
 
 import id.kabar.operators.StoredAddress;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.customer.PersonalFields;
 import id.kabar.orders.erasure.FormerAddresses.Kept;
+import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.support.database.LongRunningDataSource;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -16,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -29,23 +35,28 @@ import org.springframework.transaction.support.TransactionTemplate;
  * finishes the work.
  */
 @Service
-class Erasures {
+class Erasures implements ChangeType {
 
   /** The clocks of the database and of those who placed the orders may differ. */
   static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
+  private final RecoveryState recovery;
   private final JdbcClient jdbc;
   private final FormerAddresses former;
   private final RejectedReports rejected;
   private final TransactionTemplate transaction;
 
-  Erasures(DataSource connections, RejectedReports rejected) {
+  Erasures(DataSource connections, RejectedReports rejected, RecoveryState recovery) {
     this.rejected = rejected;
+    this.recovery = recovery;
     DataSource longRunning = new LongRunningDataSource(connections);
     this.jdbc = JdbcClient.create(longRunning);
     this.former = new FormerAddresses(jdbc);
     this.transaction = new TransactionTemplate(new JdbcTransactionManager(longRunning));
   }
+
+  /** A repeated one covers only what it found the first time, so the person's later orders stay. */
+  private record Request(EmailAddress customer, boolean formerOnly, UUID salt, boolean repeated) {}
 
   private record Found(String id, OffsetDateTime createdAt, int version, String customerEmail) {}
 
@@ -85,24 +96,67 @@ class Erasures {
   }
 
   Erased erase(EmailAddress customer, boolean formerOnly) {
+    if (formerOnly) {
+      former.requireNoDoubt(customer);
+    }
+    return erase(new Request(customer, formerOnly, UUID.randomUUID(), false));
+  }
+
+  @Override
+  public String rowType() {
+    return ERASURE;
+  }
+
+  @Override
+  public void repeat(String payload) {
+    Request request =
+        jdbc.sql(ErasureSql.BEGIN_REPEAT).param(payload).query(Erasures::repeated).single();
+    erase(request);
+    jdbc.sql(ErasureSql.FINISH_REPEAT).param("salt", request.salt()).update();
+  }
+
+  /** The address is unknown if only a lost correction had it. */
+  private static Request repeated(ResultSet row, int index) throws SQLException {
+    String salt = row.getString("salt");
+    String digest = row.getString("digest");
+    EmailAddress customer =
+        Stream.of((String[]) row.getArray("addresses").getArray())
+            .map(EmailAddress::new)
+            .filter(it -> ErasedAddress.matches(digest, it, salt))
+            .findAny()
+            .orElse(EmailAddress.ERASED);
+    return new Request(customer, row.getBoolean("former_only"), UUID.fromString(salt), true);
+  }
+
+  private Erased erase(Request request) {
+    EmailAddress customer = request.customer();
     // First, so that the address no longer leads to what is kept.
-    Kept kept = formerOnly ? former.erase(customer) : former.keptBefore(customer);
+    Kept kept = request.formerOnly() ? former.erase(customer) : former.keptBefore(customer);
     OffsetDateTime begun = OffsetDateTime.now(ZoneOffset.UTC);
-    Matches found = find(ErasureSql.ORDERS_OF, ErasureSql.EMAILS_TO, customer);
+    Matches found = find(request, "");
     int events =
         eraseWaitingEvents(found) + erasePublishedEvents(found, found.oldest().orElse(begun));
     jdbc.sql(ErasureSql.REASONS)
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
-    if (!formerOnly) { // a corrected order keeps the same digest
+    if (!request.formerOnly()) { // a corrected order keeps the same digest
       rejected.erase(customer);
     }
-    return transaction.execute(_ -> eraseOrdersAndEmails(customer, events, found, begun, kept));
+    return transaction.execute(_ -> eraseOrdersAndEmails(request, events, found, begun, kept));
   }
 
-  private Matches find(String ordersOf, String emailsTo, EmailAddress customer) {
+  private Matches find(Request request, String lock) {
+    String ordersOf = (request.repeated() ? ErasureSql.LISTED_ORDERS : ErasureSql.ORDERS_OF) + lock;
+    String emailsTo = (request.repeated() ? ErasureSql.LISTED_EMAILS : ErasureSql.EMAILS_TO) + lock;
+    EmailAddress customer = request.customer();
     Map<String, Object> address =
-        Map.of("spellings", customer.spellings(), "pattern", customer.pattern());
+        Map.of(
+            "spellings",
+            customer.spellings(),
+            "pattern",
+            customer.pattern(),
+            "salt",
+            request.salt());
     List<Found> orders = jdbc.sql(ordersOf).params(address).query(Found.class).list();
     return new Matches(
         orders,
@@ -114,8 +168,9 @@ class Erasures {
 
   /** Locks the orders first: until then, a request may still add an event or store a response. */
   private Erased eraseOrdersAndEmails(
-      EmailAddress customer, int events, Matches seenBefore, OffsetDateTime begun, Kept kept) {
-    Matches found = find(ErasureSql.LOCK_ORDERS_OF, ErasureSql.LOCK_EMAILS_TO, customer);
+      Request request, int events, Matches seenBefore, OffsetDateTime begun, Kept kept) {
+    EmailAddress customer = request.customer();
+    Matches found = find(request, ErasureSql.LOCKED);
     int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
     statement(ErasureSql.ORDERS, found).update();
@@ -125,6 +180,15 @@ class Erasures {
     Matches changed = found.without(seenBefore);
     if (!changed.isEmpty()) {
       lateEvents += erasePublishedEvents(changed, begun);
+    }
+    if (recovery.hasTable() && !request.repeated() && (!found.isEmpty() || kept.count() > 0)) {
+      statement(ErasureSql.RECORD, found)
+          .param("salt", request.salt())
+          .param(
+              "digest", ErasedAddress.of(customer, request.salt().toString(), List.of()).stored())
+          .param("formerOnly", request.formerOnly())
+          .param("kept", kept.ids().toArray(UUID[]::new))
+          .update();
     }
     statement(ErasureSql.EMAILS, found)
         .update(); // last: its rows must be visible soon after their time

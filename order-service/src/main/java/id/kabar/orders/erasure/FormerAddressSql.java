@@ -94,6 +94,8 @@ final class FormerAddressSql {
           data = regexp_replace(data::text, :inText, 'erased', 'g')::json
       where id = :id or order_id = :id;
 
+      delete from shop_change where order_number = (select coalesce(order_number, id::text) from orders where id = :id) and payload ~ :inText;
+
       update email_redirect
       set former_emails = array(select regexp_replace(former, :pattern, :erased) from unnest(former_emails) former)
       where email_id = :id

@@ -53,14 +53,17 @@ record FormerAddresses(JdbcClient jdbc) {
     return new Kept(0, 0, 0, ids(find(address).stream().filter(it -> !it.stored())));
   }
 
-  /** Needs no lock, because no new event or response gets a former address. */
-  Kept erase(EmailAddress address) {
+  void requireNoDoubt(EmailAddress address) {
     List<Subject> inDoubt = inDoubt(address);
     if (!inDoubt.isEmpty()) {
       throw Problem.ADDRESS_IN_DOUBT.exception(
           "Order %s still has this address, because its correction failed. Nothing was erased. Correct its address or dismiss the failed row, then repeat the erasure."
               .formatted(inDoubt.getFirst().orderNumber()));
     }
+  }
+
+  /** Needs no lock, because no new event or response gets a former address. */
+  Kept erase(EmailAddress address) {
     List<Found> all = find(address);
     List<Found> stored = all.stream().filter(Found::stored).toList();
     int events = 0;

@@ -25,6 +25,19 @@ public record NewOrder(
     @Nullable Long revision,
     @Nullable String brand) {
 
+  public NewOrder erased() {
+    return new NewOrder(
+        orderNumber,
+        EmailAddress.ERASED,
+        null,
+        customerLocale,
+        totalAmount,
+        currency,
+        Receipt.EMPTY,
+        revision,
+        brand);
+  }
+
   @Override
   public String toString() {
     return "NewOrder[orderNumber=" + orderNumber + "]";

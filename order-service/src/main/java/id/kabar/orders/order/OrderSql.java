@@ -9,6 +9,7 @@ final class OrderSql {
   static final String LOCK_NUMBER =
       """
       select exists (select from latest_correction where order_number = :orderNumber and address is not null)
+          or exists (select from repeated_erasure where :orderNumber = any(order_numbers))
       from pg_advisory_xact_lock(hashtextextended('order_number ' || :orderNumber, 0))
       """;
 

@@ -34,7 +34,7 @@ public interface Orders extends Repository<Order, UUID> {
 
   /**
    * Serializes the transactions that may create the order of this number. Returns whether a
-   * correction has preceded it, which saves every other order a statement.
+   * correction or erasure has preceded it, which saves every other order a statement.
    */
   @NativeQuery(OrderSql.LOCK_NUMBER)
   boolean lockNumber(String orderNumber);

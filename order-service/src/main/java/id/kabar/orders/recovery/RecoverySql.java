@@ -85,6 +85,23 @@ final class RecoverySql {
 
   static final String IS_COMPARED = "select uncompared_restore() is null";
 
+  /** A backup from before the right to insert may be older than changes that have no row. */
+  static final String KEEPS_CHANGES =
+      """
+      select changes_kept_since is not null and not exists (select from shop_change where not lost) and not exists (
+        select from outbox_audit where action = 'restore' and at between now() - interval '1 day' and changes_kept_since)
+      from row_comparison
+      """;
+
+  static final String LACKS_CHANGES =
+      "select exists (select from shop_change where lost) or changes_kept_since is not null and uncompared_restore() is not null from row_comparison";
+
+  static final String ERASURES_OF =
+      "select salt, digest from repeated_erasure where ? = any(order_numbers)";
+
+  static final String FORMER_ADDRESSES =
+      "select json_build_object('salt', salt, 'digest', digest, 'keptIds', kept_ids) from repeated_erasure where former_only and salt = any(?)";
+
   static final String ACCEPT =
       "insert into outbox_audit (operator, action, selected, count) values (?, 'accept-restore', '', 0)";
 

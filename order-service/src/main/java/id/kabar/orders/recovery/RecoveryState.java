@@ -1,5 +1,7 @@
 package id.kabar.orders.recovery;
 
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
@@ -8,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Records which rows this database has. A restore rewinds that record with the orders. */
 @Component
@@ -33,6 +39,7 @@ public class RecoveryState {
 
   private final JdbcClient jdbc;
   private final Clock clock;
+  private final boolean hasTable;
 
   /** Stored later, so that a request needs no statement for it. */
   private volatile boolean reportedOverHttp;
@@ -40,7 +47,8 @@ public class RecoveryState {
   /** No server that was lost can have seen a later row. */
   private volatile Instant serverChangedAt = Instant.MAX;
 
-  RecoveryState(JdbcClient jdbc, Clock clock) {
+  RecoveryState(JdbcClient jdbc, Clock clock, @Value("${orders.shop-outbox.url:}") String table) {
+    this.hasTable = !table.isEmpty();
     this.jdbc = jdbc;
     this.clock = clock;
   }
@@ -152,6 +160,39 @@ public class RecoveryState {
   /** Whether the shop's table has been compared since the latest restore. */
   public boolean isCompared() {
     return jdbc.sql(RecoverySql.IS_COMPARED).query(Boolean.class).single();
+  }
+
+  public boolean hasTable() {
+    return hasTable;
+  }
+
+  /** Whether a repeated erasure has covered the lost order of this number and customer. */
+  public boolean wasErased(String orderNumber, EmailAddress customer) {
+    return jdbc.sql(RecoverySql.ERASURES_OF)
+        .param(orderNumber)
+        .query(
+            (row, _) ->
+                ErasedAddress.matches(row.getString("digest"), customer, row.getString("salt")))
+        .list()
+        .contains(true);
+  }
+
+  /** Whether the shop's table has all requested corrections and erasures. */
+  public boolean keepsChanges() {
+    return hasTable && jdbc.sql(RecoverySql.KEEPS_CHANGES).query(Boolean.class).single();
+  }
+
+  /** Whether some are known to be lost, or may be after a restore. A restart alone is no sign. */
+  public boolean lacksChanges() {
+    return hasTable && jdbc.sql(RecoverySql.LACKS_CHANGES).query(Boolean.class).single();
+  }
+
+  /** What notification-service needs of the repeated erasures among these erased ids. */
+  public List<JsonNode> erasedFormerAddresses(List<UUID> ids) {
+    return jdbc.sql(RecoverySql.FORMER_ADDRESSES)
+        .param(ids.toArray(UUID[]::new))
+        .query((row, _) -> JsonMapper.shared().readTree(row.getString(1)))
+        .list();
   }
 
   public void acceptRestore(String operator) {

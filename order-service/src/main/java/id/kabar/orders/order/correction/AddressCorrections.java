@@ -35,5 +35,14 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   /** Replaces the position that the triggers have recorded with a more exact one. */
   @Modifying
   @NativeQuery(CorrectionSql.SET_POSITION)
-  void setPosition(String number, long id, long createdMs, @Nullable String earlyRow);
+  void setPosition(String number, @Nullable Long id, long createdMs, @Nullable String earlyRow);
+
+  /** Queues the order's latest correction for a row of its own in the shop's outbox. */
+  @Modifying
+  @NativeQuery(CorrectionSql.ADD_CHANGE)
+  void addChange(UUID orderId, String address, Instant now);
+
+  @NativeQuery(CorrectionSql.CORRECTED_AFTER)
+  boolean wasCorrectedAfter(
+      UUID orderId, Instant at, String number, @Nullable Long id, long createdMs);
 }

@@ -22,8 +22,25 @@ final class CorrectionSql {
   static final String SET_POSITION =
       """
       update latest_correction
-      set row_id = :id, created_ms = :createdMs, row_key = cast(:earlyRow as text)
+      set row_id = cast(:id as bigint), created_ms = :createdMs, row_key = cast(:earlyRow as text)
       where order_number = :number
+      """;
+
+  /** The payload names an order without a number by its id, by which an erasure finds the row. */
+  static final String ADD_CHANGE =
+      """
+      insert into shop_change (type, order_number, payload)
+      select 'kabar-correction', name, json_build_object('orderNumber', name, 'orderId', id, 'customerEmail', :address,
+               'rowId', row_id, 'createdMs', coalesce(created_ms, 0), 'at', cast(:now as timestamptz))
+      from orders left join latest_correction using (order_number), coalesce(order_number, id::text) as name
+      where id = :orderId
+      """;
+
+  static final String CORRECTED_AFTER =
+      """
+      select exists (select from address_confirmation where order_id = :orderId and requested_at > :at)
+          or exists (select from latest_correction where order_number = :number and address is null
+                       and is_later(row_id, created_ms, cast(:id as bigint), :createdMs))
       """;
 
   static final String KEEP_EARLY =

@@ -8,6 +8,7 @@ import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowPosition;
 import java.time.Clock;
 import java.util.List;
@@ -34,13 +35,19 @@ public class OrderCorrections {
   private final VisibleOrders orders;
   private final AddressCorrections corrections;
   private final EarlyCorrections early;
+  private final RecoveryState recovery;
   private final Clock clock;
 
   OrderCorrections(
-      VisibleOrders orders, AddressCorrections corrections, EarlyCorrections early, Clock clock) {
+      VisibleOrders orders,
+      AddressCorrections corrections,
+      EarlyCorrections early,
+      RecoveryState recovery,
+      Clock clock) {
     this.orders = orders;
     this.corrections = corrections;
     this.early = early;
+    this.recovery = recovery;
     this.clock = clock;
   }
 
@@ -52,6 +59,7 @@ public class OrderCorrections {
     if (order.orderNumber() != null && position.id() != null) {
       corrections.setPosition(order.orderNumber(), position.id(), position.createdMs(), null);
     }
+    addChange(order);
     return new Recorded<>(order, changed);
   }
 
@@ -78,8 +86,16 @@ public class OrderCorrections {
     boolean changed = apply(order, correction, row);
     if (!outranked) {
       corrections.setPosition(number, row.id(), row.position().createdMs(), null);
+    } else if (!row.recovered()) {
+      addChange(order); // a recovery would rank this row by its old id
     }
     return new Recorded<>(order, changed);
+  }
+
+  private void addChange(Order order) {
+    if (recovery.hasTable()) {
+      corrections.addChange(order.id(), order.customerEmail().value(), clock.instant());
+    }
   }
 
   /**

@@ -8,6 +8,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.util.UUID;
@@ -22,6 +23,7 @@ class OrderNumbers {
   private final Orders orders;
   private final OrderEvents events;
   private final OrderCorrections corrections;
+  private final RecoveryState recovery;
   private final Supplier<UUID> ids;
   private final Clock clock;
 
@@ -29,11 +31,13 @@ class OrderNumbers {
       Orders orders,
       OrderEvents events,
       OrderCorrections corrections,
+      RecoveryState recovery,
       Supplier<UUID> ids,
       Clock clock) {
     this.orders = orders;
     this.events = events;
     this.corrections = corrections;
+    this.recovery = recovery;
     this.ids = ids;
     this.clock = clock;
   }
@@ -46,20 +50,22 @@ class OrderNumbers {
    */
   Recorded<Order> lockOrStart(NewOrder request, Origin origin, @Nullable ErasedAddress first) {
     String number = request.orderNumber();
-    boolean corrected = number != null && orders.lockNumber(number);
+    boolean preceded = number != null && orders.lockNumber(number);
     Order known = number == null ? null : orders.findLockedByOrderNumber(number).orElse(null);
     if (known != null) {
       return new Recorded<>(known, false);
     }
-    Order order = new Order(ids.get(), request, clock);
+    boolean erased =
+        number != null && preceded && recovery.wasErased(number, request.customerEmail());
+    Order order = new Order(ids.get(), erased ? request.erased() : request, clock);
     events.requirePublishable(order);
     if (origin instanceof RowOrigin row) {
       order.placedBy(row);
     }
-    if (first != null) {
+    if (first != null && !erased) {
       order.restoreFirstAddress(first);
     }
-    if (corrected) {
+    if (preceded && !erased) {
       corrections.applyEarly(orders.save(order));
     }
     return new Recorded<>(order, true);

@@ -127,7 +127,8 @@ public class OrderRequests {
 
   public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, TableEnd end) {
     caller.requireWholeShop();
-    if (request.requestedBy() == null) { // the runbook has support repeat its own
+    // Without a row for it, the runbook has support repeat its own.
+    if (request.requestedBy() == null && !recovery.keepsChanges()) {
       recovery.noteReport(Origin.Http.REQUEST);
     }
     return corrections.correct(

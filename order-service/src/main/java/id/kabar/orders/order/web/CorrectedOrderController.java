@@ -4,6 +4,7 @@ import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.order.correction.AddressChanges;
 import id.kabar.orders.order.correction.AddressState;
+import id.kabar.orders.recovery.RecoveryState;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -18,6 +19,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
 
 /** Lists the orders whose earlier events have an address that must no longer be used. */
 @Tag(name = "orders")
@@ -41,11 +43,21 @@ class CorrectedOrderController {
       @Schema(description = "The current state of the listed orders' addresses")
           List<AddressState> addresses,
       @Schema(description = "The order numbers of rejected correction rows")
-          List<String> failedCorrections) {}
+          List<String> failedCorrections,
+      @Schema(
+              description =
+                  "The salt, digest and keptIds of each erasure with formerOnly that a recovery has repeated")
+          List<JsonNode> erasedFormerAddresses,
+      @Schema(
+              description =
+                  "Whether the list may lack what a recovery has yet to repeat; send no email then")
+          boolean recovering) {}
 
   private final AddressChanges changes;
+  private final RecoveryState recovery;
 
-  CorrectedOrderController(AddressChanges changes) {
+  CorrectedOrderController(AddressChanges changes, RecoveryState recovery) {
+    this.recovery = recovery;
     this.changes = changes;
   }
 
@@ -64,6 +76,7 @@ class CorrectedOrderController {
     if (limit != null && limit < 1) {
       throw new InvalidRequest(List.of(new InvalidField("limit", "must be at least 1")));
     }
+    boolean recovering = recovery.lacksChanges(); // first, so that the page has what was repeated
     AddressChanges.Page page = changes.since(since, limit);
     return new CorrectedOrders(
         page.orderIds(),
@@ -74,6 +87,8 @@ class CorrectedOrderController {
         page.more(),
         changes.statesOf(
             Stream.concat(page.orderIds().stream(), page.erasedOrderIds().stream()).toList()),
-        page.failedCorrections());
+        page.failedCorrections(),
+        recovery.erasedFormerAddresses(page.erasedOrderIds()),
+        recovering);
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.transaction.TransactionException;
 
 /** Why the shop's outbox cannot be used, with the driver's message. */
 public record Fault(Kind kind, String detail) {
@@ -159,6 +160,14 @@ public record Fault(Kind kind, String detail) {
    */
   public static boolean isCausedByData(SQLException failure) {
     return String.valueOf(failure.getSQLState()).matches("(22|23|54)...");
+  }
+
+  /** Any failure of a database that the row's values do not explain. It never fails a row. */
+  public static boolean isOutage(Throwable failure) {
+    List<SQLException> causes = sqlCauses(failure);
+    return causes.isEmpty()
+        ? failure instanceof TransactionException
+        : causes.stream().noneMatch(Fault::isCausedByData);
   }
 
   public String cause() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.dao.DataAccessException;
 
 /** Finds what no statement fails on: rows hidden from Kabar, and rows open to everyone. */
 public record TableAccess(ShopConnection shop, Dialect dialect) {
@@ -24,7 +25,34 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   }
 
   public List<Finding> warnings() {
-    return Stream.concat(limitingPolicies().stream(), publicGrants().stream()).toList();
+    return Stream.of(limitingPolicies(), publicGrants(), missingInsert())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** PostgreSQL would log a rejected statement. MySQL has no such query that covers roles. */
+  public boolean mayInsert() {
+    try {
+      return dialect == Dialect.POSTGRESQL
+          ? shop.sql(TableAccessSql.MAY_INSERT).query(Boolean.class).single()
+          : shop.sql(TableAccessSql.INSERT_NOTHING).update() == 0;
+    } catch (DataAccessException failure) {
+      if (Fault.of(failure).kind() != Fault.Kind.ACCESS_DENIED) {
+        throw failure;
+      }
+      return false;
+    }
+  }
+
+  private Optional<Finding> missingInsert() {
+    String role = dialect == Dialect.POSTGRESQL ? TableAccessSql.ROLE : TableAccessSql.ACCOUNT;
+    return mayInsert()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                "Kabar may not insert into kabar_outbox, so a restore loses support's corrections and erasures.",
+                "As an administrator of the shop's database, run: grant insert on kabar_outbox to "
+                    + texts(role).getFirst()));
   }
 
   private Optional<Policies> policies() {

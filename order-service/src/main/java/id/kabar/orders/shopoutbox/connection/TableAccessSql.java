@@ -19,6 +19,15 @@ final class TableAccessSql {
 
   static final String ROW_SECURITY_IS_ACTIVE = "select row_security_active('kabar_outbox')";
 
+  static final String MAY_INSERT = "select has_table_privilege('kabar_outbox', 'insert')";
+
+  static final String INSERT_NOTHING =
+      "insert into kabar_outbox (id) select 0 from dual where false";
+
+  static final String ROLE = "select quote_ident(current_user)";
+
+  static final String ACCOUNT = "select concat('`', replace(current_user(), '@', '`@`'), '`')";
+
   static final String DATABASE = "select database()";
 
   static final String GRANTS = "show grants";

@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.Fault;
@@ -185,6 +186,7 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
         row.getLong("created_ms"),
         row.getLong("due_ms"),
         row.getString("status").toLowerCase(Locale.ROOT),
-        Report.ofRow(Reports.nameOf(type), payload));
+        Report.ofRow(
+            type.equals(ChangeType.CORRECTION) ? "correction" : Reports.nameOf(type), payload));
   }
 }

@@ -18,7 +18,7 @@ final class RowErasureSql {
   static final String FINISH = "delete from shop_erasure where id = ?";
 
   static final String ERASED_ORDERS =
-      "select order_number from erased_order join orders on id = order_id where order_number is not null";
+      "select coalesce(order_number, id::text) from erased_order join orders on id = order_id";
 
   static final String ERASED_EMAILS =
       "select kind || '/' || key from erased_order x join email_request e on e.id = x.order_id";

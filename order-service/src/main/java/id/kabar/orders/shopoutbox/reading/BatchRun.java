@@ -11,7 +11,6 @@ import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.Taken;
 import id.kabar.support.logging.StackTraces;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.transaction.TransactionException;
 
 /** Applies a batch: its orders concurrently, and the rows of each order one after the other. */
 final class BatchRun {
@@ -151,7 +149,7 @@ final class BatchRun {
       if (Fault.of(failure).kind() == Fault.Kind.LOCKED) {
         return postponeForLock(row);
       }
-      return isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
+      return Fault.isOutage(failure) ? postponeForOutage(row, failure) : retryOrFail(row, failure);
     }
   }
 
@@ -195,14 +193,6 @@ final class BatchRun {
   /** An earlier server may have accepted and mailed a row that this one rejects. */
   private boolean isTriedOnlyHere(Row row) {
     return !row.isLost() && recovery.isSinceServerChange(Objects.requireNonNull(row.taken()).at());
-  }
-
-  /** Any failure of a database that the row's values do not explain. It never fails a row. */
-  private static boolean isOutage(Throwable failure) {
-    List<SQLException> causes = Fault.sqlCauses(failure);
-    return causes.isEmpty()
-        ? failure instanceof TransactionException
-        : causes.stream().noneMatch(Fault::isCausedByData);
   }
 
   /** The repeats of a lost row wait behind it only if they share an order with it. */

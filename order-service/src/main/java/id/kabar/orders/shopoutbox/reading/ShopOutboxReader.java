@@ -9,6 +9,7 @@ import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
+import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import id.kabar.orders.shopoutbox.recovery.DoneRows;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
 import id.kabar.orders.shopoutbox.secret.SecretRows;
@@ -52,6 +53,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final Reports reports;
   private final RowErasures erasures;
   private final SecretRows secrets;
+  private final ChangeRows changes;
   private final int workers;
   private final LargeRows largeRows = new LargeRows();
   private final OpenCorrections corrections = new OpenCorrections();
@@ -62,6 +64,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final IdleBackoff idle = new IdleBackoff();
   private final Incident reading = new Incident("Reading");
   private final Incident pruning = new Incident("Pruning");
+  private final Incident writing = new Incident("Writing corrections and erasures to");
 
   /** Rows that the shop's database refused to update. Housekeeping gives them another attempt. */
   private final Set<Long> unmarkable = new HashSet<>();
@@ -78,14 +81,16 @@ class ShopOutboxReader implements SmartLifecycle {
       Reports reports,
       RowErasures erasures,
       SecretRows secrets,
+      ChangeRows changes,
       @Value("${spring.datasource.hikari.maximum-pool-size:10}") int poolSize) {
     this.settings = settings;
     this.reports = reports;
     this.erasures = erasures;
     this.secrets = secrets;
+    this.changes = changes;
     this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
     this.recovery = recovery;
-    this.lost = new LostRows(recovery, reports, erasures, settings.retention());
+    this.lost = new LostRows(recovery, reports, erasures, changes, settings.retention());
     this.clock = new WaitClock(settings.maxWait());
   }
 
@@ -101,6 +106,7 @@ class ShopOutboxReader implements SmartLifecycle {
         while (isRunning()) {
           Duration pause = idle.lengthen(pollUnlessIdle(shop));
           reading.end();
+          writeChanges(shop);
           pause(keepHouse(shop) ? Duration.ZERO : pause);
         }
       } catch (RuntimeException | Error failure) {
@@ -110,6 +116,18 @@ class ShopOutboxReader implements SmartLifecycle {
         storeNotedReport();
         pause(AFTER_FAILURE);
       }
+    }
+  }
+
+  /** A failure does not stop the reading. */
+  void writeChanges(ShopConnection shop) {
+    try {
+      changes.write(shop);
+      writing.end();
+    } catch (KabarUnavailable | TransactionException failure) {
+      logOutage(Optional.ofNullable(failure.getMessage()));
+    } catch (DataAccessException failure) {
+      writing.record(Fault.of(failure));
     }
   }
 
@@ -149,6 +167,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private Duration poll(ShopConnection shop, WaitingRows rows) {
     try {
       boolean hasAllReports = lost.reopen(shop);
+      lost.finish(shop, unmarkable);
       return shop.inTransaction(now -> takeDue(shop, rows, now))
           ? shop.inTransaction(now -> apply(claim(shop, rows, now), shop, rows, hasAllReports))
           : IDLE_POLL;
@@ -161,7 +180,7 @@ class ShopOutboxReader implements SmartLifecycle {
 
   /** Marks the head of the table as taken, and returns whether any row is due. */
   private boolean takeDue(ShopConnection shop, WaitingRows rows, long now) {
-    List<Long> due = shop.dueIds(lost.dueUntil(shop, now, unmarkable), Claim.BATCH_SIZE);
+    List<Long> due = shop.dueIds(lost.dueUntil(now), Claim.BATCH_SIZE);
     if (due.isEmpty()) {
       clock.polled(now);
       return false;
@@ -176,7 +195,7 @@ class ShopOutboxReader implements SmartLifecycle {
 
   private Claim.Batch claim(ShopConnection shop, WaitingRows rows, long now) {
     clock.polled(now);
-    long dueUntil = lost.dueUntil(shop, now, unmarkable);
+    long dueUntil = lost.dueUntil(now);
     Claim.Batch batch = new Claim(shop, rows, unmarkable).next(dueUntil);
     if (batch.backlog() || dueUntil < now) {
       clock.fellBehind();

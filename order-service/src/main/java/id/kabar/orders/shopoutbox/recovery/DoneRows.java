@@ -19,10 +19,11 @@ public final class DoneRows {
       String type,
       @Nullable String orderNumber,
       boolean recorded,
-      boolean hasPayload) {
+      boolean hasPayload,
+      @Nullable String changeId) {
 
     String key() {
-      return Row.key(id, createdMs);
+      return changeId == null ? Row.key(id, createdMs) : changeId;
     }
   }
 

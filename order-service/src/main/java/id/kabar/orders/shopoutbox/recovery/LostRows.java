@@ -42,16 +42,23 @@ public final class LostRows {
   private final RecoveryState state;
   private final Reports reports;
   private final RowErasures erasures;
+  private final ChangeRows changes;
   private final long retention;
   private String comparedServer = "";
   private boolean recovering;
   private long comparedAt;
   private boolean appliedSinceComparison;
 
-  public LostRows(RecoveryState state, Reports reports, RowErasures erasures, Duration retention) {
+  public LostRows(
+      RecoveryState state,
+      Reports reports,
+      RowErasures erasures,
+      ChangeRows changes,
+      Duration retention) {
     this.state = state;
     this.reports = reports;
     this.erasures = erasures;
+    this.changes = changes;
     this.retention = retention.toMillis();
   }
 
@@ -111,7 +118,11 @@ public final class LostRows {
     List<Done> lost = rows.stream().filter(row -> !known.contains(row.key())).toList();
     if (!lost.isEmpty()) {
       erasures.finish(shop); // a lost row would bring an erased person's data back
-      var marks = inKabar(() -> lost.stream().map(this::reopened).toList());
+      lost.stream()
+          .filter(it -> it.changeId() != null)
+          .forEach(it -> changes.addLost(shop, it.id()));
+      List<Done> ofShop = lost.stream().filter(it -> it.changeId() == null).toList();
+      var marks = inKabar(() -> ofShop.stream().map(this::reopened).toList());
       shop.inTransaction(_ -> shop.batch(ShopOutboxSql.REOPEN, marks));
       log.warn("Recovering {} done rows of the shop's outbox that Kabar has lost", lost.size());
     }
@@ -132,9 +143,22 @@ public final class LostRows {
             "warnings", new Taken(Math.clamp(row.createdMs(), 0, row.dueMs()), true).stored());
   }
 
+  /**
+   * Ends a recovery with the requested changes, once the lost rows have brought back their orders.
+   */
+  public void finish(ShopConnection shop, Set<Long> skipped) {
+    if (recovering
+        && skipped.containsAll(
+            shop.inTransaction(_ -> shop.dueIds(Row.FIRST, skipped.size() + 1)))) {
+      if (changes.repeatLost()) {
+        erasures.retry(shop);
+      }
+      recovering = false;
+    }
+  }
+
   /** The time up to which rows are due. New rows wait, because they may repeat a lost one. */
-  public long dueUntil(ShopConnection shop, long now, Set<Long> skipped) {
-    recovering = recovering && !skipped.containsAll(shop.dueIds(Row.FIRST, skipped.size() + 1));
+  public long dueUntil(long now) {
     return recovering ? Row.FIRST : now;
   }
 
@@ -144,6 +168,9 @@ public final class LostRows {
     if (!keys.isEmpty()) {
       requireSameServer(() -> state.recordApplied(comparedServer, keys, now));
       appliedSinceComparison = true;
+      marks.stream()
+          .filter(it -> it.isDone() && it.row().isLost())
+          .forEach(_ -> changes.count("report"));
     }
   }
 
@@ -159,6 +186,7 @@ public final class LostRows {
       requireSameServer(() -> state.server().id().equals(comparedServer));
     }
     runInKabar(() -> state.prune(now - retention - DAY));
+    changes.check(shop);
   }
 
   private void recordComparison(String server, long now, boolean olderVersion) {

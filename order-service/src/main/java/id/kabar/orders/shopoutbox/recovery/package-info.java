@@ -1,4 +1,4 @@
-/** Finds the done rows that Kabar's database has lost. */
+/** Finds the done rows that Kabar's database has lost, and writes those of requested changes. */
 @NullMarked
 package id.kabar.orders.shopoutbox.recovery;
 

@@ -111,13 +111,15 @@ public final class ShopOutboxSql {
 
   public static final String TAKE = "update kabar_outbox set warnings = :warnings where id = :id";
 
-  /** An erased or expired row has an error. */
+  /** An erased or expired row has another error than the row of a requested change. */
   public static final String DONE_AFTER =
       """
       select id, due_ms, EPOCH_MS[created_at] as created_ms, left(type, 100) as type, order_number,
-             waited_ms = 1 as recorded, payload is not null as has_payload
+             waited_ms = 1 as recorded, payload is not null as has_payload,
+             case when error is not null then warnings end as change_id
       from kabar_outbox
-      where status = 'done' and due_ms between :due and :until and (due_ms > :due or id > :id) and error is null
+      where status = 'done' and due_ms between :due and :until and (due_ms > :due or id > :id)
+        and (error is null or error = 'recorded')
       order by due_ms, id
       limit :limit
       """;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.recovery.RecoveryState.UncheckedPeriod;
 import id.kabar.orders.shopoutbox.ShopOutbox;
+import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,9 @@ record BacklogView(
     @Schema(description = "False if orders.shop-outbox.url is not set") boolean enabled,
     @Schema(description = "Why the table cannot be read; the counts are then 0")
         @Nullable String problem,
+    @Schema(description = "Whether the table has all requested corrections and erasures")
+        boolean keepsChanges,
+    @Schema(description = "Since this instance started") ChangeRows.Recovered recovered,
     long waiting,
     @Nullable Long oldestWaitingSeconds,
     @Schema(description = "Whether a row has waited too long") boolean late,
@@ -55,6 +59,8 @@ record BacklogView(
 
   static BacklogView of(
       boolean enabled,
+      boolean keepsChanges,
+      ChangeRows.Recovered recovered,
       ShopOutbox.Backlog backlog,
       List<ShopOutbox.Entry> rows,
       @Nullable UncheckedPeriod unchecked,
@@ -62,6 +68,8 @@ record BacklogView(
     return new BacklogView(
         enabled,
         backlog.problem(),
+        keepsChanges && backlog.problem() == null,
+        recovered,
         backlog.waiting(),
         seconds(backlog.oldestWaiting()),
         backlog.late(),

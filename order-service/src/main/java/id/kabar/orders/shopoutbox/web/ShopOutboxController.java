@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox.web;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.ShopOutbox;
+import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -35,10 +36,12 @@ class ShopOutboxController {
 
   private final ShopOutbox outbox;
   private final RecoveryState recovery;
+  private final ChangeRows changes;
 
-  ShopOutboxController(ShopOutbox outbox, RecoveryState recovery) {
+  ShopOutboxController(ShopOutbox outbox, RecoveryState recovery, ChangeRows changes) {
     this.outbox = outbox;
     this.recovery = recovery;
+    this.changes = changes;
   }
 
   @Tag(name = "orders")
@@ -52,6 +55,8 @@ class ShopOutboxController {
     boolean empty = backlog.waiting() + backlog.failed() == 0;
     return BacklogView.of(
         outbox.isEnabled(),
+        recovery.keepsChanges(),
+        changes.recovered(),
         backlog,
         empty ? List.of() : outbox.oldest(MAX_LISTED),
         recovery.unchecked().orElse(null),

@@ -39,7 +39,7 @@ class LateBrandTest {
   private final OrderEvents events = mock();
   private final OrderPayments payments =
       new OrderPayments(
-          new OrderNumbers(orders, events, mock(), UUID::randomUUID, CLOCK),
+          new OrderNumbers(orders, events, mock(), mock(), UUID::randomUUID, CLOCK),
           visible,
           events,
           CLOCK);

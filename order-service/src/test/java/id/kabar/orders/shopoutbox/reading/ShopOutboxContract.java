@@ -28,6 +28,7 @@ import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.connection.SpareConnection;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
+import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import id.kabar.orders.shopoutbox.recovery.DoneRows;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
 import id.kabar.orders.shopoutbox.secret.SecretRows;
@@ -104,6 +105,7 @@ public abstract class ShopOutboxContract {
   @Autowired Shop api;
   @Autowired private Reports realReports;
   @Autowired private RecoveryState recovery;
+  @Autowired private ChangeRows changes;
 
   /** The shop's own view of its database, and the view of Kabar's role. */
   Database shop;
@@ -143,7 +145,7 @@ public abstract class ShopOutboxContract {
   void createTable() throws IOException {
     administer("drop table if exists kabar_outbox");
     shop.execute(Files.readString(Path.of("../examples/sql", script())));
-    administer("grant select, update, delete on kabar_outbox to " + kabar.user());
+    administer("grant select, insert, update, delete on kabar_outbox to " + kabar.user());
     prefix = UUID.randomUUID() + "-";
     accepted.clear();
     interceptor = _ -> null;
@@ -1156,7 +1158,7 @@ public abstract class ShopOutboxContract {
 
   @Test
   void idleHousekeepingWritesNothingButNoticesALostServer() {
-    var lost = new LostRows(recovery, reports, erasures(kabar), Duration.ofDays(7));
+    var lost = new LostRows(recovery, reports, erasures(kabar), changes, Duration.ofDays(7));
     String version = "select xmin::text from row_comparison";
     lost.reopen(connection);
     String before = api.sql().queryForObject(version, String.class);
@@ -1259,7 +1261,9 @@ public abstract class ShopOutboxContract {
     RecoveryState behind = Mockito.spy(recovery);
     Instant kabarsTime = Instant.now().minus(Duration.ofHours(2));
     Mockito.doReturn(kabarsTime.toEpochMilli()).when(behind).now();
-    reader = new ShopOutboxReader(settings(kabar), behind, reports, erasures(kabar), secrets(), 10);
+    reader =
+        new ShopOutboxReader(
+            settings(kabar), behind, reports, erasures(kabar), secrets(), changes, 10);
 
     drain();
 
@@ -1826,7 +1830,7 @@ public abstract class ShopOutboxContract {
 
   private ShopOutboxReader reader(ShopOutboxSettings settings) {
     ShopOutboxReader replica =
-        new ShopOutboxReader(settings, recovery, reports, erasures(kabar), secrets(), 10);
+        new ShopOutboxReader(settings, recovery, reports, erasures(kabar), secrets(), changes, 10);
     closing(replica::stop);
     return replica;
   }

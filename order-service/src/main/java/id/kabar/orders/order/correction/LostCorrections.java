@@ -1,0 +1,73 @@
+package id.kabar.orders.order.correction;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.order.Order;
+import id.kabar.orders.order.Orders;
+import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.recovery.RowPosition;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Repeats a requested correction at its original position and time, in the caller's transaction.
+ */
+@Component
+record LostCorrections(
+    Orders orders, AddressCorrections corrections, EarlyCorrections early, Clock clock)
+    implements ChangeType {
+
+  private record Lost(
+      String orderNumber,
+      UUID orderId,
+      String customerEmail,
+      @Nullable Long rowId,
+      long createdMs,
+      Instant at) {}
+
+  @Override
+  public String rowType() {
+    return CORRECTION;
+  }
+
+  @Override
+  public void repeat(String payload) {
+    Lost lost = JsonMapper.shared().readValue(payload, Lost.class);
+    String number = lost.orderNumber();
+    var correction =
+        new NewCorrection(
+            new EmailAddress(lost.customerEmail()),
+            NewCorrection.BY_ROW,
+            null,
+            "Repeated after a restore");
+    Order order =
+        orders
+            .findLockedById(lost.orderId())
+            .or(() -> orders.findLockedByOrderNumber(number))
+            .orElse(null);
+    if (order
+        == null) { // the number is not mistyped, so it waits long for the shop to report the order
+      // again
+      var position = new RowPosition(requireNonNullElse(lost.rowId(), 0L), lost.createdMs());
+      var row = new CorrectionRow("0@" + lost.at().toEpochMilli(), position, true, false);
+      early.keep(number, correction, row, Duration.ofDays(30));
+    } else if (order.isErased()
+        || corrections.wasCorrectedAfter(
+            order.id(), lost.at(), number, lost.rowId(), lost.createdMs())) {
+      order.addFormerAddress(correction.address()); // the shop's rows may name it
+    } else {
+      order.correctAddress(correction.address());
+      // Also if nothing has changed: this entry lists the order, whose lost events may have another
+      // address.
+      corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
+      corrections.confirm(order.id(), lost.at(), null, false);
+      corrections.setPosition(number, lost.rowId(), lost.createdMs(), null);
+    }
+  }
+}
