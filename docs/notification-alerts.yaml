@@ -40,7 +40,8 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "Dead letters cannot be copied to Kafka"}
       - alert: DeadLettersOpen
-        expr: max(notification_dead_letters_needing_attention) > 0
+        # If there are too many to classify in time, all of them count.
+        expr: max(notification_dead_letters_needing_attention) > 0 or (max(notification_dead_letters_open) > 0 unless max(notification_dead_letters_needing_attention) >= 0)
         for: 15m
         labels: {severity: warning}
         annotations: {summary: "Dead letters are waiting for an operator"}

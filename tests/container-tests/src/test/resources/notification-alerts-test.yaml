@@ -78,6 +78,18 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: "A provider outage is turning waiting emails into dead letters"}
 
+  - name: the dead letters cannot be classified
+    interval: 1m
+    input_series:
+      - {series: notification_dead_letters_open, values: 40x20}
+      - {series: notification_dead_letters_needing_attention, values: _x20}
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: DeadLettersOpen
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Dead letters are waiting for an operator"}
+
   - name: Kabar will retry all dead letters, until one needs an operator
     interval: 1m
     input_series:
