@@ -121,6 +121,11 @@ final class Backups {
     return folder.resolve(".restoring");
   }
 
+  /** Exists from the pause of a restore until its last step. */
+  Path pauseMarker() {
+    return folder.resolve(".paused");
+  }
+
   /** Exists until an upgrade has succeeded, and holds the command that undoes it. */
   Path upgradeMarker() {
     return folder.resolve(".upgrading");

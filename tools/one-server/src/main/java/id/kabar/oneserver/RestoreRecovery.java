@@ -48,6 +48,7 @@ public record RestoreRecovery(
     if (!complete) {
       Terminal.error(
           "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
+      printUnsent(report.at("/balance/waiting").asLong(0));
       return false;
     }
     Terminal.good(
@@ -63,7 +64,8 @@ public record RestoreRecovery(
     if (shop.path("enabled").asBoolean(false) && shop.hasNonNull("recovered")) {
       String counts = "reports {reports}, corrections {corrections}, erasures {erasures}";
       Terminal.good(
-          "Recovered from the shop's table: %s.", sentence(shop.path("recovered"), counts));
+          "Recovered from the shop's table since order-service started: %s.",
+          sentence(shop.path("recovered"), counts));
     }
     if (!keptAll(shop)) {
       Terminal.caution("Corrections, erasures or discards since the backup may be lost.");
@@ -121,6 +123,12 @@ public record RestoreRecovery(
     }
     backUp.run();
     Terminal.title("The restore has finished. These steps remain:");
+    if (notifications.get("/reconciliation").path("shopOutbox").hasNonNull("unchecked")) {
+      printStep(2);
+    }
+    if (text(notifications.get("/provider"), "manual").equals("PAUSED")) {
+      printStep(3);
+    }
     printStep(4);
     printStep(5);
     return true;

@@ -32,6 +32,8 @@ public final class ServerRestore {
       where p.manual <> 'PAUSED'
       """;
 
+  private static final String SHOP_RESTORED = " with --shop-restored";
+
   private final BackupFile backup;
   private final ServerFolder folder;
   private final Release release;
@@ -96,6 +98,7 @@ public final class ServerRestore {
    */
   public void run(boolean save, boolean shopRestored, boolean pause, Runnable restored) {
     try (var _ = backups.lock()) {
+      Files.deleteIfExists(backups.pauseMarker());
       if (isNew()) {
         markUnfinished();
         OwnersFiles.unpack(backup, folder, release);
@@ -107,6 +110,9 @@ public final class ServerRestore {
         containers.build(release, backups.work());
       }
       replaceDatabases(save, shopRestored, pause);
+      if (pause) {
+        backups.mark(backups.pauseMarker(), pausedBy() + (shopRestored ? SHOP_RESTORED : ""));
+      }
       Files.deleteIfExists(backups.upgradeMarker());
       Files.delete(backups.restoreMarker());
       restored.run();
@@ -116,22 +122,30 @@ public final class ServerRestore {
     }
   }
 
-  /** Starts the services of a paused restore of this file, which may have been interrupted. */
-  public void continuePaused() {
-    if (isNew() || Files.exists(backups.restoreMarker()) || !hasPaused()) {
-      throw new IllegalArgumentException(
-          "No restore of this file has paused sending in %s. Run it without --continue."
-              .formatted(folder));
+  /**
+   * Starts the services of a paused restore of this file, which may have been interrupted. Returns
+   * whether it declared a restore of the shop.
+   */
+  public boolean continuePaused() {
+    try {
+      String paused =
+          Files.exists(backups.pauseMarker()) ? Files.readString(backups.pauseMarker()) : "";
+      if (Files.exists(backups.restoreMarker()) || !paused.startsWith(pausedBy())) {
+        throw new IllegalArgumentException(
+            "No restore of this file has paused sending in %s. Run it without --continue."
+                .formatted(folder));
+      }
+      start(/* built= */ false);
+      return paused.endsWith(SHOP_RESTORED);
+    } catch (IOException e) {
+      throw backups.failure(e);
     }
-    start(/* built= */ false);
   }
 
-  private boolean hasPaused() {
-    try (var _ = backups.lock()) {
-      containers.startDatabases();
-      String sql =
-          "select exists (select from provider_audit where operator = '" + pausedBy() + "')";
-      return containers.query(Database.NOTIFICATIONS, sql, backups.work()).equals("t");
+  /** Leaves nothing to continue. */
+  public void end() {
+    try {
+      Files.deleteIfExists(backups.pauseMarker());
     } catch (IOException e) {
       throw backups.failure(e);
     }

@@ -42,7 +42,6 @@ final class GivenServer implements Compose, InstantSource {
   Consumer<String> during = _ -> {};
 
   private final Path root;
-  private String audited = "";
   private Instant now = Instant.parse("2026-12-01T00:00:00Z");
 
   GivenServer(Path root) throws IOException {
@@ -130,10 +129,6 @@ final class GivenServer implements Compose, InstantSource {
         write(output, health);
       } else if (step.startsWith("psql") && words.get(5).contains("installed_on")) {
         write(output, migratedAt);
-      } else if (step.equals("pause")) {
-        audited = words.get(5);
-      } else if (step.startsWith("psql") && words.get(5).contains("provider_audit")) {
-        write(output, audited.contains(words.get(5).replaceAll(".*('.*').*", "$1")) ? "t" : "f");
       } else if (step.startsWith("psql")) {
         write(output, databases.containsKey(words.get(2)) ? "t" : "f");
       } else if (step.startsWith("pg_dump")) {

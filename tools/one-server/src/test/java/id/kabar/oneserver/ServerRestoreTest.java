@@ -64,9 +64,13 @@ class ServerRestoreTest {
     server.failing = "";
     server.steps.clear();
 
-    restoreOf(file).continuePaused();
+    assertThat(restoreOf(file).continuePaused()).as("the shop was restored").isFalse();
 
-    assertThat(server.steps).containsExactly("start databases", "start");
+    assertThat(server.steps).containsExactly("start");
+
+    restoreOf(file).end();
+    assertThatThrownBy(() -> restoreOf(file).continuePaused())
+        .hasMessageContaining("without --continue");
   }
 
   @Test

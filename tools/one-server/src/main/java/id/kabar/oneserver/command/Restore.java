@@ -72,7 +72,7 @@ public final class Restore implements Callable<Integer> {
     Path folder = SharedOptions.of(command).folder().named().orElse(Path.of(""));
     var restore = new ServerRestore(file, folder, Release.running());
     if (continued) {
-      restore.continuePaused();
+      shopRestored |= restore.continuePaused();
       return recover(restore);
     }
     DockerInstallation.warn(System.getenv());
@@ -108,10 +108,11 @@ public final class Restore implements Callable<Integer> {
     }
     Runnable backUp = () -> new ServerBackup(restore.folder()).run(null);
     if (recovered && !pause && recovery.finish(confirmed ? null : Restore::confirm, backUp)) {
+      restore.end();
       return 0;
     }
     Terminal.caution(
-        "The pause stays. To finish, run `./kabar restore %s --continue`.",
+        "The pause stays. To finish, run `./kabar restore %s --continue`. If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. If reconciliation is off, run `./kabar notifications resume --reason TEXT` instead.",
         Programs.quoted(file.toString()));
     return recovered && pause ? 0 : 1;
   }
