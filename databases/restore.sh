@@ -136,6 +136,8 @@ do $$
 begin
   if to_regclass('public.row_comparison') is not null then
     update public.row_comparison set untraced_at = clock_timestamp();
+  elsif to_regclass('public.outbox_audit') is not null then -- the migrations read this
+    update public.outbox_audit set count = 1 where action = 'restore' and at >= now();
   end if;
 end $$;
 SQL
