@@ -39,7 +39,7 @@ with due as materialized (
                 when :withoutMessages and p.unknown_since is null and message_bytes(i.payload) is not null then 'BLOCKED'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
                      and p.unknown_provider is distinct from :fallback then 'BLOCKED'
-                when p.unknown_since <= (select wanted_at from outcome_recovery where only_row) -- its row may say "discarded"
+                when p.unknown_since <= (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour') -- its row may say "discarded"
                      and idempotency_key_is_valid(p.unknown_since, p.unknown_provider, cast(:keyWindows as json)) then 'BLOCKED'
                 when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
                                              i.since, cast(:maxWait as interval), :maxRedrives) then 'BLOCKED'

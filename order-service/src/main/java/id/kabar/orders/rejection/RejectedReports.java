@@ -114,6 +114,10 @@ public class RejectedReports {
         .list();
   }
 
+  public static boolean namesAnotherCustomer(ProblemDetail problem) {
+    return Rejection.of(problem).namesAnotherCustomer();
+  }
+
   /** The disputes stay. */
   public void erase(EmailAddress address) {
     record Dispute(long id, String orderNumber, String disputedAddress) {}

@@ -25,6 +25,12 @@ public sealed interface Outcome {
    * The report is recorded as a rejected report.
    *
    * @param error one line of bounded length, without personal data
+   * @param dispute whether it is an order or payment whose number belongs to another customer
    */
-  record Rejected(String error) implements Outcome {}
+  record Rejected(String error, boolean dispute) implements Outcome {
+
+    public Rejected(String error) {
+      this(error, false);
+    }
+  }
 }

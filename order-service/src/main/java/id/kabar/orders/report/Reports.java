@@ -13,6 +13,7 @@ import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderNotFound;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.request.PlaceOrder;
 import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.recovery.RowOutcomeSql;
@@ -104,7 +105,9 @@ public class Reports {
       }
       return wait.isPositive() && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
-          : new Outcome.Rejected(rejected.add(Report.ofRow(name, body), problem, row.key()));
+          : new Outcome.Rejected(
+              rejected.add(Report.ofRow(name, body), problem, row.key()),
+              known.body() == PlaceOrder.class && RejectedReports.namesAnotherCustomer(problem));
     }
   }
 
@@ -146,6 +149,18 @@ public class Reports {
     return failed.isEmpty()
         ? List.of()
         : corrections.early().takenAmong(failed.stream().map(RelatedRow::key).toList());
+  }
+
+  /** Gives the failed row of a dispute its rejected report, if a restore has lost that. */
+  public void keepDisputed(String orderNumber, String rowKey) {
+    if (!rejected.hasRow(rowKey)) {
+      ProblemDetail problem =
+          Problem.ORDER_NUMBER_TAKEN.detail(
+              "A failed row of the shop's outbox has this number, but another customer. Fix and retry that row, or dismiss it.");
+      problem.setProperty(
+          "errors", List.of(new InvalidField("customerEmail", "differs from the order's")));
+      rejected.add(new Report("order", null, orderNumber, null), problem, rowKey);
+    }
   }
 
   /** Records a lost row that has no payload as a rejected report, and returns its error. */

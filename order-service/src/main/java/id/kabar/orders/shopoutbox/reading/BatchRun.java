@@ -184,8 +184,8 @@ final class BatchRun {
     return switch (outcome) {
       case Outcome.Accepted(List<String> warnings, boolean erased) ->
           erased ? Mark.erased(row, warnings, clock.now()) : Mark.done(row, warnings, clock.now());
-      case Outcome.Rejected(String error) ->
-          Mark.rejected(row, error, payload, isTriedOnlyHere(row));
+      case Outcome.Rejected rejection ->
+          Mark.rejected(row, rejection, payload, isTriedOnlyHere(row));
       case Outcome.Early(String reason) -> clock.postpone(row, reason);
     };
   }

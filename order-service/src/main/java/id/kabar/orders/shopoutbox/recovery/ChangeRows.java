@@ -56,18 +56,29 @@ public class ChangeRows {
     this.types = types;
   }
 
+  void probe(ShopConnection shop) {
+    mayInsert = shop.inTransaction(_ -> shop.access().mayInsert());
+  }
+
   /** Records whether the table keeps the changes, for the time after a restore. */
   public void check(ShopConnection shop) {
-    mayInsert = shop.inTransaction(_ -> shop.access().mayInsert());
-    var values = Map.of("mayInsert", mayInsert, "retention", settings.retention().toString());
+    if (anyUnwritten()) { // an idle shop gets no query
+      probe(shop);
+    }
+    boolean kept = mayInsert && settings.payloadRetention().isPositive();
+    var values = Map.of("mayInsert", kept, "retention", settings.retention().toString());
     inKabar(() -> kabar.sql(ChangeRowSql.CHECKED).params(values).update());
   }
 
   /** The shop commits first. A crash in between writes a row twice, but it is repeated once. */
   public void write(ShopConnection shop) {
-    if (mayInsert && inKabar(kabar.sql(ChangeRowSql.ANY_UNWRITTEN).query(Boolean.class)::single)) {
+    if (mayInsert && anyUnwritten()) {
       transaction.executeWithoutResult(_ -> shop.inTransaction(now -> insert(shop, now)));
     }
+  }
+
+  private boolean anyUnwritten() {
+    return inKabar(kabar.sql(ChangeRowSql.ANY_UNWRITTEN).query(Boolean.class)::single);
   }
 
   private int insert(ShopConnection shop, long now) {

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -97,6 +98,7 @@ public final class LostRows {
       olderVersion |= compared.size() < recorded.size();
       reopenLost(shop, compared);
     } while (rows.advancePast(page));
+    changes.probe(shop);
     recordComparison(server.id(), now, olderVersion);
   }
 
@@ -118,14 +120,22 @@ public final class LostRows {
     List<Done> lost = rows.stream().filter(row -> !known.contains(row.key())).toList();
     if (!lost.isEmpty()) {
       erasures.finish(shop); // a lost row would bring an erased person's data back
-      lost.stream()
-          .filter(it -> it.changeId() != null)
-          .forEach(it -> changes.addLost(shop, it.id()));
+      lost.stream().filter(it -> it.changeId() != null).forEach(it -> addLostChange(shop, it));
       List<Done> ofShop = lost.stream().filter(it -> it.changeId() == null).toList();
       var marks = inKabar(() -> ofShop.stream().map(this::reopened).toList());
       shop.inTransaction(_ -> shop.batch(ShopOutboxSql.REOPEN, marks));
       log.warn("Recovering {} done rows of the shop's outbox that Kabar has lost", lost.size());
     }
+  }
+
+  /** Without the payload of a correction, its order's address is in doubt. */
+  private void addLostChange(ShopConnection shop, Done row) {
+    String number = row.orderNumber();
+    if (!row.hasPayload() && number != null) {
+      String key = Row.key(row.id(), row.createdMs());
+      inKabar(() -> reports.rejectLost("correction", Ascii.unescape(number), key));
+    }
+    changes.addLost(shop, row.id());
   }
 
   private MapSqlParameterSource reopened(Done row) {
@@ -153,7 +163,19 @@ public final class LostRows {
       if (changes.repeatLost()) {
         erasures.retry(shop);
       }
+      keepDisputes(shop);
       recovering = false;
+    }
+  }
+
+  /** Failed rows are not recovered, but these still withhold the later rows of their numbers. */
+  private void keepDisputes(ShopConnection shop) {
+    record Dispute(long id, long createdMs, String orderNumber) {}
+    var query = shop.sql(ShopOutboxSql.DISPUTES).param("mark", Mark.DISPUTE);
+    for (Dispute row :
+        shop.inTransaction(_ -> query.query(new DataClassRowMapper<>(Dispute.class)).list())) {
+      String number = Ascii.unescape(row.orderNumber());
+      runInKabar(() -> reports.keepDisputed(number, Row.key(row.id(), row.createdMs())));
     }
   }
 
@@ -182,6 +204,7 @@ public final class LostRows {
         || Math.abs(now - comparedAt) >= retention / 100
         || !inKabar(state::isCompared)) {
       recordComparison(comparedServer, now, false);
+      changes.probe(shop);
     } else {
       requireSameServer(() -> state.server().id().equals(comparedServer));
     }

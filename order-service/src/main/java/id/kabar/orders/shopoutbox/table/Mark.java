@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.table;
 
+import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.RelatedRow;
 import java.sql.Types;
 import java.util.List;
@@ -18,6 +19,9 @@ public record Mark(
 
   /** The {@code error} of a row that an erasure has blanked. */
   public static final String ERASED = "erased";
+
+  /** The {@code waited_ms} of an order or payment whose number belongs to another customer. */
+  public static final long DISPUTE = Integer.MIN_VALUE;
 
   private static final int TEXT_LENGTH = 4000;
 
@@ -42,9 +46,15 @@ public record Mark(
    * @param neverApplied whether it cannot have caused an email, so that a retry takes it anew
    */
   public static Mark rejected(
-      Row row, String error, byte @Nullable [] payload, boolean neverApplied) {
+      Row row, Outcome.Rejected rejection, byte @Nullable [] payload, boolean neverApplied) {
     long address = row.hasType("correction") ? RelatedRow.addressHash(payload) : 0;
-    return new Mark(row, "failed", error, neverApplied ? null : takenOf(row), 0, address);
+    return new Mark(
+        row,
+        "failed",
+        rejection.error(),
+        neverApplied ? null : takenOf(row),
+        0,
+        rejection.dispute() ? DISPUTE : address);
   }
 
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {

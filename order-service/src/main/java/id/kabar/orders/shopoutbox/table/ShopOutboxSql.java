@@ -13,7 +13,8 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
  * is the time of the next attempt, and for a done row the time of completion. It is -1 for a row
  * that is being recovered. A done row has {@code waited_ms} 1 if Kabar's database has recorded it,
- * which version 0.3.0 did not. A failed correction has a negative one: the hash of its address.
+ * which version 0.3.0 did not. A failed correction has a negative one: the hash of its address. So
+ * has a dispute.
  */
 public final class ShopOutboxSql {
 
@@ -129,6 +130,13 @@ public final class ShopOutboxSql {
       update kabar_outbox
       set status = :status, error = :error, warnings = :warnings, due_ms = :due, waited_ms = 0
       where id = :id and lower(status) = 'done' and error is null
+      """;
+
+  public static final String DISPUTES =
+      """
+      select id, EPOCH_MS[created_at] as created_ms, order_number
+      from kabar_outbox
+      where status = 'failed' and waited_ms = :mark and order_number is not null
       """;
 
   public static final String UNFINISHED =

@@ -369,6 +369,35 @@ abstract class ChangeRowsContract {
   }
 
   @Test
+  void lostCorrectionWithoutItsPayloadLeavesTheAddressInDoubt() {
+    pay("A", "typo");
+    backUp();
+    correct("A", "ani");
+    shop().execute("update kabar_outbox set payload = null where error = 'recorded'");
+    String inDoubt = "cardinality(failed_corrections(order_number))";
+
+    restore();
+    drain();
+    assertThat(ofOrder(inDoubt, "A")).isEqualTo("1");
+
+    correct("A", "ani");
+    assertThat(ofOrder(inDoubt, "A")).isEqualTo("0");
+  }
+
+  @Test
+  void disputeOfAFailedRowOutlastsARestore() {
+    pay("A", "ani");
+    backUp();
+    pay("A", "citra");
+
+    restore();
+    insert("shipment", "{'orderNumber': '#A', 'reference': 'S'}");
+    drain();
+
+    assertThat(column("status")).containsExactly("done", "failed", "failed");
+  }
+
+  @Test
   void rowsLoseTheirPayloadsAndAreDeletedLikeOthers() {
     pay("A", "typo");
     pay("B", "budi");
@@ -407,8 +436,8 @@ abstract class ChangeRowsContract {
   @Test
   void withoutTheRightToInsertNothingWaitsAndDoctorPrintsTheStatement() {
     administer("revoke insert on kabar_outbox from " + settings.username());
-    keepHouse();
     pay("A", "typo");
+    keepHouse();
     backUp();
     correct("A", "ani");
     assertThat(address("A")).isEqualTo("ani");
