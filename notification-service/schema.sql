@@ -245,6 +245,12 @@ CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives inte
                    and obstacle is null and d.event_id is not null as awaits_templates) limits
 $$;
 
+CREATE FUNCTION public.declare_move() RETURNS void
+    LANGUAGE sql
+    AS $$
+    update public.ledger_checkpoint set server = 'moved'
+$$;
+
 CREATE FUNCTION public.declare_restore() RETURNS void
     LANGUAGE sql
     AS $$
@@ -437,6 +443,21 @@ CREATE FUNCTION public.ledger_status(verified_server text, stored bigint, seen b
     LANGUAGE sql STABLE
     RETURN CASE WHEN (stored < seen) THEN 'UNVERIFIED'::text WHEN (verified_server IS NULL) THEN 'RECONCILIATION_OFF'::text WHEN (verified_server = public.ledger_server()) THEN 'VERIFIED'::text ELSE 'UNVERIFIED'::text END;
 
+CREATE FUNCTION public.mark_erased(events uuid[]) RETURNS integer
+    LANGUAGE sql
+    AS $$
+    with erased as (
+        update processed_event
+        set state = 'ERASED', owner = null, claim_expires_at = null, unsent_claim = null,
+            unknown_since = null, unknown_provider = null, closed_at = now()
+        where event_id = any(events) and state <> 'SENT'
+        returning event_id
+    ), removed as (
+        delete from inbox where event_id = any(array(select event_id from erased))
+    )
+    select resolve_dead_letters(array(select event_id from erased))
+$$;
+
 CREATE FUNCTION public.mark_possibly_sent(event uuid, earliest timestamp with time zone) RETURNS boolean
     LANGUAGE plpgsql
     AS $$
@@ -455,6 +476,25 @@ begin
     where event_id = event
       and (state = 'SENDING' or (state = 'UNSENT' and unknown_since is null));
     return found;
+end $$;
+
+CREATE FUNCTION public.mark_sent_by_evidence(event uuid, message text, accepted_at timestamp with time zone) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform from inbox where event_id = event and due_at <= now() for update;
+    update processed_event
+    set state = 'SENT', owner = null, claim_expires_at = null, unsent_claim = null,
+        unknown_since = null, unknown_provider = null, closed_at = null,
+        provider = split_part(unknown_provider, '@', 1), provider_message_id = message,
+        sent_at = least(greatest(accepted_at, unknown_since, created_at), now())
+    where event_id = event and state <> 'SENT';
+    if not found then
+        return false;
+    end if;
+    delete from inbox where event_id = event;
+    perform resolve_dead_letters(array[event]);
+    return true;
 end $$;
 
 CREATE FUNCTION public.matching_dead_letters(with_cause text, in_state text, of_order uuid, of_types text[], since timestamp with time zone, until timestamp with time zone, ids bigint[]) RETURNS TABLE(id bigint, last_failed_at timestamp with time zone)
@@ -499,6 +539,14 @@ begin
         email.record_key, email.payload, email.headers,
         email.origin_topic, email.origin_partition, email.origin_offset, email.origin_at, reason => reason);
     return true;
+end $$;
+
+CREATE FUNCTION public.note_finished_email() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into finished_email (event_id) values (new.event_id);
+    return null;
 end $$;
 
 -- Emails that failed, with their payloads. An event has at most one. Rules read cause and reason; detail is for operators.
@@ -555,6 +603,69 @@ begin
     return new;
 end $$;
 
+-- One row that reveals a restore: sending advances its counter, and Kafka holds a copy.
+CREATE TABLE public.ledger_checkpoint (
+    only_row boolean DEFAULT true NOT NULL,
+    "position" bigint DEFAULT 0 NOT NULL,
+    provider text,
+    server text,
+    restarted_at timestamp with time zone,
+    rewound_at timestamp with time zone,
+    lost_until timestamp with time zone,
+    doubt_provider text,
+    restore_declared_at timestamp with time zone,
+    CONSTRAINT ledger_checkpoint_only_row CHECK (only_row)
+)
+WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0');
+
+-- One row: the cursor into order-service's event feed, the lease and the last result. A restore rewinds it with the ledger.
+CREATE TABLE public.reconciliation (
+    only_row boolean DEFAULT true NOT NULL,
+    covered_from timestamp with time zone DEFAULT now() NOT NULL,
+    feed_cursor bigint DEFAULT ((EXTRACT(epoch FROM now()) * (1000000)::numeric))::bigint NOT NULL,
+    leased_by uuid,
+    leased_at timestamp with time zone,
+    succeeded_at timestamp with time zone,
+    recovered_at timestamp with time zone,
+    problem text,
+    gap_from timestamp with time zone,
+    gap_to timestamp with time zone,
+    gap_found_at timestamp with time zone,
+    older_reports_from timestamp with time zone,
+    failed_after_feed boolean DEFAULT false NOT NULL,
+    CONSTRAINT reconciliation_only_row CHECK (only_row)
+);
+
+CREATE FUNCTION public.possibly_sent_since(event uuid, occurred_at timestamp with time zone, missing boolean DEFAULT false, reported_at timestamp with time zone DEFAULT NULL::timestamp with time zone, taken_at timestamp with time zone DEFAULT NULL::timestamp with time zone, recovered_from timestamp with time zone DEFAULT NULL::timestamp with time zone) RETURNS TABLE(since timestamp with time zone)
+    LANGUAGE sql STABLE
+    BEGIN ATOMIC
+ SELECT
+         CASE
+             WHEN ((possibly_sent_since.recovered_from IS NOT NULL) AND (LEAST(possibly_sent_since.taken_at, possibly_sent_since.recovered_from) < ( SELECT reconciliation.covered_from
+                FROM public.reconciliation
+               WHERE reconciliation.only_row))) THEN '1970-01-01 00:00:00+00'::timestamp with time zone
+             ELSE earliest.at
+         END AS at
+    FROM public.ledger_checkpoint,
+     LATERAL public.first_occurrence(possibly_sent_since.event, LEAST(possibly_sent_since.occurred_at, possibly_sent_since.taken_at, possibly_sent_since.recovered_from,
+         CASE
+             WHEN (possibly_sent_since.reported_at <= ledger_checkpoint.restore_declared_at) THEN possibly_sent_since.reported_at
+             ELSE NULL::timestamp with time zone
+         END)) earliest(at)
+   WHERE (ledger_checkpoint.only_row AND (earliest.at <=
+         CASE
+             WHEN (possibly_sent_since.recovered_from IS NULL) THEN GREATEST(ledger_checkpoint.lost_until,
+             CASE
+                 WHEN possibly_sent_since.missing THEN ledger_checkpoint.restarted_at
+                 ELSE NULL::timestamp with time zone
+             END)
+             WHEN ((possibly_sent_since.taken_at IS NULL) OR (ledger_checkpoint.server IS DISTINCT FROM public.ledger_server())) THEN 'infinity'::timestamp with time zone
+             ELSE GREATEST(ledger_checkpoint.lost_until, ledger_checkpoint.restarted_at, ( SELECT reconciliation.covered_from
+                FROM public.reconciliation
+               WHERE reconciliation.only_row), (now() - '7 days'::interval))
+         END));
+END;
+
 CREATE FUNCTION public.reason_of_older_version(cause text, detail text) RETURNS text
     LANGUAGE sql IMMUTABLE
     RETURN CASE WHEN (cause <> ALL (ARRAY['UNEXPECTED'::text, 'OUTCOME_UNKNOWN'::text])) THEN NULL::text WHEN starts_with(detail, 'order-service has no such '::text) THEN 'REQUEST_LOST'::text WHEN starts_with(detail, 'Waiting for the templates of '::text) THEN 'TEMPLATES_MISSING'::text WHEN starts_with(detail, 'Template '::text) THEN 'TEMPLATE_FAILED'::text ELSE NULL::text END;
@@ -604,6 +715,37 @@ begin
     where event_id = any(events) and state in ('OPEN', 'REPLAYED');
     get diagnostics changed = row_count;
     return changed;
+end $$;
+
+CREATE FUNCTION public.settle_by_outcome() RETURNS trigger
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+declare
+    event constant uuid := new.event_id;
+    outcomes constant text[] := array(select outcome from restored_outcome where event_id = event);
+    letter dead_letter;
+begin
+    if outcomes = '{}' then
+        return null;
+    end if;
+    perform add_waiting_to_ledger(event);
+    delete from restored_outcome where event_id = event and exists (select from processed_event where event_id = event);
+    select * into letter from dead_letter where reference = 'event:' || event;
+    if outcomes && '{sent, failed}' then
+        perform mark_sent_by_evidence(event, '', 'epoch');
+        perform open_dead_letter(event, order_id, 'BOUNCED', 'According to the shop''s outbox, the email failed after it was sent',
+                                 1, now(), now(), reopen => not is_reported_failure(letter.cause))
+        from processed_event where event_id = event and 'failed' = any(outcomes);
+    elsif 'erased' = any(outcomes) then
+        perform mark_erased(array[event]);
+    elsif letter.state is distinct from 'DISCARDED'
+          and exists (select from processed_event where event_id = event and state in ('UNSENT', 'SENDING')) then
+        perform withdraw_email(event, 'WITHDRAWN', 'discarded before a restore', reopen => false);
+        perform discard_dead_letters(array(select id from dead_letter where event_id = event),
+                                     'notification-service', 'discarded according to the shop''s outbox', withdrawn => true);
+    end if;
+    return null;
 end $$;
 
 CREATE FUNCTION public.take_over_email(event uuid, lifetime interval) RETURNS boolean
@@ -688,6 +830,15 @@ begin
             or (select bool_or(event_id is null) from dead_letter where order_id = its_order)) is not true;
 end $$;
 
+CREATE FUNCTION public.want_outcomes() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    update outcome_recovery set wanted_at = now()
+    where tg_table_name = 'ledger_checkpoint' or (wanted_at is null and read_on is distinct from ledger_server());
+    return null;
+end $$;
+
 CREATE FUNCTION public.withdraw_email(event uuid, cause text, detail text, reopen boolean) RETURNS boolean
     LANGUAGE plpgsql
     AS $$
@@ -742,21 +893,6 @@ CREATE TABLE public.attempt (
     reason text,
     CONSTRAINT attempt_of_one CHECK ((num_nonnulls(event_id, letter_id) = 1))
 );
-
--- One row that reveals a restore: sending advances its counter, and Kafka holds a copy.
-CREATE TABLE public.ledger_checkpoint (
-    only_row boolean DEFAULT true NOT NULL,
-    "position" bigint DEFAULT 0 NOT NULL,
-    provider text,
-    server text,
-    restarted_at timestamp with time zone,
-    rewound_at timestamp with time zone,
-    lost_until timestamp with time zone,
-    doubt_provider text,
-    restore_declared_at timestamp with time zone,
-    CONSTRAINT ledger_checkpoint_only_row CHECK (only_row)
-)
-WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0');
 
 CREATE VIEW public.ledger_state AS
  SELECT (public.ledger_status(server, "position", (0)::bigint) <> 'UNVERIFIED'::text) AS verified
@@ -985,19 +1121,16 @@ CREATE TABLE public.expected_event_count (
 CREATE TABLE public.finished_email (
     id bigint NOT NULL,
     event_id uuid NOT NULL
-);
+)
+WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0');
 
--- One row: since when the outcomes in the shop's outbox must be read, and the database server on which they last were.
-CREATE TABLE public.outcome_recovery (
-    only_row boolean DEFAULT true NOT NULL,
-    wanted_at timestamp with time zone,
-    read_on text
-);
-
--- The outcomes from the shop's outbox whose emails have not arrived since a restore.
-CREATE TABLE public.restored_outcome (
-    event_id uuid NOT NULL,
-    outcome text NOT NULL
+ALTER TABLE public.finished_email ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME public.finished_email_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
 );
 
 -- The queue: unsent emails with their payloads and due times. While an email is claimed, due_at is the end of its claim.
@@ -1070,6 +1203,14 @@ CREATE TABLE public.operator_session_attributes (
     attribute_bytes bytea NOT NULL
 );
 
+-- One row: since when the outcomes in the shop's outbox must be read, and the database server on which they last were.
+CREATE TABLE public.outcome_recovery (
+    only_row boolean DEFAULT true NOT NULL,
+    wanted_at timestamp with time zone,
+    read_on text,
+    CONSTRAINT outcome_recovery_only_row_check CHECK (only_row)
+);
+
 -- The operators' changes of the sending state.
 CREATE TABLE public.provider_audit (
     id bigint NOT NULL,
@@ -1094,24 +1235,6 @@ CREATE TABLE public.provider_report (
     trust text NOT NULL,
     at timestamp with time zone NOT NULL,
     CONSTRAINT provider_report_trust CHECK ((trust = ANY (ARRAY['PROBE'::text, 'SPARED'::text])))
-);
-
--- One row: the cursor into order-service's event feed, the lease and the last result. A restore rewinds it with the ledger.
-CREATE TABLE public.reconciliation (
-    only_row boolean DEFAULT true NOT NULL,
-    covered_from timestamp with time zone DEFAULT now() NOT NULL,
-    feed_cursor bigint DEFAULT ((EXTRACT(epoch FROM now()) * (1000000)::numeric))::bigint NOT NULL,
-    leased_by uuid,
-    leased_at timestamp with time zone,
-    succeeded_at timestamp with time zone,
-    recovered_at timestamp with time zone,
-    problem text,
-    gap_from timestamp with time zone,
-    gap_to timestamp with time zone,
-    gap_found_at timestamp with time zone,
-    older_reports_from timestamp with time zone,
-    failed_after_feed boolean DEFAULT false NOT NULL,
-    CONSTRAINT reconciliation_only_row CHECK (only_row)
 );
 
 ALTER TABLE public.replay_job ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
@@ -1265,6 +1388,12 @@ CREATE TABLE public.resend (
     redirected boolean
 );
 
+-- The outcomes from the shop's outbox whose emails have not arrived since a restore.
+CREATE TABLE public.restored_outcome (
+    event_id uuid NOT NULL,
+    outcome text NOT NULL
+);
+
 CREATE VIEW public.standing_failure AS
  SELECT id,
     event_id,
@@ -1310,6 +1439,9 @@ ALTER TABLE ONLY public.expected_event_count
 ALTER TABLE ONLY public.expected_event
     ADD CONSTRAINT expected_event_pkey PRIMARY KEY (event_id);
 
+ALTER TABLE ONLY public.finished_email
+    ADD CONSTRAINT finished_email_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY public.inbox
     ADD CONSTRAINT inbox_pkey PRIMARY KEY (event_id);
 
@@ -1330,6 +1462,9 @@ ALTER TABLE ONLY public.operator_session
 
 ALTER TABLE ONLY public.operator_session
     ADD CONSTRAINT operator_session_session_id_key UNIQUE (session_id);
+
+ALTER TABLE ONLY public.outcome_recovery
+    ADD CONSTRAINT outcome_recovery_pkey PRIMARY KEY (only_row);
 
 ALTER TABLE ONLY public.processed_event
     ADD CONSTRAINT processed_event_pkey PRIMARY KEY (event_id);
@@ -1363,6 +1498,9 @@ ALTER TABLE ONLY public.reported_email
 
 ALTER TABLE ONLY public.resend
     ADD CONSTRAINT resend_pkey PRIMARY KEY (event_id);
+
+ALTER TABLE ONLY public.restored_outcome
+    ADD CONSTRAINT restored_outcome_pkey PRIMARY KEY (event_id, outcome);
 
 ALTER TABLE ONLY public.unrecorded_event
     ADD CONSTRAINT unrecorded_event_pkey PRIMARY KEY (event_id);
@@ -1479,7 +1617,21 @@ CREATE TRIGGER count_updated_from AFTER UPDATE ON public.expected_event REFERENC
 
 CREATE TRIGGER count_updated_to AFTER UPDATE ON public.expected_event REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION public.count_expected_events('1');
 
+CREATE TRIGGER note_finished_email AFTER INSERT OR UPDATE OF state ON public.dead_letter FOR EACH ROW WHEN (((new.event_id IS NOT NULL) AND ((new.state = 'DISCARDED'::text) OR public.is_reported_failure(new.cause)))) EXECUTE FUNCTION public.note_finished_email();
+
+CREATE TRIGGER note_finished_email AFTER UPDATE OF state ON public.processed_event FOR EACH ROW WHEN (((new.state = ANY (ARRAY['SENT'::text, 'ERASED'::text])) AND (new.state <> old.state))) EXECUTE FUNCTION public.note_finished_email();
+
 CREATE TRIGGER place_dead_letter BEFORE INSERT OR UPDATE OF event_id ON public.dead_letter FOR EACH ROW WHEN (((new.event_id IS NOT NULL) AND (new.email_received_at IS NULL))) EXECUTE FUNCTION public.place_dead_letter();
+
+CREATE TRIGGER settle_by_outcome AFTER INSERT ON public.dead_letter FOR EACH ROW EXECUTE FUNCTION public.settle_by_outcome();
+
+CREATE TRIGGER settle_by_outcome AFTER INSERT ON public.inbox FOR EACH ROW EXECUTE FUNCTION public.settle_by_outcome();
+
+CREATE TRIGGER settle_by_outcome AFTER INSERT ON public.restored_outcome FOR EACH ROW EXECUTE FUNCTION public.settle_by_outcome();
+
+CREATE TRIGGER want_outcomes AFTER UPDATE OF rewound_at ON public.ledger_checkpoint FOR EACH ROW EXECUTE FUNCTION public.want_outcomes();
+
+CREATE TRIGGER want_outcomes AFTER INSERT OR UPDATE OF unknown_since ON public.processed_event FOR EACH ROW WHEN (((new.attempts = 0) AND (new.unknown_since IS NOT NULL))) EXECUTE FUNCTION public.want_outcomes();
 
 ALTER TABLE ONLY public.attempt
     ADD CONSTRAINT attempt_event_id_fkey FOREIGN KEY (event_id) REFERENCES public.processed_event(event_id) ON DELETE CASCADE;

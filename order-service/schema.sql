@@ -2,19 +2,56 @@
 -- Edit only the comment above each table. This command generates the rest, with pg_dump 18:
 -- ./mvnw verify -pl :service-support -am -Dit.test=SchemaFilesIT -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.regenerate=true
 
+CREATE FUNCTION public.is_later(id bigint, ms bigint, other_id bigint, other_ms bigint) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN (COALESCE((id > other_id), false) OR (ms > other_ms));
+
+CREATE FUNCTION public.row_position(row_key text) RETURNS bigint[]
+    LANGUAGE sql IMMUTABLE
+    RETURN ARRAY[("substring"(row_key, '@(-?[0-9]+)$'::text))::bigint, ("substring"(row_key, '^([0-9]+)@'::text))::bigint];
+
+-- The position of each order number's newest correction, and its address while it precedes its order.
+CREATE TABLE public.latest_correction (
+    order_number text NOT NULL,
+    row_id bigint,
+    created_ms bigint NOT NULL,
+    address text,
+    reason text,
+    requested_by text,
+    applies_until timestamp with time zone,
+    row_key text
+);
+
+CREATE FUNCTION public.correction_is_outranked(number text, correction_row text) RETURNS boolean
+    LANGUAGE sql STABLE
+    RETURN (EXISTS (SELECT FROM public.latest_correction, public.row_position(correction_is_outranked.correction_row) p(p) WHERE ((latest_correction.order_number = correction_is_outranked.number) AND (latest_correction.address IS NULL) AND (NOT public.is_later(p.p[2], p.p[1], latest_correction.row_id, latest_correction.created_ms)))));
+
 CREATE FUNCTION public.correction_is_resolved(number text, correction_row text) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
-	select exists (
+	select public.correction_is_outranked(number, correction_row) or exists (
 		select from public.orders o
 		where o.order_number = number
-			and (exists (select from public.applied_correction
-					where order_id = o.id and public.row_position(row_key) >= public.row_position(correction_row))
-				or exists (select from public.address_confirmation where order_id = o.id and correction_row = any(superseded_rows))
-				or exists (select from public.address_correction -- version 0.3.0 records no superseded rows
-					where order_id = o.id and caller is distinct from 'shop-outbox'
-						and corrected_at > to_timestamp((public.row_position(correction_row))[1] / 1000.0))
+			and (exists (select from public.applied_correction where order_id = o.id and row_key = correction_row)
 				or exists (select from public.erased_order where order_id = o.id)))
+$$;
+
+CREATE FUNCTION public.declare_shop_restore() RETURNS void
+    LANGUAGE sql
+    AS $$
+	insert into public.outbox_audit (operator, action, selected, count)
+	select current_user, 'restore', to_json(coalesce(
+		(select max(created_at) from public.orders), (select min(installed_on) from public.flyway_schema_history))) #>> '{}', 0;
+	update public.row_comparison set untraced_at = clock_timestamp();
+$$;
+
+CREATE FUNCTION public.declare_shop_restore_by_update() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+	perform public.declare_shop_restore() where public.uncompared_restore() is null;
+	return null;
+end
 $$;
 
 CREATE FUNCTION public.erase_attachments(uuid[]) RETURNS void
@@ -193,6 +230,8 @@ CREATE TABLE public.orders (
     confirmation_event_id uuid,
     former_emails text[],
     brand text,
+    pay_later_revision bigint,
+    placed_by_row bigint,
     CONSTRAINT orders_currency_check CHECK ((currency ~ '^[A-Z]{3}$'::text)),
     CONSTRAINT orders_customer_email_check CHECK (((octet_length(customer_email) >= 3) AND (octet_length(customer_email) <= 254))),
     CONSTRAINT orders_paid_at_its_time CHECK (((status = 'PAID'::text) = (paid_at IS NOT NULL))),
@@ -451,18 +490,41 @@ CREATE FUNCTION public.outbox_replayable(the_id uuid, the_aggregate text, the_ty
 		and (last_id is null or a.id <= last_id)
 $$;
 
-CREATE FUNCTION public.row_position(row_key text) RETURNS bigint[]
-    LANGUAGE sql IMMUTABLE
-    RETURN ARRAY[("substring"(row_key, '@(-?[0-9]+)$'::text))::bigint, ("substring"(row_key, '^([0-9]+)@'::text))::bigint];
+CREATE FUNCTION public.record_correction(corrected uuid, at_row bigint, at_ms bigint) RETURNS void
+    LANGUAGE sql
+    BEGIN ATOMIC
+ INSERT INTO public.latest_correction (order_number, row_id, created_ms)  SELECT orders.order_number,
+             record_correction.at_row AS at_row,
+             record_correction.at_ms AS at_ms
+            FROM public.orders
+           WHERE ((orders.id = record_correction.corrected) AND (orders.order_number IS NOT NULL) AND (record_correction.at_ms IS NOT NULL)) ON CONFLICT(order_number) DO UPDATE SET row_id = record_correction.at_row, created_ms = GREATEST(record_correction.at_ms,
+         CASE
+             WHEN (record_correction.at_row IS NULL) THEN latest_correction.created_ms
+             ELSE NULL::bigint
+         END), address = NULL::text, reason = NULL::text, requested_by = NULL::text, applies_until = NULL::timestamp with time zone, row_key = NULL::text;
+END;
 
--- The rows of the shop's outbox that report an event, the outcome of its email, and whether that is still to be written to them.
-CREATE TABLE public.row_outcome (
-    event_id uuid NOT NULL,
-    row_keys text[] DEFAULT '{}'::text[] NOT NULL,
-    outcome text,
-    due boolean DEFAULT false NOT NULL,
-    changed_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
-);
+CREATE FUNCTION public.record_correction_request() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+	if new.requested_at is distinct from old.requested_at then
+		perform public.record_correction(new.order_id, null, public.time_of_request(new.requested_at, new.superseded_rows));
+	end if;
+	return null;
+end
+$$;
+
+CREATE FUNCTION public.record_correction_row() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+	perform public.record_correction(id, (public.row_position(new.row_key))[2], (public.row_position(new.row_key))[1])
+	from public.orders
+	where id = new.order_id and not public.correction_is_outranked(order_number, new.row_key);
+	return null;
+end
+$$;
 
 -- One row: how far the shop's outbox was compared with applied_row, and the signs that it lacks reports.
 CREATE TABLE public.row_comparison (
@@ -471,12 +533,31 @@ CREATE TABLE public.row_comparison (
     compared_at timestamp with time zone,
     untraced_at timestamp with time zone,
     older_version_at timestamp with time zone,
+    changes_kept_since timestamp with time zone,
     CONSTRAINT row_comparison_only_row_check CHECK (only_row)
 );
 
 CREATE FUNCTION public.table_has_all_reports(restored_at timestamp with time zone) RETURNS boolean
     LANGUAGE sql STABLE
     RETURN (SELECT (COALESCE((row_comparison.compared_at >= table_has_all_reports.restored_at), false) AND COALESCE((row_comparison.untraced_at < (table_has_all_reports.restored_at - '30 days'::interval)), true) AND COALESCE((row_comparison.older_version_at < table_has_all_reports.restored_at), true)) FROM public.row_comparison);
+
+CREATE FUNCTION public.time_of_request(requested_at timestamp with time zone, superseded_rows text[]) RETURNS bigint
+    LANGUAGE sql STABLE
+    RETURN GREATEST(((EXTRACT(epoch FROM requested_at) * (1000)::numeric))::bigint, (SELECT max((public.row_position(key.key))[1]) AS max FROM unnest(time_of_request.superseded_rows) key(key)));
+
+-- The operators' actions on the outbox.
+CREATE TABLE public.outbox_audit (
+    at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    operator text NOT NULL,
+    action text NOT NULL,
+    selected text NOT NULL,
+    count integer NOT NULL,
+    reason text
+);
+
+CREATE FUNCTION public.uncompared_restore() RETURNS timestamp with time zone
+    LANGUAGE sql STABLE
+    RETURN (SELECT min(outbox_audit.at) AS min FROM public.outbox_audit, public.row_comparison WHERE ((outbox_audit.action = 'restore'::text) AND (outbox_audit.at > COALESCE(row_comparison.compared_at, '-infinity'::timestamp with time zone))));
 
 -- When an order last had a correction, even one to the same address.
 CREATE TABLE public.address_confirmation (
@@ -607,17 +688,8 @@ CREATE TABLE public.order_change (
     previous_amount bigint NOT NULL,
     total_amount bigint NOT NULL,
     recorded_at timestamp with time zone NOT NULL,
-    reported_at timestamp with time zone
-);
-
--- The operators' actions on the outbox.
-CREATE TABLE public.outbox_audit (
-    at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
-    operator text NOT NULL,
-    action text NOT NULL,
-    selected text NOT NULL,
-    count integer NOT NULL,
-    reason text
+    reported_at timestamp with time zone,
+    own_revision bigint
 );
 
 -- 64 rows. The lock on one gives a relay the events of that bucket.
@@ -708,7 +780,8 @@ CREATE TABLE public.rejected_report (
     attempts integer DEFAULT 1 NOT NULL,
     first_at timestamp with time zone DEFAULT now() NOT NULL,
     last_at timestamp with time zone DEFAULT now() NOT NULL,
-    problem json NOT NULL
+    problem json NOT NULL,
+    disputed_address text
 );
 
 ALTER TABLE public.rejected_report ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
@@ -727,10 +800,51 @@ CREATE TABLE public.rejected_row (
     attempts integer DEFAULT 1 NOT NULL
 );
 
+-- The erasures that a recovery has repeated. They also cover a lost order that the shop reports again.
+CREATE TABLE public.repeated_erasure (
+    salt uuid NOT NULL,
+    digest text NOT NULL,
+    former_only boolean NOT NULL,
+    erased_at timestamp with time zone NOT NULL,
+    ids uuid[] NOT NULL,
+    order_numbers text[] NOT NULL,
+    event_ids uuid[] NOT NULL,
+    kept_ids uuid[] NOT NULL
+);
+
+-- The rows of the shop's outbox that report an event, the outcome of its email, and whether that is still to be written to them.
+CREATE TABLE public.row_outcome (
+    event_id uuid NOT NULL,
+    row_keys text[] DEFAULT '{}'::text[] NOT NULL,
+    outcome text,
+    due boolean DEFAULT false NOT NULL,
+    changed_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+);
+
 -- The accepted rows of the shop's outbox that still hold a secret.
 CREATE TABLE public.secret_row (
     row_key text NOT NULL,
     expires_at timestamp with time zone NOT NULL
+);
+
+-- The requested corrections and erasures that have yet to become rows of the shop's outbox, or to be repeated from them.
+CREATE TABLE public.shop_change (
+    id text DEFAULT gen_random_uuid() NOT NULL,
+    "position" bigint NOT NULL,
+    lost boolean DEFAULT false NOT NULL,
+    type text,
+    payload text,
+    order_number text,
+    created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+ALTER TABLE public.shop_change ALTER COLUMN "position" ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME public.shop_change_position_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
 );
 
 -- The erasures that have yet to reach the shop's outbox, each with a digest of its address.
@@ -789,6 +903,9 @@ ALTER TABLE ONLY public.event_origin
 ALTER TABLE ONLY public.idempotent_answer
     ADD CONSTRAINT idempotent_answer_pkey PRIMARY KEY (key);
 
+ALTER TABLE ONLY public.latest_correction
+    ADD CONSTRAINT latest_correction_pkey PRIMARY KEY (order_number);
+
 ALTER TABLE ONLY public.milestone
     ADD CONSTRAINT milestone_once_per_order UNIQUE (order_id, reference);
 
@@ -837,8 +954,14 @@ ALTER TABLE ONLY public.rejected_report
 ALTER TABLE ONLY public.rejected_row
     ADD CONSTRAINT rejected_row_pkey PRIMARY KEY (row_key, report_id);
 
+ALTER TABLE ONLY public.repeated_erasure
+    ADD CONSTRAINT repeated_erasure_pkey PRIMARY KEY (salt);
+
 ALTER TABLE ONLY public.row_comparison
     ADD CONSTRAINT row_comparison_pkey PRIMARY KEY (only_row);
+
+ALTER TABLE ONLY public.row_outcome
+    ADD CONSTRAINT row_outcome_pkey PRIMARY KEY (event_id);
 
 ALTER TABLE ONLY public.secret_row
     ADD CONSTRAINT secret_row_pkey PRIMARY KEY (row_key);
@@ -848,6 +971,9 @@ ALTER TABLE ONLY public.shipment
 
 ALTER TABLE ONLY public.shipment
     ADD CONSTRAINT shipment_pkey PRIMARY KEY (event_id);
+
+ALTER TABLE ONLY public.shop_change
+    ADD CONSTRAINT shop_change_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY public.shop_erasure
     ADD CONSTRAINT shop_erasure_pkey PRIMARY KEY (id);
@@ -902,6 +1028,8 @@ CREATE INDEX event_origin_by_age ON public.event_origin USING btree (stored_at);
 
 CREATE INDEX idempotent_answer_expired ON public.idempotent_answer USING btree (expires_at);
 
+CREATE INDEX latest_correction_of_row ON public.latest_correction USING btree (row_key) WHERE (row_key IS NOT NULL);
+
 CREATE UNIQUE INDEX orders_by_number ON public.orders USING btree (order_number) WHERE (order_number IS NOT NULL);
 
 CREATE INDEX orders_by_search_text ON public.orders USING btree (lower(ltrim(order_number, '# '::text)));
@@ -922,6 +1050,8 @@ CREATE UNIQUE INDEX rejected_report_once ON public.rejected_report USING btree (
 
 CREATE INDEX rejected_row_of_report ON public.rejected_row USING btree (report_id);
 
+CREATE INDEX row_outcome_by_age ON public.row_outcome USING btree (due, changed_at);
+
 CREATE INDEX shipment_by_search_text ON public.shipment USING btree (lower((translate(tracking_number, '# '::text, ''::text) COLLATE "C")));
 
 CREATE INDEX tracking_update_by_search_text ON public.tracking_update USING btree (lower((translate(tracking_number, '# '::text, ''::text) COLLATE "C")));
@@ -932,6 +1062,8 @@ CREATE STATISTICS public.orders_international_address ON (customer_email || lowe
 
 CREATE TRIGGER attachments_erased AFTER INSERT ON public.erased_order FOR EACH ROW EXECUTE FUNCTION public.erase_attachments_of_order();
 
+CREATE TRIGGER declare_shop_restore AFTER UPDATE OF untraced_at ON public.row_comparison FOR EACH ROW WHEN (((current_setting('application_name'::text) = 'psql'::text) AND (new.untraced_at = now()))) EXECUTE FUNCTION public.declare_shop_restore_by_update();
+
 CREATE TRIGGER emails_erased AFTER INSERT ON public.erased_order FOR EACH ROW EXECUTE FUNCTION public.erase_emails_of_order();
 
 CREATE TRIGGER feed_entries_deleted AFTER DELETE ON public.event_feed REFERENCING OLD TABLE AS deleted FOR EACH STATEMENT EXECUTE FUNCTION public.event_feed_expire();
@@ -941,6 +1073,12 @@ CREATE CONSTRAINT TRIGGER order_erased AFTER UPDATE OF customer_email ON public.
 CREATE TRIGGER order_event_appended AFTER INSERT ON public.outbox_event FOR EACH ROW EXECUTE FUNCTION public.event_feed_add();
 
 CREATE TRIGGER order_event_discarded AFTER DELETE ON public.outbox_event FOR EACH ROW WHEN (((old.parked_at IS NOT NULL) AND (old.replayed_at IS NULL))) EXECUTE FUNCTION public.event_feed_discard();
+
+CREATE CONSTRAINT TRIGGER order_placed_erased AFTER INSERT ON public.orders DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN ((new.customer_email = 'erased@kabar.invalid'::text)) EXECUTE FUNCTION public.list_erased_order();
+
+CREATE TRIGGER record_correction AFTER INSERT OR UPDATE ON public.address_confirmation FOR EACH ROW EXECUTE FUNCTION public.record_correction_request();
+
+CREATE TRIGGER record_correction AFTER INSERT ON public.applied_correction FOR EACH ROW EXECUTE FUNCTION public.record_correction_row();
 
 CREATE TRIGGER redirect_erased AFTER UPDATE OF recipient ON public.email_request FOR EACH ROW WHEN (((new.recipient IS NULL) OR (new.recipient = 'erased@kabar.invalid'::text))) EXECUTE FUNCTION public.erase_email_redirect();
 
