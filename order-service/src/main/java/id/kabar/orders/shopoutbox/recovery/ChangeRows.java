@@ -86,8 +86,11 @@ public class ChangeRows {
     for (Change it : changes) {
       String payload = settings.payloadRetention().isPositive() ? it.payload() : null;
       shop.sql(ChangeRowSql.INSERT)
-          .params(it.type(), Ascii.escape(payload, Integer.MAX_VALUE), it.id())
-          .params(Ascii.escape(it.orderNumber(), Row.ORDER_NUMBER_LENGTH), now)
+          .param(it.type())
+          .param(Ascii.escape(payload, Integer.MAX_VALUE))
+          .param(it.id())
+          .param(Ascii.escape(it.orderNumber(), Row.ORDER_NUMBER_LENGTH))
+          .param(now)
           .update();
     }
     return changes.size();
