@@ -39,12 +39,24 @@ class ReadmeIT {
           "KABAR_BUILD",
           "no");
 
+  private static String receipt = "";
+
+  /** Reads the receipt before the chaos scripts, because a killed stub loses the emails' text. */
   @BeforeAll
-  static void runReadme(@TempDir Path folder) throws Exception {
+  static void runReadme(@TempDir Path first, @TempDir Path second) throws Exception {
     assertThat(List.of(8080, 8089)).as("the README's ports are free").allMatch(Ports::isFree);
     FileSystemUtils.deleteRecursively(TEMPLATES);
     Files.createDirectories(TEMPLATES);
-    assertSucceeds(Script.CHECKOUT.resolve("README.md"), folder);
+    String commands = ShellBlocks.of(Script.CHECKOUT.resolve("README.md"));
+    int chaos = commands.indexOf("chaos/");
+    assertSucceeds(commands.substring(0, chaos), first);
+    ServiceClient stub = ServiceClient.of(URI.create("http://localhost:8089"));
+    receipt =
+        Kabar.patiently("the receipt")
+            .until(
+                () -> stub.get("/__admin/inbox?address=sari@example.com").toString(),
+                inbox -> inbox.contains("INV/2026/0042"));
+    assertSucceeds(commands.substring(chaos), second);
   }
 
   @AfterAll
@@ -54,19 +66,13 @@ class ReadmeIT {
 
   @Test
   void firstRequestYieldsAnItemizedReceipt() {
-    ServiceClient stub = ServiceClient.of(URI.create("http://localhost:8089"));
-
-    Kabar.patiently("the receipt")
-        .untilAsserted(
-            () ->
-                assertThat(stub.get("/__admin/inbox?address=sari@example.com").toString())
-                    .contains("INV/2026/0042", "Gayo coffee", "Ceramic mug"));
+    assertThat(receipt).contains("INV/2026/0042", "Gayo coffee", "Ceramic mug");
   }
 
   @ParameterizedTest
   @MethodSource("guides")
   void commandsOfGuideSucceed(Path guide, @TempDir Path folder) throws Exception {
-    assertSucceeds(GUIDES.resolve(guide), folder);
+    assertSucceeds(ShellBlocks.of(GUIDES.resolve(guide)), folder);
   }
 
   static List<Path> guides() throws IOException {
@@ -82,14 +88,13 @@ class ReadmeIT {
   }
 
   /** In a temporary folder, because some pages create files. */
-  private static void assertSucceeds(Path page, Path folder) throws Exception {
+  private static void assertSucceeds(String commands, Path folder) throws Exception {
     for (String name : List.of("kabar", "chaos", "docs", "examples", "k8s")) {
       Files.createSymbolicLink(folder.resolve(name), Script.CHECKOUT.resolve(name));
     }
     Files.createSymbolicLink(folder.resolve("templates"), TEMPLATES);
     String script =
-        "set -eu; cd \"$1\"; curl() { command curl --fail-with-body \"$@\"; }\n"
-            + ShellBlocks.of(page);
+        "set -eu; cd \"$1\"; curl() { command curl --fail-with-body \"$@\"; }\n" + commands;
     Run run = Script.run(ENVIRONMENT, List.of("sh", "-c", script, "sh", folder.toString()));
     assertThat(run.code()).as(run.output()).isZero();
   }
