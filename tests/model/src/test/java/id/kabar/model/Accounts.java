@@ -15,10 +15,12 @@ final class Accounts {
   private final Shop shop;
   private final Ledger ledger;
   private final Views views;
+  private final Faults faults;
   private final Set<EmailName> discarded = new HashSet<>();
   private final Set<UUID> notReadAgain = new HashSet<>();
 
-  Accounts(World world, Shop shop, Ledger ledger, Views views) {
+  Accounts(World world, Shop shop, Ledger ledger, Views views, Faults faults) {
+    this.faults = faults;
     this.world = world;
     this.shop = shop;
     this.ledger = ledger;
@@ -47,8 +49,8 @@ final class Accounts {
       for (Report report : missing) {
         Guarantee.MISSING_EMAIL_IS_NAMED.require(
             listed.contains(report.email) || isRejected(report, reconciliation), report::toString);
-        Guarantee.NO_DOUBT_WITHOUT_FAULT.require(
-            report.customer.inDoubt || report.customer.hadFailure,
+        Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
+            report.isRejected() || faults.mayHaveDelayed(report.email),
             () -> report + " waits for a person");
       }
     }
@@ -64,12 +66,22 @@ final class Accounts {
         && !isListedAsExpired(report);
   }
 
+  /** Limit: it is listed only as long as the ledger keeps it. */
   private boolean isListedAsExpired(Report report) {
     return Expiries.isExpired(report, world.time.instant())
-        && views.list("state=EXPIRED").stream()
-            .map(Views::idOf)
-            .map(ledger::nameOf)
-            .anyMatch(report.email::equals);
+        && (!isInBalance(report)
+            || views.list("state=EXPIRED").stream()
+                .map(Views::idOf)
+                .map(ledger::nameOf)
+                .anyMatch(report.email::equals));
+  }
+
+  /** Limit: the balance reaches back as far as the ledger. */
+  private boolean isInBalance(Report report) {
+    return world
+        .relay
+        .firstEventAt(report.email)
+        .isAfter(world.time.instant().minus(Retention.LEDGER));
   }
 
   /** A report whose done row survives counts as recorded, or as a failed row. */
@@ -88,14 +100,16 @@ final class Accounts {
     return report.email != null
         && report.state == State.RECORDED
         && !report.overtaken
+        && (!report.isKind("paid-cancellation") || report.customer.hasInKabar(Report.Type.PAYMENT))
         && !(report.customer.has(Report.Type.ERASURE)
             && (report.customer.usesTable || report.email.kind().equals("tracking")));
   }
 
-  /** The balance counts a failed row even if a restore has lost its rejected report. */
-  private static boolean isRejected(Report report, JsonNode reconciliation) {
+  /** Limit: once its rejected report is lost or pruned, only the balance counts a failed row. */
+  private boolean isRejected(Report report, JsonNode reconciliation) {
     return report.state == State.FAILED_ROW
-        ? report.lost || isListedAsRejected(report, reconciliation)
+        ? report.listedAt.isBefore(world.time.instant().minus(Retention.REJECTED_REPORT))
+            || isListedAsRejected(report, reconciliation)
         : report.state == State.OWED && isListedAsRejected(report, reconciliation);
   }
 
@@ -115,7 +129,8 @@ final class Accounts {
   private void checkBalance(JsonNode reconciliation) {
     JsonNode balance = reconciliation.required("balance");
     int expected = balance.required("expected").asInt();
-    long events = shop.reports().stream().filter(Accounts::hasEvent).count();
+    long events =
+        shop.reports().stream().filter(Accounts::hasEvent).filter(this::isInBalance).count();
     Guarantee.BALANCE_IS_COMPLETE.require(
         expected >= events
             && expected <= world.relay.emails().size()
@@ -127,6 +142,6 @@ final class Accounts {
                     .sql("select count(*) from kabar_outbox where status = 'failed'")
                     .query(Integer.class)
                     .single(),
-        () -> shop.reports() + " against " + balance + reconciliation.path("shopOutbox"));
+        () -> events + " events against " + balance + reconciliation.path("shopOutbox"));
   }
 }

@@ -8,6 +8,8 @@ enum Action {
   /** Over HTTP, or with the target 2 through the table. An order keeps its entrance. */
   ORDER_CASH_ON_DELIVERY(Theme.ALWAYS, 2),
   PAY_ON_DELIVERY(Theme.ALWAYS, 2),
+  /** A returning customer pays another order, with the address of an earlier one. */
+  PAY_AGAIN(Theme.ALWAYS, 1),
   /** A paid or an unpaid order. */
   CANCEL(Theme.ALWAYS, 1),
   REVISE(Theme.ALWAYS, 2),
@@ -107,14 +109,49 @@ enum Action {
   PAY_BY_INVALID_ROW(Theme.TABLE, 2),
   REFUND_BY_INVALID_ROW(Theme.TABLE, 1),
   CORRECT_BY_ROW(Theme.TABLE, 4),
-  CORRECT_BY_INVALID_ROW(Theme.TABLE, 1),
+  CORRECT_BY_INVALID_ROW(Theme.TABLE, 3),
+  /** For an order that the shop reports only when it is paid. */
+  CORRECT_BEFORE_ORDER(Theme.TABLE, 3),
+  /** The edited order with a new address, and then its correction. */
+  REVISE_AND_CORRECT(Theme.TABLE, 2),
+  /** Support corrects an order that has an open row. */
+  CORRECT_PAST_ROW(Theme.TABLE, 3),
+  /** The same for an erasure. */
+  ERASE_PAST_ROW(Theme.TABLE, 1),
   READ_TABLE_WHILE_SENDING(Theme.TABLE, 3),
   READ_TABLE_AND_CRASH(Theme.TABLE, 1),
   /** The reader polls until the rows that wait for their order have failed. */
   EXPIRE_ROWS(Theme.TABLE, 3),
   RETRY_ROW(Theme.TABLE, 2),
   RETRY_ALL_ROWS(Theme.TABLE, 3),
+  /** A failed correction. */
+  RETRY_WITH_ANOTHER_ADDRESS(Theme.TABLE, 2),
   DISMISS_ROW(Theme.TABLE, 1),
+
+  /** Here and below, the shop commits a report now, and Kabar receives it later. */
+  ORDER_LATE(Theme.ARRIVAL, 2),
+  PAY_LATE(Theme.ARRIVAL, 5),
+  CANCEL_LATE(Theme.ARRIVAL, 4),
+  REVISE_LATE(Theme.ARRIVAL, 2),
+  REOPEN_LATE(Theme.ARRIVAL, 1),
+  DELIVER_LATE_REPORT(Theme.ARRIVAL, 5),
+  /** For an order that has a late report. */
+  CANCEL_PAST_LATE_REPORT(Theme.ARRIVAL, 4),
+  REVISE_PAST_LATE_REPORT(Theme.ARRIVAL, 3),
+  REOPEN(Theme.ARRIVAL, 1),
+  /** A row for an order that the shop reports only when it is paid. The target 1 adds revisions. */
+  CANCEL_BEFORE_ORDER(Theme.ARRIVAL, 2),
+
+  /** Done rows and Kafka's records expire. Here and below, the services keep running. */
+  WAIT_A_WEEK(Theme.RETENTION, 1),
+  /** Files, rejected reports and the payloads of failed rows expire. */
+  WAIT_A_MONTH(Theme.RETENTION, 2),
+  /** The ledger and closed dead letters expire. */
+  WAIT_A_QUARTER(Theme.RETENTION, 1),
+  /** A new order is paid, and then another customer's row pays under its number. */
+  PAY_UNDER_USED_NUMBER(Theme.RETENTION, 1),
+  /** The other customer's parcel, whose email must not go to the first. */
+  SHIP_UNDER_USED_NUMBER(Theme.RETENTION, 2),
 
   REQUEST(Theme.REQUESTS, 2),
   REQUEST_FOR_ANOTHER_RECIPIENT(Theme.REQUESTS, 1),
@@ -152,6 +189,8 @@ enum Action {
     CUSTOMERS,
     TABLE,
     REQUESTS,
+    ARRIVAL,
+    RETENTION,
     ALWAYS
   }
 

@@ -17,6 +17,8 @@ final class Brands {
   /** Customers take these in turn. The empty name is the default brand. */
   static final List<String> EXISTING = List.of("tee", "", "kopi");
 
+  static final String MISSPELT_KIND = "ntoe";
+
   /** Has no folder until {@link #addFolder}. */
   private static final String NEW = "new";
 
@@ -40,8 +42,11 @@ final class Brands {
 
   static Customer ofNewBrand(Customer customer) {
     customer.brand = NEW;
-    customer.hadFailure |= !hasFolder(NEW);
     return customer;
+  }
+
+  static boolean lacksTemplates(Report report) {
+    return report.isKind(MISSPELT_KIND) || (report.customer.brand.equals(NEW) && !hasFolder(NEW));
   }
 
   void addFolder() {
@@ -61,7 +66,7 @@ final class Brands {
       for (JsonNode email : views.list("attention=true")) {
         Guarantee.NOTHING_WAITS_FOREVER.require(
             !email.required("situation").asString().equals("TEMPLATES_MISSING")
-                || email.required("kind").asString().equals("ntoe"),
+                || email.required("kind").asString().equals(MISSPELT_KIND),
             email::toString);
       }
     }

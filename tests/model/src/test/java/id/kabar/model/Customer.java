@@ -1,15 +1,19 @@
 package id.kabar.model;
 
+import id.kabar.model.Rejections.Cause;
 import id.kabar.model.Report.State;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** A customer with one order or one standalone email, as the shop knows them. */
+/**
+ * A customer as the shop knows them in one order or one standalone email. A returning customer has
+ * one for each order, and only the address connects them.
+ */
 final class Customer {
 
   /** Also the order's number. */
@@ -17,8 +21,10 @@ final class Customer {
 
   final boolean usesTable;
 
-  /** Otherwise the order never changes, and is cancelled by its id. */
+  /** Otherwise the order never changes. */
   final boolean usesRevisions;
+
+  String firstAddress;
 
   /** Empty for the default brand. */
   String brand = "";
@@ -31,32 +37,32 @@ final class Customer {
   /** The latest of them for a standalone email, unless a restore has followed. */
   Optional<String> rightAddress = Optional.empty();
 
-  /** Whether a fault justifies an unknown outcome. */
-  boolean inDoubt;
+  /** Whether another customer's payment under this number has failed. Nobody dismisses it. */
+  boolean disputed;
 
-  /** Whether a rejection, a bounce or a failed row justifies that an email waits for a person. */
-  boolean hadFailure;
+  /** Whether the shop reports nothing more about them. */
+  boolean closed;
 
   Customer(String number, boolean usesTable, boolean usesRevisions) {
     this.usesRevisions = usesRevisions;
     this.number = number;
     this.usesTable = usesTable;
+    this.firstAddress = mailbox("v0");
   }
 
-  /** Starts all their personal data: addresses, name and files. */
+  /** Starts their personal data other than addresses: names, notes and files. */
   String marker() {
     return "person-" + number + "-";
   }
 
   String mailbox(String name) {
-    return marker() + name + "@example.com";
+    return number + "-" + name + "@example.com";
   }
 
   /** The first address, and that of each correction. */
   List<String> addresses() {
     return Stream.concat(
-            Stream.of(mailbox("v0")),
-            all(Report.Type.CORRECTION).stream().map(each -> each.text("customerEmail")))
+            Stream.of(firstAddress), all(Report.Type.CORRECTION).stream().map(Report::address))
         .toList();
   }
 
@@ -75,6 +81,59 @@ final class Customer {
         .findFirst();
   }
 
+  /** Those that the order in Kabar has or has had. */
+  List<String> addressesInKabar() {
+    return reports.stream()
+        .filter(each -> each.inKabar && each.setsAddress())
+        .map(Report::address)
+        .toList();
+  }
+
+  boolean hasErasedInKabar(String formerAddress) {
+    return all(Report.Type.ERASURE_OF_FORMER_ADDRESS).stream()
+        .anyMatch(each -> each.inKabar && each.text("address").equals(formerAddress));
+  }
+
+  /** Whether a correction has failed, and no later one has resolved that. */
+  boolean hasOpenCorrection() {
+    for (Report correction : all(Report.Type.CORRECTION).reversed()) {
+      boolean onlyEarly = correction.rejections.equals(Set.of(Cause.EARLY));
+      if (correction.isOpenRow() && onlyEarly) {
+        return correction.forgotten || mayBeMistyped(correction);
+      }
+      if (correction.inKabar) {
+        return false;
+      }
+      if (correction.isOpenRow() && (correction.invalid || correction.isRejected())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Limit: an order that arrives after max-wait must name the address of its correction. */
+  private boolean mayBeMistyped(Report correction) {
+    return reports.stream()
+        .anyMatch(each -> each.carriesOrder() && !each.address().equals(correction.address()));
+  }
+
+  /** The same, or a restore has lost the latest correction or an erasure. */
+  boolean isAddressInDoubt() {
+    return hasOpenCorrection()
+        || reports.reversed().stream()
+            .filter(each -> each.is(Report.Type.CORRECTION, Report.Type.ERASURE))
+            .takeWhile(each -> !each.inKabar)
+            .anyMatch(each -> each.lost);
+  }
+
+  /** Limit: Kabar cannot block an erased order that it never had, so the shop drops that order. */
+  void close() {
+    closed = true;
+    reports.stream()
+        .filter(each -> each.state == State.DELAYED || each.state == State.OWED)
+        .forEach(each -> each.state = State.ABANDONED);
+  }
+
   Report add(Report.Type type, EmailName email, Map<String, ?> body) {
     reports.add(new Report(this, type, email, body));
     return reports.getLast();
@@ -88,14 +147,29 @@ final class Customer {
     return !all(type).isEmpty();
   }
 
+  boolean hasInKabar(Report.Type type) {
+    return all(type).stream().anyMatch(each -> each.inKabar);
+  }
+
+  boolean hasOrderInKabar() {
+    return reports.stream().anyMatch(each -> each.inKabar && each.carriesOrder());
+  }
+
+  /** Whether the shop has corrected or cancelled an order that it reports only when it is paid. */
+  boolean hasUnreportedOrder() {
+    return !hasOrder() && (has(Report.Type.CORRECTION) || has(Report.Type.CANCELLATION));
+  }
+
   boolean hasOrder() {
     return has(Report.Type.ORDER) || has(Report.Type.PAYMENT);
   }
 
-  /** False if Kabar can tell after a restore that it has never seen any of their reports. */
-  boolean mayHaveBeenMailed() {
-    return !usesTable
-        || reports.stream().anyMatch(each -> each.isDated() || !each.polledAt.equals(Instant.MAX));
+  boolean hasOpenRow() {
+    return reports.stream().anyMatch(Report::isOpenRow);
+  }
+
+  boolean hasLateReport() {
+    return reports.stream().anyMatch(each -> each.state == State.DELAYED);
   }
 
   boolean isUnpaid() {
@@ -103,10 +177,10 @@ final class Customer {
   }
 
   boolean isCorrectable() {
-    return hasOrder() && !has(Report.Type.ERASURE);
+    return (hasOrder() || hasUnreportedOrder()) && !has(Report.Type.ERASURE);
   }
 
-  /** Whether Kabar has all that the shop has reported. Limit: an erasure reaches no row. */
+  /** Whether Kabar has all that the shop has reported. */
   boolean isRecorded() {
     return reports.stream().allMatch(each -> each.state == State.RECORDED || each.isErasure());
   }

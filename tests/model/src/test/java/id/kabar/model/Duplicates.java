@@ -63,7 +63,7 @@ final class Duplicates {
 
   void check(Message message, Report report) {
     List<Message> known =
-        world.provider.accepted(report.email).stream()
+        world.provider.accepted(message.email()).stream()
             .filter(each -> hasLeftATrace(each, message, report))
             .toList();
     long underItsId = known.stream().filter(each -> each.key().equals(message.key())).count();
@@ -77,7 +77,7 @@ final class Duplicates {
             .distinct()
             .count();
     Guarantee.NO_DUPLICATE.require(
-        ids <= 1 + Collections.frequency(resends, report.email),
+        ids <= 1 + Collections.frequency(resends, message.email()),
         () -> report.email + " was accepted under " + ids + " ids");
   }
 
@@ -88,11 +88,15 @@ final class Duplicates {
   boolean hasLeftATrace(Message message, Message repeat, Report report) {
     boolean lostElsewhere =
         report.repeated
-            && world.relay.eventsOf(report.email).stream().anyMatch(world.kafka::hasDropped);
+            && world.relay.eventsOf(message.email()).stream().anyMatch(world.kafka::hasDropped);
     // Limit: Kabar then relies on the idempotency key, and cannot know that the event id has
     // changed.
     boolean underAnotherKey =
         world.provider.supportsIdempotencyKeys() && !repeat.key().equals(message.key());
+    // Limit: a report that orders has lost is recognized only as long as the ledger keeps it.
+    if (report.lost && message.at().plus(Retention.LEDGER).isBefore(repeat.at())) {
+      return false;
+    }
     return !lostByLedger.contains(message)
         || (restoreDeclared && report.isDated() && !underAnotherKey)
         || !(lostElsewhere || notCopied.contains(message.key()));

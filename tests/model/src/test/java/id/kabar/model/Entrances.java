@@ -6,10 +6,13 @@ import id.kabar.model.SteppedService.Reply;
 import id.kabar.orders.shopoutbox.reading.GivenReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,18 +29,28 @@ final class Entrances {
   }
 
   void report(Report report) {
-    if (report.customer.usesTable && !isById(report)) {
+    if (report.state == State.DELAYED) {
+      report.state = State.OWED;
+    }
+    if (report.customer.usesTable) {
       insert(report, report.body);
     } else {
       post(report);
     }
   }
 
+  /** One transaction has the edited order with a new address, and then its correction. */
+  void reviseAndCorrect(Customer customer) {
+    Report correction = shop.correct(customer);
+    report(Edits.revise(customer));
+    report(correction);
+  }
+
   /** The row fails until an operator retries it with the right payload. */
   void insertInvalid(Report report) {
     Map<String, Object> payload = new TreeMap<>(report.body);
     payload.put("unknownField", true);
-    report.customer.hadFailure = true;
+    report.invalid = true;
     insert(report, payload);
   }
 
@@ -46,31 +59,55 @@ final class Entrances {
       report.insertedAt = world.time.instant();
     }
     report.state = State.WAITING_ROW;
-    report.row =
-        world
-            .shopDatabase
-            .jdbc()
-            .sql("insert into kabar_outbox (type, payload) values (?, ?) returning id")
-            .params(report.type.lowerCase(), JsonMapper.shared().writeValueAsString(payload))
-            .query(Long.class)
-            .single();
+    report.row = insert(report.type, payload);
+  }
+
+  private long insert(Report.Type type, Map<String, ?> payload) {
+    return world
+        .shopDatabase
+        .jdbc()
+        .sql("insert into kabar_outbox (type, payload) values (?, ?) returning id")
+        .params(type.lowerCase(), JsonMapper.shared().writeValueAsString(payload))
+        .query(Long.class)
+        .single();
+  }
+
+  /** Here and below, the row is no {@link Report}, so any email for it is a violation. */
+  void payUnderNumberOf(Customer customer) {
+    customer.disputed = true;
+    insert(
+        Report.Type.PAYMENT,
+        Map.of(
+            "orderNumber",
+            customer.number,
+            "customerEmail",
+            "other@example.com",
+            "currency",
+            "EUR",
+            "totalAmount",
+            500));
+    readTableAndKeepHouse();
+  }
+
+  void shipUnderNumberOf(Customer customer) {
+    insert(Report.Type.SHIPMENT, Map.of("orderNumber", customer.number, "reference", "other"));
+    readTableAndKeepHouse();
   }
 
   void post(Report report) {
     if (!world.link.up) {
-      report.customer.hadFailure = true;
+      report.outOfTurn = true;
       return;
     }
     pathOf(report)
         .ifPresent(
             path -> {
               Reply reply = world.orderService.post(path, report.body);
-              if (reply.succeeded()
-                  || reply.body().path("type").asString("").endsWith("/order-already-cancelled")) {
+              if (reply.succeeded() || reply.isProblem("order-already-cancelled")) {
                 report.row = 0;
                 report.markRecorded(world.time.instant());
               } else {
-                requireCauseOfRejection(report, reply);
+                Rejections.justify(report, world.time.instant(), reply);
               }
             });
   }
@@ -82,15 +119,23 @@ final class Entrances {
   }
 
   private static boolean isById(Report report) {
-    return report.type == Report.Type.CANCELLATION && !report.customer.usesRevisions;
+    return report.isKind("cancellation") && !report.customer.usesRevisions;
   }
 
   Optional<String> orderIdOf(Customer customer) {
-    return world
-        .orderService
-        .get("/orders?orderNumber=" + customer.number)
-        .at("/orders/0/id")
-        .stringValueOpt();
+    return world.orderOf(customer).map(order -> order.required("id").asString());
+  }
+
+  /** The address that support sees. */
+  Optional<String> addressOf(Customer customer) {
+    return world.orderOf(customer).map(order -> order.required("customerEmail").asString());
+  }
+
+  /** Whether Kabar has neither their order nor their standalone email. */
+  boolean isUnknown(Customer customer) {
+    return customer.hasOrder() || customer.hasUnreportedOrder()
+        ? world.orderOf(customer).isEmpty()
+        : !customer.hasInKabar(Report.Type.EMAIL);
   }
 
   /** A poll even if no row is waiting, and the reader's housekeeping. */
@@ -101,6 +146,15 @@ final class Entrances {
       }
       readTable();
       GivenReader.keepHouse(world.orderService.beans());
+      shop.reports(State.FAILED_ROW).forEach(this::readRetry);
+      readTable();
+    }
+  }
+
+  /** Kabar itself retries a failed correction that its late order has taken. */
+  private void readRetry(Report failed) {
+    if (failed.is(Report.Type.CORRECTION) && rowOf(failed).get("status").equals("waiting")) {
+      failed.state = State.WAITING_ROW;
     }
   }
 
@@ -136,7 +190,7 @@ final class Entrances {
             while (GivenReader.poll(world.orderService.beans())) {}
           });
       world.advance(Duration.ofMillis(250)); // a correction takes effect within this time
-      shop.reports(State.WAITING_ROW).forEach(this::readStatus);
+      shop.customers().forEach(this::readStatuses);
     }
   }
 
@@ -150,6 +204,7 @@ final class Entrances {
               List.of(world.orders, world.shopDatabase)
                   .forEach(each -> atFirstEvent.computeIfAbsent(each, RestorableDatabase::backup)));
       atFirstEvent.forEach(RestorableDatabase::returnTo);
+      shop.reports(State.WAITING_ROW).forEach(each -> each.interrupted = true);
       world.orderService.crash();
     }
   }
@@ -162,28 +217,73 @@ final class Entrances {
     return !waiting.isEmpty();
   }
 
-  private void readStatus(Report report) {
-    Map<String, Object> row =
-        world
-            .shopDatabase
-            .jdbc()
-            .sql("select status, error from kabar_outbox where id = ?")
-            .param(report.row)
-            .query()
-            .singleRow();
-    report.bind(world.time.instant());
-    if (row.get("status").equals("done")) {
-      report.markRecorded(world.time.instant());
-    } else if (row.get("status").equals("failed")) {
-      report.state = State.FAILED_ROW;
-      requireCauseOfRejection(report, row);
+  /** Follows the documented order: corrections first, and an early row after its order. */
+  private void readStatuses(Customer customer) {
+    List<Report> rows =
+        new ArrayList<>(
+            customer.reports.stream()
+                .filter(each -> each.state == State.WAITING_ROW)
+                .sorted(
+                    Comparator.comparing((Report each) -> !each.is(Report.Type.CORRECTION))
+                        .thenComparing(each -> each.row))
+                .toList());
+    while (!rows.isEmpty()) {
+      Report next = rows.getFirst();
+      if (!next.is(Report.Type.CORRECTION) && Rejections.isEarly(next)) {
+        rows.forEach(each -> each.outOfTurn = true);
+        next = rows.stream().filter(Report::carriesOrder).findFirst().orElse(next);
+      }
+      rows.remove(next);
+      readStatus(next);
     }
   }
 
-  private static void requireCauseOfRejection(Report report, Object rejection) {
-    Customer customer = report.customer;
-    Guarantee.VALID_REPORT_IS_ACCEPTED.require(
-        customer.hadFailure || customer.reports.stream().anyMatch(each -> each.lost),
-        () -> report + ": " + rejection);
+  private void readStatus(Report report) {
+    Map<String, Object> row = rowOf(report);
+    Instant now = world.time.instant();
+    report.bind(now);
+    if (row.get("status").equals("done")) {
+      report.ignoredSilently |= isOutranked(report) && row.get("warnings") == null;
+      report.markRecorded(now);
+    } else if (row.get("status").equals("failed")) {
+      report.state = State.FAILED_ROW;
+      Rejections.justify(report, now, row.get("error"));
+    }
+    report.interrupted = false;
+  }
+
+  /** Whether a newer correction, or a late payment, leaves this new row without an effect. */
+  private static boolean isOutranked(Report report) {
+    Report.Type newer = report.is(Report.Type.CORRECTION) ? report.type : Report.Type.PAYMENT;
+    return (report.is(Report.Type.CORRECTION) || report.isKind("cancellation"))
+        && !report.inKabar
+        && !report.lost
+        && !report.interrupted
+        && !report.customer.has(Report.Type.ERASURE)
+        && report.customer.all(newer).stream()
+            .anyMatch(each -> each.inKabar && each.position() > report.position());
+  }
+
+  /** An erasure closes the open rows of its orders, and fails one that restores the address. */
+  void readErasedRows(Customer customer) {
+    for (Report report : customer.reports.stream().filter(Report::isOpenRow).toList()) {
+      Object status = rowOf(report).get("status");
+      if (status.equals("done")) {
+        report.state = report.inKabar ? State.RECORDED : State.ABANDONED;
+      } else if (status.equals("failed") && report.state == State.WAITING_ROW) {
+        report.state = State.FAILED_ROW;
+        report.markRejected(Set.of(Rejections.Cause.CUSTOMER_ERASED), Instant.MIN);
+      }
+    }
+  }
+
+  private Map<String, Object> rowOf(Report report) {
+    return world
+        .shopDatabase
+        .jdbc()
+        .sql("select status, error, warnings from kabar_outbox where id = ?")
+        .param(report.row)
+        .query()
+        .singleRow();
   }
 }

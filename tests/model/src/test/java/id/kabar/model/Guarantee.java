@@ -8,6 +8,9 @@ enum Guarantee {
   VALID_REPORT_IS_ACCEPTED,
   NO_EMAIL_WITHOUT_COMMIT,
   NO_DUPLICATE,
+  EMAILS_KEEP_THEIR_ORDER,
+  NEWEST_REPORT_WINS,
+  IGNORED_ROW_HAS_WARNING,
   RIGHT_RECIPIENT,
   RECEIPT_SHOWS_PAYMENT,
   RIGHT_SENDER,
@@ -18,7 +21,7 @@ enum Guarantee {
   MESSAGE_ARRIVES_AS_WRITTEN,
   MESSAGE_STAYS_PRIVATE,
   LEDGER_IS_TRUE,
-  NO_DOUBT_WITHOUT_FAULT,
+  NOTHING_WITHHELD_WITHOUT_FAULT,
   SENDS_WITHOUT_ORDER_SERVICE,
   NOTHING_WAITS_FOREVER,
   MISSING_EMAIL_IS_NAMED,
@@ -30,9 +33,17 @@ enum Guarantee {
   static final class Violation extends AssertionError {
     final Guarantee guarantee;
 
+    /** What each step has changed. */
+    String trace = "";
+
     Violation(Guarantee guarantee, String evidence, Throwable cause) {
       super(guarantee + " is violated: " + evidence, cause);
       this.guarantee = guarantee;
+    }
+
+    Violation withTrace(Trace steps) {
+      trace = steps.toString();
+      return this;
     }
   }
 

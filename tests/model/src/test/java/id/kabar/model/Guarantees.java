@@ -6,6 +6,7 @@ import java.util.List;
 /** Runs the checks. Their comments mark each exception for a documented limit with "Limit:". */
 final class Guarantees {
 
+  final Faults faults;
   final Ledger ledger;
   final Duplicates duplicates;
   final Views views;
@@ -15,6 +16,7 @@ final class Guarantees {
   final Brands brands;
   final Messages messages;
 
+  private final EmailOrder order;
   private final World world;
   private final Shop shop;
 
@@ -23,10 +25,12 @@ final class Guarantees {
   Guarantees(World world, Shop shop) {
     this.world = world;
     this.shop = shop;
-    ledger = new Ledger(world, shop);
+    faults = new Faults(world, shop);
+    order = new EmailOrder(world, shop, faults);
+    ledger = new Ledger(world, faults);
     duplicates = new Duplicates(world, ledger);
     views = new Views(world);
-    accounts = new Accounts(world, shop, ledger, views);
+    accounts = new Accounts(world, shop, ledger, views, faults);
     expiries = new Expiries(world, shop, views, duplicates);
     brands = new Brands(world, views);
     messages = new Messages(world, shop, views, ledger);
@@ -34,13 +38,13 @@ final class Guarantees {
   }
 
   void checkAfterStep() {
-    world.provider.rejected().forEach(email -> shop.reportOf(email).customer.hadFailure = true);
     List<Message> accepted = world.provider.accepted();
     for (Message message : accepted.subList(checked, accepted.size())) {
       Report report = shop.reportOf(message.email());
       privacy.checkRecipient(message, report);
       brands.checkSender(message, report);
       duplicates.check(message, report);
+      order.check(message);
       expiries.check(message, report);
       messages.check(message, report);
       Edits.checkTotal(message, report);
@@ -51,9 +55,13 @@ final class Guarantees {
   }
 
   void checkAfterRecovery() {
+    new NewestReports(world, shop).check();
     accounts.check();
     expiries.checkAfterRecovery();
     brands.checkNothingWaits();
     privacy.checkErasures();
+    for (Report report : shop.reports()) {
+      Guarantee.IGNORED_ROW_HAS_WARNING.require(!report.ignoredSilently, report::toString);
+    }
   }
 }

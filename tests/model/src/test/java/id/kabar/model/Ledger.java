@@ -1,7 +1,11 @@
 package id.kabar.model;
 
+import static java.util.stream.Collectors.toCollection;
+
 import id.kabar.model.Guarantee.Violation;
 import id.kabar.model.SimulatedProvider.Message;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +13,17 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Checks what notification-service has stored against what has happened. */
+/**
+ * Checks what notification-service has stored against what has happened.
+ *
+ * <p>Limit: it reads that service's tables, because no route shows the whole ledger, and the lists
+ * are too slow to request after every step. {@link Views} checks the routes.
+ */
 final class Ledger {
 
   private static final String FINDINGS =
       """
       select event_id, 'SENT' as finding from processed_event where state = 'SENT'
-      union all
-      select event_id, 'UNKNOWN' from dead_letter where cause = 'OUTCOME_UNKNOWN'
       union all
       select event_id, 'STRANDED' from processed_event p
       where state in ('UNSENT', 'SENDING')
@@ -24,13 +31,26 @@ final class Ledger {
         and not exists (select from dead_letter where event_id = p.event_id and state in ('OPEN', 'DISCARDED'))
       """;
 
+  private static final String DEAD_LETTERS =
+      """
+      select event_id, case cause when 'OUTCOME_UNKNOWN' then cause else coalesce(reason, cause) end as code,
+             detail, last_failed_at
+      from dead_letter
+      where state = 'OPEN'
+      order by id
+      """;
+
+  private record DeadLetter(UUID eventId, String code, String detail, Instant lastFailedAt) {}
+
   private final World world;
-  private final Shop shop;
+  private final Faults faults;
+  private final Map<UUID, EmailName> names = new HashMap<>();
+  private List<DeadLetter> open = List.of();
   private final Set<UUID> sent = new HashSet<>();
 
-  Ledger(World world, Shop shop) {
+  Ledger(World world, Faults faults) {
     this.world = world;
-    this.shop = shop;
+    this.faults = faults;
   }
 
   void permitAsSent(UUID email) {
@@ -41,36 +61,72 @@ final class Ledger {
     world.provider.accepted().forEach(message -> sent.add(message.key()));
     for (Map<String, Object> row : world.notifications.jdbc().sql(FINDINGS).query().listOfRows()) {
       UUID id = (UUID) row.get("event_id");
-      switch ((String) row.get("finding")) {
-        case "SENT" ->
-            Guarantee.LEDGER_IS_TRUE.require(sent.contains(id), () -> nameOf(id) + " was not sent");
-        case "UNKNOWN" ->
-            Guarantee.NO_DOUBT_WITHOUT_FAULT.require(
-                shop.reportOf(nameOf(id)).customer.inDoubt,
-                () -> nameOf(id) + " has an unknown outcome");
-        default ->
-            Guarantee.LEDGER_IS_TRUE.require(
-                false, () -> nameOf(id) + " is unsent, but neither waiting nor a dead letter");
+      if (row.get("finding").equals("SENT")) {
+        Guarantee.LEDGER_IS_TRUE.require(sent.contains(id), () -> nameOf(id) + " was not sent");
+      } else {
+        Guarantee.LEDGER_IS_TRUE.require(
+            false, () -> nameOf(id) + " is unsent, but neither waiting nor a dead letter");
       }
     }
+    open = world.notifications.jdbc().sql(DEAD_LETTERS).query(DeadLetter.class).list();
+    for (DeadLetter each : open) {
+      EmailName email = nameOf(each.eventId());
+      Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
+          faults.justify(email, each.code(), each.lastFailedAt()),
+          () ->
+              "%s has met %s, but is %s: %s"
+                  .formatted(email, faults.of(email), each.code(), each.detail()));
+    }
+  }
+
+  /** Describes the open ones as of the latest check. */
+  List<String> deadLetters() {
+    return open.stream().map(each -> nameOf(each.eventId()) + " is " + each.code()).toList();
   }
 
   /** Takes the id of an event or of a resend. */
   EmailName nameOf(UUID id) {
-    EmailName name = world.relay.emails().get(id);
-    return name != null
-        ? name
-        : ids("select original_id from resend where event_id = ?", id).stream()
-            .findAny()
-            .map(this::nameOf)
-            .or(
-                () ->
-                    world.provider.accepted().stream()
-                        .filter(each -> each.key().equals(id))
-                        .map(Message::email)
-                        .findAny())
-            .orElseThrow(
-                () -> new Violation(Guarantee.NO_EMAIL_WITHOUT_COMMIT, "email " + id, null));
+    EmailName name = world.relay.emails().getOrDefault(id, names.get(id));
+    if (name == null) {
+      name = nameOfResend(id);
+      names.put(id, name); // pruning and restores delete a resend
+    }
+    return name;
+  }
+
+  private EmailName nameOfResend(UUID id) {
+    return ids("select original_id from resend where event_id = ?", id).stream()
+        .findAny()
+        .map(this::nameOf)
+        .or(
+            () ->
+                world.provider.accepted().stream()
+                    .filter(each -> each.key().equals(id))
+                    .map(Message::email)
+                    .findAny())
+        .orElseThrow(() -> new Violation(Guarantee.NO_EMAIL_WITHOUT_COMMIT, "email " + id, null));
+  }
+
+  /** The emails that it has received. */
+  List<UUID> received() {
+    return ids("select event_id from inbox union select event_id from processed_event");
+  }
+
+  /** The emails that are sent, and have neither a waiting resend nor an open dead letter. */
+  Set<EmailName> finished() {
+    Set<EmailName> finished = namesOf("select event_id from processed_event where state = 'SENT'");
+    finished.removeAll(
+        namesOf(
+            "select event_id from inbox union select event_id from dead_letter where state = 'OPEN'"));
+    return finished;
+  }
+
+  Set<EmailName> claimed() {
+    return namesOf("select event_id from processed_event where state = 'SENDING'");
+  }
+
+  private Set<EmailName> namesOf(String sql) {
+    return ids(sql).stream().map(this::nameOf).collect(toCollection(HashSet::new));
   }
 
   /** Limit: it is no record of an event that a later one names it as its predecessor. */
@@ -86,10 +142,6 @@ final class Ledger {
 
   List<UUID> waiting() {
     return ids("select event_id from inbox order by event_id");
-  }
-
-  boolean isSending(UUID id) {
-    return ids("select event_id from processed_event where state = 'SENDING'").contains(id);
   }
 
   private List<UUID> ids(String sql, Object... parameters) {

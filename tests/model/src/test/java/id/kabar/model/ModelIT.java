@@ -95,11 +95,12 @@ class ModelIT {
                       : steps;
               Violation violation = same.apply(shown).orElse(first);
               throw new AssertionError(
-                  "%s%n%s idempotency keys: %s"
+                  "%s%n%s idempotency keys: %s%n%s"
                       .formatted(
                           violation.getMessage(),
                           keys ? "With" : "Without",
-                          Sequences.format(shown)),
+                          Sequences.format(shown),
+                          violation.trace),
                   violation);
             });
   }

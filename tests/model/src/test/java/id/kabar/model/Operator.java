@@ -1,12 +1,9 @@
 package id.kabar.model;
 
 import id.kabar.model.Report.State;
-import id.kabar.model.SteppedService.Reply;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
@@ -67,9 +64,10 @@ final class Operator {
   /** An email of another kind that this removes is missed at the end of the run. */
   void discardWaitingReceipts() {
     List<UUID> before = guarantees.ledger.waiting();
-    require(
-        world.notificationService.post(
-            "/waiting-emails/discard", Map.of("kind", "receipt", "reason", "a runaway loop")));
+    world
+        .notificationService
+        .post("/waiting-emails/discard", Map.of("kind", "receipt", "reason", "a runaway loop"))
+        .requireSuccess();
     List<UUID> after = guarantees.ledger.waiting();
     before.stream()
         .filter(id -> !after.contains(id) && guarantees.ledger.nameOf(id).kind().equals("receipt"))
@@ -89,7 +87,7 @@ final class Operator {
 
   void acceptRestore() {
     if (world.link.up) {
-      require(world.orderService.post("/shop-outbox/accept-restore", Map.of()));
+      world.orderService.post("/shop-outbox/accept-restore", Map.of()).requireSuccess();
       JsonNode backlog = world.orderService.get("/shop-outbox");
       Guarantee.NOTHING_WAITS_FOREVER.require(!backlog.hasNonNull("unchecked"), backlog::toString);
     }
@@ -99,15 +97,25 @@ final class Operator {
     return world.link.up ? shop.reports(State.FAILED_ROW) : List.of();
   }
 
-  /** A correction that a later one has replaced is dismissed instead. */
   void retry(Report failed) {
-    if (failed.type == Report.Type.CORRECTION
-        && !failed.equals(failed.customer.all(Report.Type.CORRECTION).getLast())) {
-      dismiss(failed);
-    } else {
-      require(world.orderService.post("/shop-outbox/" + failed.row + "/retry", failed.body));
-      failed.state = State.WAITING_ROW;
-    }
+    world.orderService.post("/shop-outbox/" + failed.row + "/retry", failed.body).requireSuccess();
+    failed.invalid = false;
+    failed.state = State.WAITING_ROW;
+  }
+
+  List<Report> failedCorrections() {
+    return failedRows().stream().filter(each -> each.is(Report.Type.CORRECTION)).toList();
+  }
+
+  /** The row then counts as a new correction. */
+  void retryWithAnotherAddress(Report failed) {
+    Report replacement = shop.correct(failed.customer);
+    replacement.row = failed.row;
+    replacement.insertedAt = world.time.instant();
+    replacement.rejections = failed.rejections;
+    replacement.forgotten = true; // until the row is read
+    failed.state = State.ABANDONED;
+    retry(replacement);
   }
 
   /** Fixes the common cause first. */
@@ -118,68 +126,22 @@ final class Operator {
           .sql(
               "update kabar_outbox set payload = payload::jsonb - 'unknownField' where status = 'failed'")
           .update();
-      require(world.orderService.post("/shop-outbox/retry", Map.of()));
+      world.orderService.post("/shop-outbox/retry", Map.of()).requireSuccess();
       List<Long> waiting =
           table
               .sql("select id from kabar_outbox where status = 'waiting'")
               .query(Long.class)
               .list();
-      failedRows().stream()
-          .filter(each -> waiting.contains(each.row))
-          .forEach(each -> each.state = State.WAITING_ROW);
+      for (Report failed : failedRows()) {
+        failed.invalid = false;
+        failed.state = waiting.contains(failed.row) ? State.WAITING_ROW : State.FAILED_ROW;
+      }
     }
   }
 
   void dismiss(Report failed) {
-    require(world.orderService.post("/shop-outbox/" + failed.row + "/dismiss", Map.of()));
+    world.orderService.post("/shop-outbox/" + failed.row + "/dismiss", Map.of()).requireSuccess();
     failed.state = State.ABANDONED;
     failed.unbind();
-  }
-
-  /** The customer names the address at which they receive their email. */
-  void erase(Customer customer) {
-    Report erasure =
-        customer.add(
-            Report.Type.ERASURE,
-            null,
-            Map.of("address", customer.rightAddress.orElse(customer.address())));
-    erase(erasure);
-    erasure.body.put("address", customer.address()); // a restore may lose the one that support gave
-  }
-
-  /** A stranger who got a misaddressed email requests erasure. */
-  void eraseFormerAddress(Customer customer) {
-    erase(
-        customer.add(
-            Report.Type.ERASURE_OF_FORMER_ADDRESS,
-            null,
-            Map.of("address", customer.formerAddress().orElseThrow())));
-  }
-
-  void erase(Report erasure) {
-    world.relay.publish();
-    String route = erasure.type == Report.Type.ERASURE ? "/erasures" : "/erasures/former-only";
-    JsonNode erased = require(world.orderService.post(route, erasure.body));
-    List<JsonNode> ids =
-        Stream.of("orderIds", "emailIds")
-            .flatMap(field -> erased.required(field).valueStream())
-            .toList();
-    require(
-        world.notificationService.post(
-            "/erasures",
-            Map.of(
-                "addresses",
-                erased.required("addresses"),
-                "orders",
-                ids,
-                "kept",
-                erased.required("keptIds"))));
-    erasure.markRecorded(world.time.instant());
-    guarantees.privacy.checkErasure(erasure, Set.of());
-  }
-
-  private static JsonNode require(Reply reply) {
-    Guarantee.NO_ERROR.require(reply.succeeded(), reply::toString);
-    return reply.body();
   }
 }

@@ -3,6 +3,7 @@ package id.kabar.model;
 import id.kabar.model.Report.State;
 import id.kabar.model.SimulatedProvider.Message;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -63,14 +64,33 @@ final class Privacy {
                         : Set.of("kabar_outbox", "dead_letter")));
   }
 
+  /** Limit: it searches the tables of all three databases, because no route could prove this. */
   void checkErasure(Report erasure, Set<String> exceptTables) {
-    String data =
-        erasure.type == Report.Type.ERASURE ? erasure.customer.marker() : erasure.text("address");
+    List<String> data = dataOf(erasure);
     List<String> tables =
         Stream.of(world.shopDatabase, world.orders, world.notifications)
             .flatMap(each -> each.tablesWith(data).stream())
             .toList();
     Guarantee.ERASED_DATA_IS_GONE.require(
-        exceptTables.containsAll(tables), () -> data + " is in " + tables);
+        exceptTables.containsAll(tables), () -> "one of " + data + " is in " + tables);
+  }
+
+  /** Without the addresses of the orders that no erasure covers, such as later ones. */
+  private List<String> dataOf(Report erasure) {
+    Customer customer = erasure.customer;
+    List<String> data = new ArrayList<>();
+    if (erasure.is(Report.Type.ERASURE)) {
+      data.addAll(List.of(customer.marker(), customer.mailbox("friend")));
+      data.addAll(customer.addresses());
+      data.addAll(customer.redirects.keySet());
+    } else {
+      data.add(erasure.text("address"));
+    }
+    for (Customer other : shop.sharingAnAddressWith(customer)) {
+      if (other != customer && !other.hasInKabar(Report.Type.ERASURE)) {
+        data.removeIf(each -> other.addresses().contains(each) && !other.hasErasedInKabar(each));
+      }
+    }
+    return data;
   }
 }

@@ -1,12 +1,17 @@
 package id.kabar.model;
 
+import static java.util.stream.Collectors.joining;
+
+import id.kabar.model.Rejections.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Something that the shop has committed or a person has decided, and how far it has come. */
 final class Report {
@@ -32,12 +37,14 @@ final class Report {
   }
 
   enum State {
+    /** The shop has committed it, and will report it later. */
+    DELAYED,
     /** Kabar was down, rejected the request or lost it, so it must be reported again. */
     OWED,
     WAITING_ROW,
     FAILED_ROW,
     RECORDED,
-    /** An operator dismissed it, or nobody repeats it. */
+    /** An operator or an erasure dismissed it, or nobody repeats it. */
     ABANDONED
   }
 
@@ -52,6 +59,30 @@ final class Report {
   final Set<Integer> totals = new TreeSet<>();
 
   State state = State.OWED;
+
+  /** Whether {@code orders} has it, even while a row that repeats it waits. */
+  boolean inKabar;
+
+  /** Whether order-service was killed while it may have applied its waiting row. */
+  boolean interrupted;
+
+  /** Whether its row had no effect, and no warning says so. */
+  boolean ignoredSilently;
+
+  /** Whether its row has a payload that Kabar must reject. */
+  boolean invalid;
+
+  /** What justified its latest rejection; empty once it is accepted. */
+  Set<Cause> rejections = Set.of();
+
+  /** Since when the list of rejected reports has it, unless a restore has lost that entry. */
+  Instant listedAt = Instant.MIN;
+
+  /** Whether a later report of its order may have reached Kabar first. */
+  boolean outOfTurn;
+
+  /** Whether Kabar has lost or pruned this correction, which has failed for lack of its order. */
+  boolean forgotten;
 
   /** Its latest row in the shop's table; 0 if it has none. */
   long row;
@@ -79,9 +110,7 @@ final class Report {
     this.type = type;
     this.email = email;
     this.body = new TreeMap<>(body);
-    boolean mayBeFirst =
-        Set.of(Type.ORDER, Type.REVISION, Type.PAYMENT).contains(type)
-            || (type == Type.EMAIL && !customer.hasOrder());
+    boolean mayBeFirst = carriesOrder() || (type == Type.EMAIL && !customer.hasOrder());
     if (mayBeFirst && !customer.brand.isEmpty()) {
       this.body.put("brand", customer.brand);
     }
@@ -94,6 +123,55 @@ final class Report {
 
   String text(String field) {
     return (String) body.get(field);
+  }
+
+  /** The customer's address, if it has one. */
+  String address() {
+    return text("customerEmail");
+  }
+
+  /** Its place among its customer's reports. */
+  int position() {
+    return customer.reports.indexOf(this);
+  }
+
+  boolean is(Type... types) {
+    return List.of(types).contains(type);
+  }
+
+  /** Whether it has the whole order, and so creates one that is missing. */
+  boolean carriesOrder() {
+    return is(Type.ORDER, Type.REVISION, Type.PAYMENT);
+  }
+
+  boolean setsAddress() {
+    return carriesOrder() || is(Type.CORRECTION);
+  }
+
+  boolean isOpenRow() {
+    return state == State.WAITING_ROW || state == State.FAILED_ROW;
+  }
+
+  /** It stays so while its retried row waits. */
+  boolean isRejected() {
+    return !rejections.isEmpty() && state != State.ABANDONED;
+  }
+
+  boolean isKind(String kind) {
+    return email != null && email.kind().equals(kind);
+  }
+
+  /** Its own email, and the one that it causes if it overtakes an earlier report. */
+  List<EmailName> possibleEmails() {
+    EmailName other = null;
+    if (isKind("paid-cancellation")) {
+      other = new EmailName(customer.number, "cancellation", "");
+    } else if (isKind("tracking")) {
+      other = new EmailName(customer.number, "shipment", email.reference());
+    } else if (body.containsKey("payLater") && is(Type.REVISION)) {
+      other = new EmailName(customer.number, "confirmation", "");
+    }
+    return Stream.of(email, other).filter(Objects::nonNull).toList();
   }
 
   /** Added tracking has only the time of its shipment. */
@@ -121,11 +199,20 @@ final class Report {
     insertedAt = Instant.MAX;
   }
 
+  void markRejected(Set<Cause> causes, Instant now) {
+    rejections = causes;
+    forgotten = false;
+    listedAt = now;
+    outOfTurn = true;
+  }
+
   void markRecorded(Instant now) {
     state = State.RECORDED;
+    inKabar = true;
+    rejections = Set.of();
     bind(now);
     for (Report other : customer.reports) {
-      if (other.state != State.RECORDED) {
+      if (!other.inKabar) {
         other.overtaken |= makesObsolete(other);
         overtaken |=
             body.containsKey("trackingNumber") && text("reference").equals(other.text("reference"));
@@ -137,14 +224,25 @@ final class Report {
     List<String> kinds =
         switch (type) {
           case PAYMENT -> List.of("confirmation", "cancellation");
-          case CANCELLATION -> List.of("confirmation", "tracking");
+          case CANCELLATION -> List.of("confirmation", "tracking", "cancellation");
+          case REVISION -> body.containsKey("payLater") ? List.of("cancellation") : List.of();
           default -> List.of();
         };
-    return other.email != null && kinds.contains(other.email.kind());
+    return kinds.stream().anyMatch(other::isKind);
   }
 
   @Override
   public String toString() {
-    return (email == null ? customer + "/" + type.lowerCase() : email) + " (" + state + ")";
+    String name =
+        email == null ? customer + "/" + type.name().toLowerCase(Locale.ROOT) : email + "";
+    return Stream.of(
+            state,
+            row == 0 ? null : "row " + row,
+            body.getOrDefault("customerEmail", body.get("address")),
+            body.containsKey("revision") ? "revision " + body.get("revision") : null,
+            rejections.isEmpty() ? null : rejections)
+        .filter(Objects::nonNull)
+        .map(Object::toString)
+        .collect(joining(", ", name + " (", ")"));
   }
 }

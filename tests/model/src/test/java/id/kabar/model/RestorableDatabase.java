@@ -58,13 +58,16 @@ final class RestorableDatabase implements AutoCloseable {
     return new Backup(superuser.queryForObject("select pg_temp.back_up()", String.class), server);
   }
 
-  /** The names of the tables in which this text occurs, also as bytes. */
-  List<String> tablesWith(String text) {
+  /** The names of the tables in which one of these texts occurs, also as bytes. */
+  List<String> tablesWith(List<String> texts) {
     return superuser.queryForList(
-        "select key from jsonb_each_text(pg_temp.back_up()) where strpos(value, ?) > 0 or strpos(value, encode(convert_to(?, 'UTF8'), 'hex')) > 0",
+        """
+        select distinct key
+        from jsonb_each_text(pg_temp.back_up()), unnest(?::text[]) as text
+        where strpos(value, text) > 0 or strpos(value, encode(convert_to(text, 'UTF8'), 'hex')) > 0
+        """,
         String.class,
-        text,
-        text);
+        (Object) texts.toArray(String[]::new));
   }
 
   /** As after a restart, or a failover that loses nothing. */

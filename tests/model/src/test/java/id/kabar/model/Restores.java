@@ -1,9 +1,15 @@
 package id.kabar.model;
 
+import id.kabar.model.Faults.Fault;
 import id.kabar.model.Report.State;
 import id.kabar.model.RestorableDatabase.Backup;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Backups, and the ways in which a database returns to one. */
 final class Restores {
@@ -15,12 +21,24 @@ final class Restores {
   private final Guarantees guarantees;
 
   private Backup orders;
+  private Instant ordersBackedUpAt;
   private List<Report> inOrders;
   private Backup notifications;
   private long checkpoint;
 
   /** The corrections and erasures that notification-service had read at its backup. */
   private List<Report> inNotifications;
+
+  private Set<EmailName> finishedAtBackup;
+  private Set<EmailName> claimedAtBackup;
+
+  private Instant restartedAt = Instant.MIN;
+  private Instant restoredAt = Instant.MIN;
+
+  /** What the latest restored backup had. */
+  private long restoredCheckpoint;
+
+  private Set<EmailName> restoredAsFinished;
 
   Restores(World world, Shop shop, Entrances entrances, Sender sender, Guarantees guarantees) {
     this.world = world;
@@ -37,13 +55,16 @@ final class Restores {
 
   void backUpOrders() {
     orders = world.orders.backup();
-    inOrders = shop.reports(State.RECORDED);
+    ordersBackedUpAt = world.time.instant();
+    inOrders = shop.reports().stream().filter(each -> each.inKabar).toList();
   }
 
   void backUpNotifications() {
     world.readCorrections();
     notifications = world.notifications.backup();
-    checkpoint = world.kafka.read();
+    checkpoint = sender.hasVerifiedAfter(restoredAt) ? world.kafka.read() : restoredCheckpoint;
+    finishedAtBackup = guarantees.ledger.finished();
+    claimedAtBackup = guarantees.ledger.claimed();
     inNotifications =
         shop.reports().stream()
             .filter(each -> world.link.up && each.isBindingAt(world.time.instant()))
@@ -68,15 +89,74 @@ final class Restores {
     world.orders.changeServer();
     world.orderService.crash();
     for (Report report : shop.reports()) {
-      if (!inOrders.contains(report)) {
-        report.lost = true;
-        report.customer.inDoubt |= report.customer.mayHaveBeenMailed();
-        if (report.state == State.RECORDED) {
-          report.state = entrances.isInTable(report) ? State.WAITING_ROW : State.OWED;
-        }
+      report.listedAt = report.listedAt.isBefore(ordersBackedUpAt) ? report.listedAt : Instant.MIN;
+      if ((report.inKabar || report.interrupted) && !inOrders.contains(report)) {
+        lose(report);
       }
     }
     shop.customers().forEach(each -> each.rightAddress = Optional.empty());
+    noteLostEvents();
+  }
+
+  private void lose(Report report) {
+    guarantees.faults.note(report, Fault.REPORT_LOST);
+    if (report.inKabar && entrances.isInTable(report)) {
+      guarantees.faults.note(report, Fault.ROW_RECOVERED);
+    }
+    if (report.state == State.RECORDED) {
+      report.state = entrances.isInTable(report) ? State.WAITING_ROW : State.OWED;
+    }
+    report.lost = true;
+    report.outOfTurn = true;
+    report.inKabar = false;
+  }
+
+  void loseKafkaRecords() {
+    world.kafka.dropRecords();
+    noteLostEvents();
+  }
+
+  /** Call it only after a loss: at other times, a missing event is Kabar's fault. */
+  void noteLostEvents() {
+    Set<UUID> lost = new HashSet<>(world.relay.emails().keySet());
+    List.of(world.relay.unpublished(), world.kafka.unread(), guarantees.ledger.received())
+        .forEach(kept -> kept.forEach(lost::remove));
+    lost.forEach(id -> guarantees.faults.note(world.relay.emails().get(id), Fault.EVENT_LOST));
+  }
+
+  void restartDatabase() {
+    world.notifications.changeServer();
+    restartedAt = world.time.instant();
+  }
+
+  /** Until the ledger is verified, a restart or restore also affects the newer events. */
+  void noteAffectedEmails() {
+    boolean rewound =
+        !sender.hasVerifiedAfter(restoredAt) && world.kafka.read() > restoredCheckpoint;
+    if (rewound || !sender.hasVerifiedAfter(restartedAt)) {
+      world
+          .relay
+          .emails()
+          .values()
+          .forEach(each -> guarantees.faults.note(each, Fault.DATABASE_RESTARTED));
+    }
+    if (rewound) {
+      noteLostFromLedger(world.kafka.checkpointAt(), _ -> false);
+    }
+  }
+
+  /** Notes the unfinished emails whose event existed, or whose row had been read, at that time. */
+  private void noteLostFromLedger(Instant time, Predicate<Report> also) {
+    for (Report report : shop.reports()) {
+      for (EmailName email : report.possibleEmails()) {
+        if (!restoredAsFinished.contains(email)
+            && (!world.relay.firstEventAt(email).isAfter(time)
+                || !report.polledAt.isAfter(time)
+                || also.test(report))) {
+          guarantees.faults.note(email, Fault.LEDGER_LOST);
+        }
+      }
+    }
   }
 
   void returnToOriginal() {
@@ -98,15 +178,18 @@ final class Restores {
                     && (each.state == State.OWED || each.state == State.ABANDONED)
                     && !inNotifications.contains(each))
         .forEach(Report::unbind);
-    for (Customer customer : shop.customers()) {
-      customer.inDoubt |= customer.mayHaveBeenMailed();
-      customer.rightAddress = Optional.empty();
-    }
+    shop.customers().forEach(each -> each.rightAddress = Optional.empty());
+    restoredAt = world.time.instant();
+    restoredCheckpoint = checkpoint;
+    restoredAsFinished = finishedAtBackup;
+    claimedAtBackup.forEach(each -> guarantees.faults.note(each, Fault.CALL_INTERRUPTED));
+    noteLostEvents();
+    noteAffectedEmails();
   }
 
   void failOver() {
     returnToOriginal();
-    world.notifications.changeServer();
+    restartDatabase();
   }
 
   void failOverBoth() {
@@ -115,11 +198,13 @@ final class Restores {
     startOrderService();
   }
 
-  /** What {@code kabar restore} does. */
+  /** What {@code kabar restore} does, with its statements. */
   void restoreBoth() {
     loseOrders();
     loseNotifications();
-    world.notifications.changeServer();
+    restartDatabase();
+    // Limit: after a declared restore, a report with an earlier time is in doubt even if it is new.
+    noteLostFromLedger(world.time.instant(), Report::isDated);
     world
         .orders
         .jdbc()
@@ -131,6 +216,8 @@ final class Restores {
     guarantees.duplicates.noteRestoreDeclared();
     sender.restart();
     startOrderService();
+    world.relay.publish();
+    noteAffectedEmails();
     sender.verify();
   }
 
@@ -143,9 +230,10 @@ final class Restores {
     sender.verify();
     sender.finishClaims();
     world.orders.changeServer();
-    world.notifications.changeServer();
+    restartDatabase();
     world.notifications.jdbc().sql("update ledger_checkpoint set server = 'moved'").update();
     world.kafka.replace();
+    noteLostEvents();
     sender.restart();
     sender.verify();
   }

@@ -5,10 +5,7 @@ import id.kabar.model.Report.State;
 import id.kabar.model.SimulatedProvider.Response;
 import id.kabar.notification.provider.ReportKind;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,6 +16,10 @@ final class Run {
 
   /** What happens once the faults have ended, with the runbook. */
   private static final List<Step> RECOVERY = Sequences.parse("START_SERVICES SEND VERIFY RESUME");
+
+  /** What the services do without anyone's help. */
+  private static final List<Step> ROUTINE =
+      Sequences.parse("START_SERVICES VERIFY EXPIRE_ROWS SEND RECONCILE RECONCILE");
 
   private static final List<Step> RUNBOOK =
       Sequences.parse("REPEAT_LOST_ORDERS SEND REPEAT_CORRECTIONS EXPIRE_ROWS");
@@ -40,35 +41,40 @@ final class Run {
   private final Operator operator;
   private final Restores restores;
   private final Runbook runbook;
-  private final Map<Customer, Instant> since = new HashMap<>();
+  private final Erasures erasures;
+  private final Trace trace;
 
   private Run(World world) {
     this.world = world;
     shop = new Shop(world.time);
     guarantees = new Guarantees(world, shop);
     entrances = new Entrances(world, shop);
-    sender = new Sender(world, guarantees.duplicates);
-    webhooks = new Webhooks(world, shop, guarantees);
+    sender = new Sender(world, guarantees);
+    webhooks = new Webhooks(world, guarantees);
     support = new Support(world, shop, entrances, guarantees);
     operator = new Operator(world, shop, guarantees);
     restores = new Restores(world, shop, entrances, sender, guarantees);
-    runbook = new Runbook(world, shop, entrances, operator);
+    erasures = new Erasures(world, shop, entrances, guarantees.privacy);
+    runbook = new Runbook(world, shop, entrances, erasures);
+    trace = new Trace(world, shop, guarantees.ledger);
   }
 
   /** Returns the first violated guarantee. */
   static Optional<Violation> failureOf(World world, boolean idempotencyKeys, List<Step> steps) {
     world.reset(idempotencyKeys);
+    var run = new Run(world);
     try {
-      new Run(world).run(steps);
+      run.run(steps);
       return Optional.empty();
     } catch (Violation violation) {
-      return Optional.of(violation);
+      return Optional.of(violation.withTrace(run.trace));
     } catch (RuntimeException error) {
       return Optional.of(
           new Violation(
-              Guarantee.NO_ERROR,
-              NestedExceptionUtils.getMostSpecificCause(error).toString(),
-              error));
+                  Guarantee.NO_ERROR,
+                  NestedExceptionUtils.getMostSpecificCause(error).toString(),
+                  error)
+              .withTrace(run.trace));
     }
   }
 
@@ -77,13 +83,14 @@ final class Run {
     apply(Action.VERIFY);
     entrances.readTableAndKeepHouse();
     restores.backUpBoth();
-    steps.forEach(this::apply);
-    recover();
+    steps.forEach(step -> apply(step, true));
+    apply(new Step(Action.RECOVER, 0), true);
     apply(Action.COMPARE_VIEWS);
   }
 
   private void recover() {
     RECOVERY.forEach(this::apply);
+    shop.reports(State.DELAYED).forEach(_ -> apply(Action.DELIVER_LATE_REPORT));
     // Twice, because a report can need a correction, and an erasure that report.
     for (int round = 0;
         round < 2 && !shop.reports().equals(shop.reports(State.RECORDED));
@@ -107,24 +114,21 @@ final class Run {
   }
 
   private void apply(Step step) {
-    world.advance(Step.DURATION);
-    perform(step);
-    world.relay.publish();
-    sender.reconciliation.copyCheckpoint();
-    noteDoubts(step.action());
-    guarantees.checkAfterStep();
+    apply(step, false);
   }
 
-  /** Limit: an event older than notification.reconciliation.max-age is not recovered. */
-  private void noteDoubts(Action action) {
-    Instant now = world.time.instant();
-    boolean fault =
-        action == Action.SEND_AND_LOSE_RESPONSE
-            || action == Action.SEND_AND_CRASH
-            || !sender.isVerified();
-    for (Customer customer : shop.customers()) {
-      customer.inDoubt |=
-          fault || since.computeIfAbsent(customer, _ -> now).plus(Duration.ofDays(3)).isBefore(now);
+  /** Traces a step that is part of another only if it changes something. */
+  private void apply(Step step, boolean ofSequence) {
+    world.advance(Step.DURATION);
+    restores.noteAffectedEmails();
+    shop.noteForgottenCorrections();
+    try {
+      guarantees.faults.during(() -> perform(step));
+      world.relay.publish();
+      sender.reconciliation.copyCheckpoint();
+      guarantees.checkAfterStep();
+    } finally {
+      trace.add(step, ofSequence);
     }
   }
 
@@ -143,6 +147,25 @@ final class Run {
       case ORDER_CASH_ON_DELIVERY ->
           entrances.report(shop.placeForCashOnDelivery(shop.newCustomer(step.target() == 2)));
       case PAY_ON_DELIVERY -> report(step, Edits::canPay, shop::pay);
+      case PAY_AGAIN -> report(step, Customer::hasOrder, each -> shop.pay(shop.returning(each)));
+      case ORDER_LATE ->
+          shop.delay(shop.placeForCashOnDelivery(shop.newCustomer(step.target() > 0)));
+      case PAY_LATE ->
+          shop.delay(
+              shop.pay(
+                  pick(step, Edits::canPay).orElseGet(() -> shop.newCustomer(step.target() > 0))));
+      case CANCEL_LATE -> pick(step, Edits::canCancel).map(shop::cancel).ifPresent(shop::delay);
+      case REVISE_LATE -> pick(step, Edits::canRevise).map(Edits::revise).ifPresent(shop::delay);
+      case REOPEN_LATE -> pick(step, Edits::canReopen).map(Edits::reopen).ifPresent(shop::delay);
+      case DELIVER_LATE_REPORT ->
+          step.pick(shop.reports(State.DELAYED)).ifPresent(entrances::report);
+      case CANCEL_PAST_LATE_REPORT ->
+          report(step, each -> each.hasLateReport() && Edits.canCancel(each), shop::cancel);
+      case REVISE_PAST_LATE_REPORT ->
+          report(step, each -> each.hasLateReport() && Edits.canRevise(each), Edits::revise);
+      case REOPEN -> report(step, Edits::canReopen, Edits::reopen);
+      case CANCEL_BEFORE_ORDER ->
+          entrances.report(shop.cancel(shop.newCustomer(true, step.target() == 1)));
       case CANCEL -> report(step, Edits::canCancel, shop::cancel);
       case REVISE -> report(step, Edits::canRevise, Edits::revise);
       case REFUND -> report(step, each -> each.has(Report.Type.PAYMENT), shop::refund);
@@ -155,10 +178,15 @@ final class Run {
               step,
               each -> each.hasOrder() && !each.has(Report.Type.CANCELLATION),
               shop::shipOrTrack);
-      case CORRECT ->
-          report(step, Customer::isCorrectable, each -> shop.correct(each, Shop.newAddress(each)));
+      case CORRECT -> report(step, Customer::isCorrectable, shop::correct);
       case CORRECT_BY_ROW -> correctionRow(step).ifPresent(entrances::report);
       case CORRECT_BY_INVALID_ROW -> correctionRow(step).ifPresent(entrances::insertInvalid);
+      case CORRECT_BEFORE_ORDER -> entrances.report(shop.correct(shop.newCustomer(true)));
+      case REVISE_AND_CORRECT ->
+          pick(step, each -> each.usesTable && each.isCorrectable() && Edits.canRevise(each))
+              .ifPresent(entrances::reviseAndCorrect);
+      case CORRECT_PAST_ROW ->
+          pick(step, each -> each.hasOpenRow() && each.isCorrectable()).ifPresent(support::correct);
       case CORRECT_BACK ->
           report(
               step,
@@ -188,18 +216,7 @@ final class Run {
       case MESSAGE_TO_STAFF -> reportForNewCustomer(step, guarantees.messages::toStaff);
       case MESSAGE_FOR_ORDER -> report(step, Customer::hasOrder, guarantees.messages::write);
       case MESSAGE_REWRITTEN -> guarantees.messages.rewrite(step, entrances::report);
-      case REPEAT_REPORTS ->
-          pick(
-                  step,
-                  each ->
-                      each.isRecorded()
-                          && (each.usesRevisions || !each.has(Report.Type.CANCELLATION)))
-              .ifPresent(
-                  customer ->
-                      customer.reports.stream()
-                          .filter(each -> each.email != null)
-                          .forEach(entrances::report));
-
+      case REPEAT_REPORTS -> pick(step, _ -> true).ifPresent(this::repeatReports);
       case READ_TABLE -> entrances.readTable();
       case READ_TABLE_WHILE_SENDING -> entrances.readTableWhile(() -> sender.send(Response.ACCEPT));
       case READ_TABLE_AND_CRASH -> entrances.readTableAndCrash();
@@ -211,12 +228,12 @@ final class Run {
       case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
       case SEND_AND_CRASH -> sender.sendAndCrash();
       case VERIFY -> sender.verify();
-      case BEGIN_TO_VERIFY -> sender.reconciliation.verify();
+      case BEGIN_TO_VERIFY -> sender.beginToVerify();
       case RECONCILE -> sender.reconcile();
       case RUN_SCHEDULED_TASKS -> {
         entrances.readTableAndKeepHouse();
         if (world.link.up) {
-          world.orderService.runScheduled(type -> type.getSimpleName().equals("DataExpiry"));
+          world.orderService.runScheduled(_ -> true);
         }
         sender.runScheduledTasks();
       }
@@ -224,6 +241,17 @@ final class Run {
       case WAIT_AN_HOUR -> sender.pass(Duration.ofHours(1));
       case WAIT_A_DAY -> sender.pass(Duration.ofHours(25));
 
+      case WAIT_A_WEEK -> passDays(8);
+      case WAIT_A_MONTH -> passDays(31);
+      case WAIT_A_QUARTER -> passDays(31, 31, 31);
+      case PAY_UNDER_USED_NUMBER -> {
+        // Limit: if a restore lost the first order, the other payment would take its number.
+        Sequences.parse("START_SERVICES PAY_BY_ROW READ_TABLE BACK_UP_ORDERS").forEach(this::apply);
+        entrances.payUnderNumberOf(shop.customers().getLast());
+      }
+      case SHIP_UNDER_USED_NUMBER ->
+          pick(step, each -> each.disputed && each.isCorrectable())
+              .ifPresent(entrances::shipUnderNumberOf);
       case CRASH -> sender.restart();
       case STOP_ORDER_SERVICE -> stopOrderService();
       case SEND_WITHOUT_ORDER_SERVICE -> sendWithoutOrderService();
@@ -232,10 +260,10 @@ final class Run {
         world.link.up = true;
         world.relay.running = true;
       }
-      case RESTART_DATABASE -> world.notifications.changeServer();
+      case RESTART_DATABASE -> restores.restartDatabase();
       case MOVE -> restores.move();
       case REDELIVER -> world.kafka.rewind();
-      case LOSE_KAFKA_RECORDS -> world.kafka.dropRecords();
+      case LOSE_KAFKA_RECORDS -> restores.loseKafkaRecords();
 
       case BACK_UP -> restores.backUpBoth();
       case BACK_UP_ORDERS -> restores.backUpOrders();
@@ -273,7 +301,7 @@ final class Run {
       case SEND_AGAIN -> support.sendAgain(step);
       case SEND_AGAIN_ELSEWHERE -> support.sendAgainElsewhere(step);
       case CONFIRM_ARRIVAL -> support.confirmArrival(step);
-      case SEARCH -> pick(step, this::canBeFound).ifPresent(support::search);
+      case SEARCH -> pick(step, support::canSearch).ifPresent(support::search);
       case COMPARE_VIEWS -> {
         guarantees.views.check();
         guarantees.messages.checkViews();
@@ -288,23 +316,34 @@ final class Run {
       case RESUME -> operator.resume();
       case RETRY_ROW -> step.pick(operator.failedRows()).ifPresent(operator::retry);
       case RETRY_ALL_ROWS -> operator.retryAll();
+      case RETRY_WITH_ANOTHER_ADDRESS ->
+          step.pick(operator.failedCorrections()).ifPresent(operator::retryWithAnotherAddress);
       case DISMISS_ROW -> step.pick(operator.failedRows()).ifPresent(operator::dismiss);
-      case ERASE -> pick(step, this::canBeFound).ifPresent(operator::erase);
+      case ERASE -> pick(step, erasures::canErase).ifPresent(erasures::erase);
+      case ERASE_PAST_ROW ->
+          pick(step, each -> each.hasOpenRow() && erasures.canErase(each))
+              .ifPresent(erasures::erase);
       case ERASE_STANDALONE ->
-          pick(step, each -> canBeFound(each) && !each.hasOrder()).ifPresent(operator::erase);
+          pick(step, each -> !each.hasOrder() && erasures.canErase(each))
+              .ifPresent(erasures::erase);
       case ERASE_FORMER_ADDRESS ->
-          pick(step, each -> canBeFound(each) && each.formerAddress().isPresent())
-              .ifPresent(operator::eraseFormerAddress);
+          pick(step, erasures::canEraseFormerAddress).ifPresent(erasures::eraseFormerAddress);
     }
   }
 
   /** Counts from the latest customer. */
   private Optional<Customer> pick(Step step, Predicate<Customer> suitable) {
-    return step.pick(shop.customers().reversed().stream().filter(suitable).toList());
+    return step.pick(
+        shop.customers().reversed().stream()
+            .filter(each -> !each.closed)
+            .filter(suitable)
+            .toList());
   }
 
-  private boolean canBeFound(Customer customer) {
-    return world.link.up && customer.isRecorded() && !customer.has(Report.Type.ERASURE);
+  private void repeatReports(Customer customer) {
+    customer.reports.stream()
+        .filter(each -> each.email != null && each.state == State.RECORDED)
+        .forEach(entrances::report);
   }
 
   private void report(Step step, Predicate<Customer> suitable, Function<Customer, Report> commit) {
@@ -320,15 +359,26 @@ final class Run {
   }
 
   private Optional<Report> correctionRow(Step step) {
-    return pick(step, each -> each.usesTable && each.isCorrectable())
-        .map(each -> shop.correct(each, Shop.newAddress(each)));
+    return pick(step, each -> each.usesTable && each.isCorrectable()).map(shop::correct);
   }
 
   private void expireRows() {
     for (int round = 0; round < MAX_ROUNDS && !shop.reports(State.WAITING_ROW).isEmpty(); round++) {
       entrances.readTable();
-      world.advance(Duration.ofSeconds(10)); // orders.shop-outbox.max-wait
+      world.advance(Retention.MAX_WAIT);
     }
+  }
+
+  /** Limit: a backup follows, because the manual requires one at least every two days. */
+  private void passDays(int... periods) {
+    ROUTINE.forEach(this::apply);
+    for (int days : periods) {
+      sender.pass(Duration.ofDays(days));
+      world.kafka.expireRecords();
+      apply(Action.RECONCILE);
+      apply(Action.RUN_SCHEDULED_TASKS);
+    }
+    apply(Action.BACK_UP);
   }
 
   /** Limit: notification-service applies only the corrections that it has read. */

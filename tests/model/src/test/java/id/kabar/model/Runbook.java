@@ -22,15 +22,15 @@ final class Runbook {
   private final World world;
   private final Shop shop;
   private final Entrances entrances;
-  private final Operator operator;
+  private final Erasures erasures;
 
   Source source = Source.LOG;
 
-  Runbook(World world, Shop shop, Entrances entrances, Operator operator) {
+  Runbook(World world, Shop shop, Entrances entrances, Erasures erasures) {
     this.world = world;
     this.shop = shop;
     this.entrances = entrances;
-    this.operator = operator;
+    this.erasures = erasures;
   }
 
   void repeatReports() {
@@ -59,31 +59,29 @@ final class Runbook {
     entrances.readTable();
   }
 
-  /** Also repeats the corrections after a lost one, which would otherwise undo them. */
   void repeatCorrectionsAndErasures() {
-    for (Customer customer : shop.customers()) {
-      List<Report> corrections = customer.all(Report.Type.CORRECTION);
-      if (world.link.up
-          && corrections.stream().noneMatch(each -> each.state == State.WAITING_ROW)) {
-        corrections.stream()
-            .dropWhile(each -> each.state != State.OWED)
-            .toList()
-            .forEach(this::repeatCorrection);
-      }
-      if (world.link.up && customer.isRecorded()) {
-        customer.reports.stream()
-            .filter(each -> each.isErasure() && each.state == State.OWED)
-            .forEach(operator::erase);
+    if (world.link.up) {
+      shop.customers().forEach(this::repeatCorrections);
+      for (Report erasure : shop.reports(State.OWED)) {
+        if (erasure.isErasure() && erasures.isReady(erasure.customer)) {
+          erasures.apply(erasure);
+        }
       }
     }
   }
 
-  private void repeatCorrection(Report correction) {
-    world.advance(Duration.ofMillis(1));
-    if (correction.state == State.FAILED_ROW) {
-      operator.dismiss(correction);
+  /** Limit: a request always applies, so the newest address must follow an older one again. */
+  private void repeatCorrections(Customer customer) {
+    List<Report> corrections = customer.all(Report.Type.CORRECTION);
+    List<Report> owed = corrections.stream().filter(each -> each.state == State.OWED).toList();
+    owed.forEach(this::post);
+    if (owed.stream().anyMatch(each -> each.inKabar) && !owed.contains(corrections.getLast())) {
+      post(shop.correct(customer, customer.address()));
     }
-    correction.state = State.OWED;
+  }
+
+  private void post(Report correction) {
+    world.advance(Duration.ofMillis(1));
     entrances.post(correction);
   }
 

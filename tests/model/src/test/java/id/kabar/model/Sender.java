@@ -1,5 +1,6 @@
 package id.kabar.model;
 
+import id.kabar.model.Faults.Fault;
 import id.kabar.model.RestorableDatabase.Backup;
 import id.kabar.model.SimulatedProvider.Response;
 import id.kabar.notification.event.NewEmail;
@@ -7,9 +8,11 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.maintenance.Pruning;
 import id.kabar.notification.reconciliation.GivenReconciliation;
 import id.kabar.notification.sending.GivenSending;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,15 +25,16 @@ final class Sender {
       Pattern.compile("\\.(kafka|alerts)\\.|DeadLetterCopies|Retention");
 
   private final World world;
-  private final Duplicates duplicates;
+  private final Guarantees guarantees;
   private final GivenSending sending;
   private final List<ClaimedEmail> claimed = new ArrayList<>();
 
   final GivenReconciliation reconciliation;
+  private Instant verifiedAt = Instant.MIN;
 
-  Sender(World world, Duplicates duplicates) {
+  Sender(World world, Guarantees guarantees) {
     this.world = world;
-    this.duplicates = duplicates;
+    this.guarantees = guarantees;
     this.sending = new GivenSending(world.notificationService.beans());
     this.reconciliation = new GivenReconciliation(world.notificationService.beans());
   }
@@ -56,6 +60,7 @@ final class Sender {
     }
   }
 
+  /** Limit: it reads the inbox, because a claim that finds nothing is much slower. */
   boolean hasWaitingEmails() {
     return world
         .notifications
@@ -88,12 +93,17 @@ final class Sender {
       sending.send(claimed.getFirst());
       world.provider.duringCalls(() -> {});
       duringCall.forEach(world.notifications::returnTo);
-      duplicates.noteCheckpointNotCopied(claimed.getFirst().eventId());
+      guarantees.duplicates.noteCheckpointNotCopied(claimed.getFirst().eventId());
     }
     restart();
   }
 
+  /** Limit: after a crash, Kabar cannot tell which of its claimed emails it had begun to send. */
   void restart() {
+    claimed.forEach(
+        each ->
+            guarantees.faults.note(
+                guarantees.ledger.nameOf(each.eventId()), Fault.CALL_INTERRUPTED));
     claimed.clear();
     world.notificationService.crash();
     reconciliation.start();
@@ -101,12 +111,23 @@ final class Sender {
 
   /** On a new server, the first poll only starts a grace period. */
   void verify() {
-    reconciliation.verify();
+    beginToVerify();
     world.advance(Step.DURATION);
-    reconciliation.verify();
+    beginToVerify();
   }
 
-  boolean isVerified() {
+  void beginToVerify() {
+    reconciliation.verify();
+    if (isVerified()) {
+      verifiedAt = world.time.instant();
+    }
+  }
+
+  boolean hasVerifiedAfter(Instant time) {
+    return verifiedAt.isAfter(time);
+  }
+
+  private boolean isVerified() {
     return world.notificationService.beans().getBean(LedgerCheckpoints.class).state()
         != LedgerState.UNVERIFIED;
   }
@@ -119,6 +140,9 @@ final class Sender {
 
   void runScheduledTasks() {
     world.notificationService.runScheduled(type -> !NOT_SIMULATED.matcher(type.getName()).find());
+    Pruning pruning = world.notificationService.beans().getBean(Pruning.class);
+    pruning.pruneDeadLetters();
+    pruning.pruneLedger(Retention.KAFKA);
   }
 
   /** An instance makes no call after its claim has expired, so it finishes its claims first. */

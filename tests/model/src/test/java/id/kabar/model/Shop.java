@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.model.Report.State;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,17 +34,65 @@ final class Shop {
     return reports().stream().filter(each -> each.state == state).toList();
   }
 
+  /** The report that causes this email. */
   Report reportOf(EmailName email) {
-    Optional<Report> report = reports().stream().filter(each -> email.equals(each.email)).findAny();
+    Optional<Report> report =
+        reports().stream()
+            .filter(each -> email.equals(each.email))
+            .findAny()
+            .or(() -> cancellationBeforeItsPayment(email));
     Guarantee.NO_EMAIL_WITHOUT_COMMIT.require(report.isPresent(), email::toString);
     return report.orElseThrow();
   }
 
+  /** Kabar mails it as that of an unpaid order. */
+  private Optional<Report> cancellationBeforeItsPayment(EmailName email) {
+    return reports().stream()
+        .filter(each -> each.is(Report.Type.CANCELLATION) && each.possibleEmails().contains(email))
+        .filter(each -> each.customer.all(Report.Type.PAYMENT).getFirst().outOfTurn)
+        .findAny();
+  }
+
+  /** Includes that customer. */
+  List<Customer> sharingAnAddressWith(Customer customer) {
+    return customers.stream()
+        .filter(each -> !Collections.disjoint(each.addresses(), customer.addresses()))
+        .toList();
+  }
+
   Customer newCustomer(boolean usesTable) {
-    customers.add(new Customer("n" + customers.size(), usesTable, customers.size() % 3 != 2));
+    return newCustomer(usesTable, customers.size() % 3 != 2);
+  }
+
+  Customer newCustomer(boolean usesTable, boolean usesRevisions) {
+    customers.add(new Customer("n" + customers.size(), usesTable, usesRevisions));
     customers.getLast().brand =
         Brands.EXISTING.get((customers.size() - 1) % Brands.EXISTING.size());
     return customers.getLast();
+  }
+
+  /** Begins another order with the current address of an earlier one. */
+  Customer returning(Customer earlier) {
+    Customer again = newCustomer(earlier.usesTable);
+    again.firstAddress = earlier.address();
+    return again;
+  }
+
+  /** The shop's queue holds the report back. A late payment states when it was made. */
+  void delay(Report report) {
+    report.state = State.DELAYED;
+    report.outOfTurn = true;
+    if (report.is(Report.Type.PAYMENT)) {
+      report.body.put("paidAt", now());
+    }
+  }
+
+  /** Limit: Kabar keeps a correction without an order only as long as its rejected report. */
+  void noteForgottenCorrections() {
+    Instant cutOff = clock.instant().minus(Retention.REJECTED_REPORT);
+    for (Report failed : reports(State.FAILED_ROW)) {
+      failed.forgotten |= failed.is(Report.Type.CORRECTION) && failed.listedAt.isBefore(cutOff);
+    }
   }
 
   Report placeForCashOnDelivery(Customer customer) {
@@ -106,6 +156,10 @@ final class Shop {
         Map.of("orderNumber", customer.number, "customerEmail", address));
   }
 
+  Report correct(Customer customer) {
+    return correct(customer, newAddress(customer));
+  }
+
   static String newAddress(Customer customer) {
     return customer.mailbox("v" + customer.addresses().size());
   }
@@ -145,8 +199,7 @@ final class Shop {
   }
 
   Report requestMisspeltKind(Customer customer) {
-    customer.hadFailure = true;
-    return request(customer, "ntoe");
+    return request(customer, Brands.MISSPELT_KIND);
   }
 
   /** The rows of every other customer omit their time. */

@@ -3,6 +3,7 @@ package id.kabar.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.ledger.CheckpointCopy;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,9 +23,15 @@ public final class SimulatedKafka implements CheckpointCopy {
   private final List<UUID> eventIds = new ArrayList<>();
   private final Set<UUID> dropped = new HashSet<>();
 
+  private final Clock clock;
   private int start;
   private int committed;
   private long checkpoint;
+  private Instant checkpointAt = Instant.MIN;
+
+  SimulatedKafka(Clock clock) {
+    this.clock = clock;
+  }
 
   void publish(UUID id, String key, String payload, Map<String, String> fields, Instant at) {
     var headers = new RecordHeaders();
@@ -62,10 +69,27 @@ public final class SimulatedKafka implements CheckpointCopy {
     committed = start;
   }
 
+  /** Drops the records that are past the topics' retention. */
+  void expireRecords() {
+    start = records.size() - since(clock.instant().minus(Retention.KAFKA)).size();
+    dropped.addAll(eventIds.subList(0, start));
+    committed = Math.max(committed, start);
+  }
+
+  List<UUID> unread() {
+    return eventIds.subList(committed, eventIds.size());
+  }
+
+  /** When the checkpoint last advanced, as sending makes it. */
+  Instant checkpointAt() {
+    return checkpointAt;
+  }
+
   /** A new, empty cluster. */
   void replace() {
     dropRecords();
     checkpoint = 0;
+    checkpointAt = Instant.MIN;
   }
 
   boolean hasDropped(UUID event) {
@@ -102,6 +126,7 @@ public final class SimulatedKafka implements CheckpointCopy {
   @Override
   public void write(long position) {
     checkpoint = position;
+    checkpointAt = clock.instant();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package id.kabar.model;
 
+import id.kabar.model.Faults.Fault;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
@@ -10,7 +11,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** Records every email that it accepts. With idempotency keys, it keeps each for a day. */
@@ -29,7 +32,7 @@ final class SimulatedProvider implements EmailProvider {
 
   private final Clock clock;
   private final List<Message> accepted = new ArrayList<>();
-  private final List<EmailName> rejected = new ArrayList<>();
+  private final Map<EmailName, Fault> faults = new HashMap<>();
 
   private boolean keys;
   private Response next = Response.ACCEPT;
@@ -41,7 +44,7 @@ final class SimulatedProvider implements EmailProvider {
 
   void reset(boolean supportsKeys) {
     accepted.clear();
-    rejected.clear();
+    faults.clear();
     next = Response.ACCEPT;
     duringCall = () -> {};
     keys = supportsKeys;
@@ -64,8 +67,11 @@ final class SimulatedProvider implements EmailProvider {
     return accepted.stream().filter(each -> each.email().equals(email)).toList();
   }
 
-  List<EmailName> rejected() {
-    return rejected;
+  /** Returns the calls that have failed since the previous invocation. */
+  Map<EmailName, Fault> takeFaults() {
+    Map<EmailName, Fault> taken = Map.copyOf(faults);
+    faults.clear();
+    return taken;
   }
 
   @Override
@@ -95,6 +101,7 @@ final class SimulatedProvider implements EmailProvider {
             .findFirst()
             .orElseGet(() -> accept(key, email, response));
     if (response == Response.LOST) {
+      faults.put(message.email(), Fault.CALL_INTERRUPTED);
       throw new EmailNotSent(
           FailureReport.noResponse(Stage.HTTP_REQUEST, "timeout").withHint(FailureKind.UNKNOWN));
     }
@@ -103,7 +110,7 @@ final class SimulatedProvider implements EmailProvider {
 
   private Message accept(UUID key, Email email, Response response) {
     if (response == Response.REJECT) {
-      rejected.add(EmailName.parse(email.subject()));
+      faults.put(EmailName.parse(email.subject()), Fault.REJECTED);
       throw new EmailNotSent(
           FailureReport.http(422, null, "invalid content").withHint(FailureKind.REJECTED));
     }

@@ -6,6 +6,7 @@ import static org.mockito.Mockito.withSettings;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class SimulatedRelay {
   private final Clock clock;
   private final Map<UUID, EmailName> emails = new LinkedHashMap<>();
 
+  private final Map<EmailName, Instant> firstEvents = new HashMap<>();
   private volatile Runnable onWakeUp = () -> {};
 
   boolean running = true;
@@ -44,6 +46,7 @@ final class SimulatedRelay {
 
   void reset() {
     emails.clear();
+    firstEvents.clear();
     running = true;
   }
 
@@ -82,8 +85,10 @@ final class SimulatedRelay {
   void publish() {
     for (Event event :
         orders.sql("select * from outbox_event order by position").query(Event.class).list()) {
-      emails.computeIfAbsent(
-          event.id(), _ -> EmailName.ofEvent(event.eventType(), event.payload()));
+      EmailName email =
+          emails.computeIfAbsent(
+              event.id(), _ -> EmailName.ofEvent(event.eventType(), event.payload()));
+      firstEvents.putIfAbsent(email, event.createdAt());
       if (running) {
         kafka.publish(
             event.id(), event.aggregateId(), event.payload(), headersOf(event), clock.instant());
@@ -105,6 +110,15 @@ final class SimulatedRelay {
   /** Every event that was ever in the outbox, by id. */
   Map<UUID, EmailName> emails() {
     return emails;
+  }
+
+  List<UUID> unpublished() {
+    return orders.sql("select id from outbox_event").query(UUID.class).list();
+  }
+
+  /** {@link Instant#MAX} if it has none. */
+  Instant firstEventAt(EmailName email) {
+    return firstEvents.getOrDefault(email, Instant.MAX);
   }
 
   /** After a restore, an email can have several. */

@@ -42,6 +42,15 @@ final class SteppedService implements AutoCloseable {
     boolean succeeded() {
       return status < 300;
     }
+
+    boolean isProblem(String type) {
+      return body.path("type").asString("").endsWith("/" + type);
+    }
+
+    JsonNode requireSuccess() {
+      Guarantee.NO_ERROR.require(succeeded(), this::toString);
+      return body;
+    }
   }
 
   /** They hold no state of an instance, and are slow to create. */

@@ -1,6 +1,5 @@
 package id.kabar.model;
 
-import id.kabar.model.Report.State;
 import id.kabar.model.SteppedService.Reply;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,12 +54,9 @@ final class Support {
         });
   }
 
-  /** The correction holds even if the resend is rejected. A waiting row would replace it. */
+  /** The correction holds even if the resend is rejected. */
   private void correct(Customer customer, Consumer<String> request) {
-    if (world.link.up
-        && entrances.orderIdOf(customer).isPresent()
-        && customer.all(Report.Type.CORRECTION).stream()
-            .noneMatch(each -> each.state == State.WAITING_ROW)) {
+    if (world.link.up && entrances.orderIdOf(customer).isPresent()) {
       String address = Shop.newAddress(customer);
       request.accept(address);
       shop.correct(customer, address).markRecorded(world.time.instant());
@@ -97,7 +93,7 @@ final class Support {
     Map<String, Object> request = new HashMap<>(fields);
     request.put("key", newKey());
     Reply reply = post(email, "/send-again", request);
-    boolean warned = reply.body().path("type").asString("").endsWith("/may-have-arrived");
+    boolean warned = reply.isProblem("may-have-arrived");
     if (warned) {
       request.put("acceptDuplicate", true);
       reply = post(email, "/send-again", request);
@@ -122,6 +118,14 @@ final class Support {
                 .toList())
         .filter(email -> post(email, "/arrived", Map.of()).succeeded())
         .ifPresent(email -> guarantees.ledger.permitAsSent(Views.idOf(email)));
+  }
+
+  boolean canSearch(Customer customer) {
+    return world.link.up
+        && customer.isRecorded()
+        && !customer.hasUnreportedOrder()
+        && !customer.hasOpenCorrection()
+        && !customer.has(Report.Type.ERASURE);
   }
 
   void search(Customer customer) {

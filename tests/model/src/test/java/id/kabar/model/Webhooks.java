@@ -2,6 +2,7 @@ package id.kabar.model;
 
 import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
 
+import id.kabar.model.Faults.Fault;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import java.util.List;
@@ -11,12 +12,10 @@ import java.util.UUID;
 final class Webhooks {
 
   private final World world;
-  private final Shop shop;
   private final Guarantees guarantees;
 
-  Webhooks(World world, Shop shop, Guarantees guarantees) {
+  Webhooks(World world, Guarantees guarantees) {
     this.world = world;
-    this.shop = shop;
     this.guarantees = guarantees;
   }
 
@@ -26,7 +25,7 @@ final class Webhooks {
             message -> {
               if (kind != ReportKind.DELIVERED) {
                 guarantees.duplicates.noteNotArrived(message);
-                shop.reportOf(message.email()).customer.hadFailure = true;
+                guarantees.faults.note(message.email(), Fault.NOT_ARRIVED);
               }
               add(message.id(), message.key(), kind);
             });
@@ -37,8 +36,8 @@ final class Webhooks {
     step.pick(List.copyOf(world.relay.emails().keySet()).reversed())
         .ifPresent(
             event -> {
-              if (shop.reportOf(guarantees.ledger.nameOf(event)).customer.inDoubt
-                  || guarantees.ledger.isSending(event)) {
+              EmailName email = guarantees.ledger.nameOf(event);
+              if (guarantees.faults.obscure(email) || guarantees.ledger.claimed().contains(email)) {
                 guarantees.ledger.permitAsSent(event);
                 guarantees.accounts.noteDiscarded(event);
               }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import org.flywaydb.core.Flyway;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import tools.jackson.databind.JsonNode;
 
 /** Both services, their databases and the shop's, with a simulated Kafka, provider and time. */
 final class World implements AutoCloseable {
@@ -34,7 +36,7 @@ final class World implements AutoCloseable {
   }
 
   final VirtualTime time = new VirtualTime();
-  final SimulatedKafka kafka = new SimulatedKafka();
+  final SimulatedKafka kafka = new SimulatedKafka(time);
   final SimulatedProvider provider = new SimulatedProvider(time);
   final RestorableDatabase shopDatabase =
       new RestorableDatabase("shop", "order_service", time, World::createShopTable);
@@ -114,6 +116,14 @@ final class World implements AutoCloseable {
     orderService.crash();
     Brands.resetFolders();
     reloadTemplates();
+  }
+
+  Optional<JsonNode> orderOf(Customer customer) {
+    return orderService
+        .get("/orders?orderNumber=" + customer.number)
+        .required("orders")
+        .valueStream()
+        .findAny();
   }
 
   void reloadTemplates() {

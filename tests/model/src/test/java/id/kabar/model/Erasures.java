@@ -1,0 +1,149 @@
+package id.kabar.model;
+
+import static id.kabar.model.Report.Type.CORRECTION;
+import static id.kabar.model.Report.Type.ERASURE;
+import static id.kabar.model.Report.Type.ERASURE_OF_FORMER_ADDRESS;
+
+import id.kabar.model.Report.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Erases an address as {@code kabar erase} does, and determines the orders that this covers. */
+final class Erasures {
+
+  private final World world;
+  private final Shop shop;
+  private final Entrances entrances;
+  private final Privacy privacy;
+
+  Erasures(World world, Shop shop, Entrances entrances, Privacy privacy) {
+    this.world = world;
+    this.shop = shop;
+    this.entrances = entrances;
+    this.privacy = privacy;
+  }
+
+  boolean canErase(Customer customer) {
+    return !customer.has(ERASURE)
+        && customer.reports.stream().anyMatch(each -> each.inKabar || each.isOpenRow())
+        && isReady(customer);
+  }
+
+  boolean canEraseFormerAddress(Customer customer) {
+    return canErase(customer) && formerAddressOf(customer).isPresent();
+  }
+
+  /** Limit: after a restore, the manual has the lost reports repeated before any erasure. */
+  boolean isReady(Customer customer) {
+    return world.link.up
+        && shop.sharingAnAddressWith(customer).stream()
+            .flatMap(each -> each.reports.stream())
+            .noneMatch(each -> each.lost && each.state == State.OWED && !each.isErasure());
+  }
+
+  void erase(Customer customer) {
+    apply(customer.add(ERASURE, null, Map.of()));
+  }
+
+  /** A stranger who got a misaddressed email requests erasure. */
+  void eraseFormerAddress(Customer customer) {
+    String address = formerAddressOf(customer).orElseThrow();
+    apply(customer.add(ERASURE_OF_FORMER_ADDRESS, null, Map.of("address", address)));
+  }
+
+  /** Limit: an address is a former one only once Kabar has applied its correction. */
+  private Optional<String> formerAddressOf(Customer customer) {
+    return customer
+        .formerAddress()
+        .filter(customer.addressesInKabar()::contains)
+        .filter(
+            former -> entrances.addressOf(customer).filter(it -> !it.equals(former)).isPresent());
+  }
+
+  /** The customer names the address at which they receive their email. */
+  private String addressOf(Customer customer) {
+    return customer
+        .rightAddress
+        .or(() -> entrances.addressOf(customer))
+        .or(
+            () ->
+                customer.reports.reversed().stream()
+                    .filter(each -> each.setsAddress() && (each.inKabar || each.isOpenRow()))
+                    .map(Report::address)
+                    .findFirst())
+        .orElseGet(customer::address);
+  }
+
+  void apply(Report erasure) {
+    boolean formerOnly = !erasure.is(ERASURE);
+    String address = formerOnly ? erasure.text("address") : addressOf(erasure.customer);
+    List<Report> covered = new ArrayList<>(List.of(erasure));
+    for (Customer other : shop.sharingAnAddressWith(erasure.customer)) {
+      if (other != erasure.customer) {
+        erasureOf(other, address, formerOnly).ifPresent(covered::add);
+      }
+    }
+    List<Customer> unknown =
+        covered.stream()
+            .filter(each -> each.is(ERASURE) && entrances.isUnknown(each.customer))
+            .map(each -> each.customer)
+            .toList();
+    if (!request(address, formerOnly)) {
+      covered.forEach(each -> each.state = State.ABANDONED);
+      return;
+    }
+    covered.forEach(each -> each.markRecorded(world.time.instant()));
+    covered.forEach(each -> entrances.readErasedRows(each.customer));
+    unknown.forEach(Customer::close);
+    covered.forEach(each -> privacy.checkErasure(each, Set.of()));
+  }
+
+  /** Another order that has, or has had, the same address. */
+  private Optional<Report> erasureOf(Customer other, String address, boolean formerOnly) {
+    boolean hasHadIt =
+        entrances.isUnknown(other)
+            ? other.reports.stream()
+                .anyMatch(each -> each.isOpenRow() && address.equals(each.address()))
+            : other.addressesInKabar().contains(address) || address.equals(addressOf(other));
+    if (!hasHadIt || other.hasInKabar(ERASURE) || other.hasErasedInKabar(address)) {
+      return Optional.empty();
+    }
+    boolean kept = formerOnly && other.has(CORRECTION) && !address.equals(addressOf(other));
+    return Optional.of(
+        other.add(kept ? ERASURE_OF_FORMER_ADDRESS : ERASURE, null, Map.of("address", address)));
+  }
+
+  /** Kabar refuses to erase a former address of an order whose failed correction leaves it open. */
+  private boolean request(String address, boolean formerOnly) {
+    world.relay.publish();
+    var reply =
+        world.orderService.post(
+            formerOnly ? "/erasures/former-only" : "/erasures", Map.of("address", address));
+    if (formerOnly
+        && reply.isProblem("address-in-doubt")
+        && shop.customers().stream()
+            .anyMatch(each -> each.addresses().contains(address) && each.hasOpenCorrection())) {
+      return false;
+    }
+    JsonNode erased = reply.requireSuccess();
+    List<JsonNode> ids =
+        Stream.of("orderIds", "emailIds")
+            .flatMap(field -> erased.required(field).valueStream())
+            .toList();
+    world
+        .notificationService
+        .post(
+            "/erasures",
+            Map.of(
+                "addresses", erased.required("addresses"),
+                "orders", ids,
+                "kept", erased.required("keptIds")))
+        .requireSuccess();
+    return true;
+  }
+}

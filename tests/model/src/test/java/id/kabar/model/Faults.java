@@ -1,0 +1,160 @@
+package id.kabar.model;
+
+import static id.kabar.model.Faults.Fault.ADDRESS_IN_DOUBT;
+import static id.kabar.model.Faults.Fault.CALL_INTERRUPTED;
+import static id.kabar.model.Faults.Fault.DATABASE_RESTARTED;
+import static id.kabar.model.Faults.Fault.EVENT_LOST;
+import static id.kabar.model.Faults.Fault.LEDGER_LOST;
+import static id.kabar.model.Faults.Fault.NOT_ARRIVED;
+import static id.kabar.model.Faults.Fault.REJECTED;
+import static id.kabar.model.Faults.Fault.REPORT_LOST;
+import static id.kabar.model.Faults.Fault.ROW_RECOVERED;
+import static id.kabar.model.Faults.Fault.TEMPLATES_MISSING;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** The faults that each email has met. Only its own faults justify that Kabar withholds it. */
+final class Faults {
+
+  enum Fault {
+    /** The response was lost, or the instance was killed while it had claimed the email. */
+    CALL_INTERRUPTED,
+    /** By the provider. */
+    REJECTED,
+    /** According to a delivery report. */
+    NOT_ARRIVED,
+    TEMPLATES_MISSING,
+    ADDRESS_IN_DOUBT,
+    /** Neither the outbox, Kafka's unread records nor the ledger had its event after a loss. */
+    EVENT_LOST,
+    /** Its event existed before the ledger was verified on a new server. */
+    DATABASE_RESTARTED,
+    /** It may have been sent in the period that a restore of {@code notifications} lost. */
+    LEDGER_LOST,
+    /** In a restore of {@code orders}. */
+    REPORT_LOST,
+    /** The same, and the shop's table still had it. */
+    ROW_RECOVERED
+  }
+
+  /** Kabar stops an hour before the provider's keys expire. */
+  private static final Duration KEY_VALIDITY = Duration.ofHours(23);
+
+  private record Period(Instant first, Instant last) {}
+
+  private final World world;
+  private final Shop shop;
+  private final Map<EmailName, Map<Fault, Period>> faults = new HashMap<>();
+
+  Faults(World world, Shop shop) {
+    this.world = world;
+    this.shop = shop;
+  }
+
+  void note(EmailName email, Fault fault) {
+    Instant now = world.time.instant();
+    faults
+        .computeIfAbsent(email, _ -> new EnumMap<>(Fault.class))
+        .merge(fault, new Period(now, now), (earlier, _) -> new Period(earlier.first(), now));
+  }
+
+  void note(Report report, Fault fault) {
+    report.possibleEmails().forEach(email -> note(email, fault));
+  }
+
+  /** Runs a step, and notes the faults that hold before or after it. */
+  void during(Runnable step) {
+    Map<Report, Fault> before = lasting();
+    step.run();
+    before.forEach(this::note);
+    lasting().forEach(this::note);
+    world.provider.takeFaults().forEach(this::note);
+  }
+
+  private Map<Report, Fault> lasting() {
+    Map<Report, Fault> lasting = new HashMap<>();
+    for (Report report : shop.reports()) {
+      if (Brands.lacksTemplates(report)) {
+        lasting.put(report, TEMPLATES_MISSING);
+      } else if (!report.body.containsKey("to") && report.customer.isAddressInDoubt()) {
+        lasting.put(report, ADDRESS_IN_DOUBT);
+      }
+    }
+    return lasting;
+  }
+
+  Set<Fault> of(EmailName email) {
+    return faults.getOrDefault(email, Map.of()).keySet();
+  }
+
+  /** Whether Kabar may have kept the email back, or received it late. */
+  boolean mayHaveDelayed(EmailName email) {
+    return of(email).stream().anyMatch(fault -> fault != DATABASE_RESTARTED);
+  }
+
+  /**
+   * Whether a fault justifies a dead letter.
+   *
+   * @param code OUTCOME_UNKNOWN, or else its reason, or else its cause
+   */
+  boolean justify(EmailName email, String code, Instant failedAt) {
+    Set<Fault> met = of(email);
+    return switch (code) {
+      case "OUTCOME_UNKNOWN" ->
+          mayHaveLostItsRecord(email) || (met.contains(CALL_INTERRUPTED) && !canRepeatCall(email));
+      case "REJECTED" -> met.contains(REJECTED);
+      case "BOUNCED", "NOT_SENT_BY_PROVIDER" -> met.contains(NOT_ARRIVED);
+      case "TEMPLATES_MISSING" -> lastedUntil(email, TEMPLATES_MISSING, failedAt);
+      case "ADDRESS_IN_DOUBT" -> lastedUntil(email, ADDRESS_IN_DOUBT, failedAt);
+      case "REQUEST_LOST" -> met.contains(REPORT_LOST);
+      case "UNEXPECTED" -> hasLostItsFiles(email);
+      default -> false;
+    };
+  }
+
+  /** Whether Kabar cannot know if the provider has accepted the email. */
+  boolean obscure(EmailName email) {
+    return mayHaveLostItsRecord(email) || of(email).contains(CALL_INTERRUPTED);
+  }
+
+  private boolean mayHaveLostItsRecord(EmailName email) {
+    Set<Fault> met = of(email);
+    // Limit: a report that is repeated under another event id is never sent automatically.
+    boolean underAnotherId = met.contains(REPORT_LOST) && world.relay.eventsOf(email).size() > 1;
+    // Limit: a lost event is sent automatically only within notification.reconciliation.max-age.
+    boolean unrecoverable =
+        met.contains(EVENT_LOST)
+            && (met.contains(DATABASE_RESTARTED)
+                || met.contains(REPORT_LOST)
+                || isOlderThan(email, Retention.MISSING_EVENT));
+    return met.contains(LEDGER_LOST)
+        || met.contains(ROW_RECOVERED)
+        || underAnotherId
+        || unrecoverable;
+  }
+
+  private boolean canRepeatCall(EmailName email) {
+    Instant interrupted = faults.get(email).get(CALL_INTERRUPTED).first();
+    return world.provider.supportsIdempotencyKeys()
+        && interrupted.plus(KEY_VALIDITY).isAfter(world.time.instant());
+  }
+
+  /** Limit: an email cannot be sent after orders.attachments.retention. */
+  private boolean hasLostItsFiles(EmailName email) {
+    return shop.reportOf(email).body.containsKey("attachments")
+        && isOlderThan(email, Retention.FILES);
+  }
+
+  private boolean lastedUntil(EmailName email, Fault fault, Instant time) {
+    return of(email).contains(fault) && !faults.get(email).get(fault).last().isBefore(time);
+  }
+
+  private boolean isOlderThan(EmailName email, Duration age) {
+    return world.relay.firstEventAt(email).isBefore(world.time.instant().minus(age));
+  }
+}

@@ -1,0 +1,120 @@
+package id.kabar.model;
+
+import static id.kabar.model.Report.Type.CANCELLATION;
+import static id.kabar.model.Report.Type.CORRECTION;
+import static id.kabar.model.Report.Type.EMAIL;
+import static id.kabar.model.Report.Type.ERASURE;
+import static id.kabar.model.Report.Type.PAYMENT;
+import static id.kabar.model.Report.Type.REFUND;
+import static id.kabar.model.Report.Type.SHIPMENT;
+import static java.util.stream.Collectors.toCollection;
+
+import id.kabar.model.Report.State;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The causes for which Kabar may reject one report, given the reports that it has. */
+final class Rejections {
+
+  enum Cause {
+    INVALID,
+    /** Limit: a row cannot be recovered or retried once its payload has expired. */
+    PAYLOAD_EXPIRED,
+    CUSTOMER_ERASED,
+    /** Its order or payment is missing. */
+    EARLY,
+    REFUND_TOO_LARGE,
+    /** Limit: only a payment with a revision reopens a cancelled order. */
+    ORDER_CANCELLED,
+    /** The email of a cancellation row would say that no payment is due. */
+    PAYMENT_REJECTED,
+    /** The order has never had the report's address. */
+    OTHER_ADDRESS,
+    /** Another report has failed for its address, so this row may be about either customer. */
+    NUMBER_DISPUTED,
+    ADDRESS_IN_DOUBT
+  }
+
+  private Rejections() {}
+
+  /** Records the causes in the report, and fails if there is none. */
+  static void justify(Report report, Instant now, Object rejection) {
+    Set<Cause> causes = EnumSet.allOf(Cause.class);
+    causes.removeIf(cause -> !applies(cause, report, now));
+    report.markRejected(causes, now);
+    Guarantee.VALID_REPORT_IS_ACCEPTED.require(!causes.isEmpty(), () -> report + ": " + rejection);
+  }
+
+  private static boolean applies(Cause cause, Report report, Instant now) {
+    Customer customer = report.customer;
+    boolean isRow = report.state == State.FAILED_ROW;
+    return switch (cause) {
+      case INVALID -> report.invalid;
+      case PAYLOAD_EXPIRED ->
+          isRow
+              && (Expiries.isExpired(report, now)
+                  || (report.lost
+                      && report.insertedAt.isBefore(now.minus(Retention.DONE_PAYLOAD))));
+      case CUSTOMER_ERASED -> report.is(CORRECTION, EMAIL) && customer.hasInKabar(ERASURE);
+      case EARLY ->
+          isEarly(report) && (!isRow || report.insertedAt.plus(Retention.MAX_WAIT).isBefore(now));
+      case REFUND_TOO_LARGE -> report.is(REFUND) && Edits.exceedsTotalInKabar(report);
+      case ORDER_CANCELLED ->
+          report.is(PAYMENT)
+              && !customer.usesRevisions
+              && customer.hasInKabar(Report.Type.ORDER)
+              && customer.hasInKabar(CANCELLATION);
+      case PAYMENT_REJECTED ->
+          isRow
+              && report.is(CANCELLATION)
+              && customer.all(PAYMENT).stream().anyMatch(Report::isRejected);
+      case OTHER_ADDRESS ->
+          report.carriesOrder()
+              && customer.hasOrderInKabar()
+              && !customer.addressesInKabar().contains(report.address());
+      case NUMBER_DISPUTED -> isRow && isDisputed(report);
+      case ADDRESS_IN_DOUBT -> isRow && !report.is(CORRECTION) && customer.hasOpenCorrection();
+    };
+  }
+
+  static boolean isEarly(Report report) {
+    Customer customer = report.customer;
+    if (report.is(REFUND, SHIPMENT) && !customer.hasInKabar(PAYMENT)) {
+      return report.is(REFUND) || !Edits.isPaidLaterInKabar(customer);
+    }
+    return report.body.containsKey("orderNumber")
+        && !report.carriesOrder()
+        && !customer.hasOrderInKabar();
+  }
+
+  /** A correction resolves the dispute if it names the address of the disputed report. */
+  private static boolean isDisputed(Report report) {
+    Customer customer = report.customer;
+    List<Report> orders = customer.reports.stream().filter(Report::carriesOrder).toList();
+    List<Report> waitingBefore =
+        orders.stream()
+            .filter(each -> each.state == State.WAITING_ROW && each.row < report.row)
+            .sorted(Comparator.comparing(each -> each.row))
+            .toList();
+    Set<String> disputed =
+        Stream.concat(
+                orders.stream()
+                    .filter(
+                        each -> each.isRejected() && each.rejections.contains(Cause.OTHER_ADDRESS)),
+                waitingBefore.stream())
+            .map(Report::address)
+            .collect(toCollection(HashSet::new));
+    customer.addressesInKabar().forEach(disputed::remove);
+    if (!customer.hasOrderInKabar() && !waitingBefore.isEmpty()) {
+      disputed.remove(waitingBefore.getFirst().address());
+    }
+    return !report.carriesOrder()
+        && (customer.disputed || !disputed.isEmpty())
+        && !(report.is(CORRECTION) && disputed.contains(report.address()));
+  }
+}

@@ -1,0 +1,19 @@
+package id.kabar.model;
+
+import java.time.Duration;
+
+/** Kabar's default periods, as the manual states them. */
+final class Retention {
+
+  /** order-service.properties shortens it. */
+  static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
+  static final Duration DONE_PAYLOAD = Duration.ofDays(2);
+  static final Duration MISSING_EVENT = Duration.ofDays(3);
+  static final Duration KAFKA = Duration.ofDays(7);
+  static final Duration FILES = Duration.ofDays(30);
+  static final Duration REJECTED_REPORT = Duration.ofDays(30);
+  static final Duration LEDGER = Duration.ofDays(45);
+
+  private Retention() {}
+}
