@@ -26,6 +26,8 @@ enum Action {
   SEND(Theme.ALWAYS, 5),
   VERIFY(Theme.ALWAYS, 2),
   RECONCILE(Theme.ALWAYS, 1),
+  /** Outcomes are posted, and they and the requested changes are written to the shop's table. */
+  UPDATE_TABLE(Theme.ALWAYS, 2),
   /** The services work off everything, before a later fault can hide what an earlier one did. */
   RECOVER(Theme.ALWAYS, 2),
   /** Claims expire. */
@@ -56,6 +58,11 @@ enum Action {
   RETURN_TO_ORIGINAL(Theme.RESTORES, 1),
   /** The same with a new instance. */
   RESTART_ON_ORIGINAL(Theme.RESTORES, 2),
+  /** A row's email is sent and has its outcome. */
+  MAIL_ROW(Theme.RESTORES, 2),
+  /** The table is up to date at each loss, and the first recovery has no backup yet. */
+  LOSE_SERVER_TWICE(Theme.RESTORES, 1),
+  READ_OUTCOMES(Theme.RESTORES, 1),
   BEGIN_TO_VERIFY(Theme.RESTORES, 1),
   REPEAT_LOST_ORDERS(Theme.RESTORES, 2),
   /** And the erasures. */

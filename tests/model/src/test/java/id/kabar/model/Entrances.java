@@ -6,6 +6,7 @@ import id.kabar.model.SteppedService.Reply;
 import id.kabar.orders.shopoutbox.reading.GivenReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,19 +56,21 @@ final class Entrances {
   }
 
   private void insert(Report report, Map<String, Object> payload) {
-    if (report.row == 0) {
-      report.insertedAt = world.time.instant();
-    }
     report.state = State.WAITING_ROW;
     report.row = insert(report.type, payload);
+    if (report.firstRow == 0) {
+      report.firstRow = report.row;
+      report.insertedAt = world.time.instant();
+    }
   }
 
   private long insert(Report.Type type, Map<String, ?> payload) {
     return world
         .shopDatabase
-        .jdbc()
-        .sql("insert into kabar_outbox (type, payload) values (?, ?) returning id")
+        .superuser()
+        .sql("insert into kabar_outbox (type, payload, created_at) values (?, ?, ?) returning id")
         .params(type.lowerCase(), JsonMapper.shared().writeValueAsString(payload))
+        .param(world.time.instant().atOffset(ZoneOffset.UTC))
         .query(Long.class)
         .single();
   }

@@ -15,6 +15,7 @@ final class Guarantees {
   final Expiries expiries;
   final Brands brands;
   final Messages messages;
+  final TableHistory history;
 
   private final EmailOrder order;
   private final World world;
@@ -34,6 +35,7 @@ final class Guarantees {
     expiries = new Expiries(world, shop, views, duplicates);
     brands = new Brands(world, views);
     messages = new Messages(world, shop, views, ledger);
+    history = new TableHistory(world, shop, ledger);
     privacy = new Privacy(world, shop);
   }
 
@@ -56,6 +58,7 @@ final class Guarantees {
 
   void checkAfterRecovery() {
     new NewestReports(world, shop).check();
+    history.check();
     accounts.check();
     expiries.checkAfterRecovery();
     brands.checkNothingWaits();

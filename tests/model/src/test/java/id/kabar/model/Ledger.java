@@ -79,6 +79,25 @@ final class Ledger {
     }
   }
 
+  boolean countsAsSent(UUID email) {
+    return sent.contains(email);
+  }
+
+  /** Such an email can be discarded although it was sent. */
+  boolean mayHaveBeenSent(UUID email) {
+    return countsAsSent(email) && faults.mayHaveDelayed(nameOf(email));
+  }
+
+  boolean wasSentWithoutFault(EmailName email) {
+    return world.relay.eventsOf(email).stream().anyMatch(world.provider::hasAccepted)
+        && !faults.mayHaveDelayed(email);
+  }
+
+  boolean hasUnknownOutcome(UUID email) {
+    return open.stream()
+        .anyMatch(each -> each.eventId().equals(email) && each.code().equals("OUTCOME_UNKNOWN"));
+  }
+
   /** Describes the open ones as of the latest check. */
   List<String> deadLetters() {
     return open.stream().map(each -> nameOf(each.eventId()) + " is " + each.code()).toList();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +30,9 @@ class ModelIT {
 
   /** Only the first violation of each is shortened, because that takes dozens of runs. */
   private static final Set<Guarantee> violated = EnumSet.noneOf(Guarantee.class);
+
+  /** Only after these does it matter what the shop's table has kept. */
+  private static final Pattern LOSS = Pattern.compile("LOSE_(SERVER|ORDERS)|_BOTH");
 
   private static World world;
 
@@ -56,18 +60,20 @@ class ModelIT {
         .filter(line -> !line.isBlank() && !line.startsWith("#"));
   }
 
-  /** The provider has idempotency keys for even seeds. */
   @ParameterizedTest
   @MethodSource("seeds")
   void guaranteesHoldInARandomSequence(long seed) {
-    check(seed % 2 == 0, Sequences.random(seed));
+    check(Variant.of(seed), Sequences.random(seed));
   }
 
   @ParameterizedTest
   @MethodSource("knownSequences")
   void guaranteesHoldInAKnownSequence(String steps) {
-    check(false, Sequences.parse(steps));
-    check(true, Sequences.parse(steps));
+    check(new Variant(false, false), Sequences.parse(steps));
+    check(new Variant(true, true), Sequences.parse(steps));
+    if (LOSS.matcher(steps).find()) {
+      check(new Variant(false, true), Sequences.parse(steps));
+    }
   }
 
   @Test
@@ -81,13 +87,13 @@ class ModelIT {
     assertThat(Sequences.shorten(failing, steps -> steps.containsAll(needed))).isEqualTo(needed);
   }
 
-  private static void check(boolean keys, List<Step> steps) {
-    Run.failureOf(world, keys, steps)
+  private static void check(Variant variant, List<Step> steps) {
+    Run.failureOf(world, variant, steps)
         .ifPresent(
             first -> {
               Function<List<Step>, Optional<Violation>> same =
                   fewer ->
-                      Run.failureOf(world, keys, fewer)
+                      Run.failureOf(world, variant, fewer)
                           .filter(each -> each.guarantee == first.guarantee);
               List<Step> shown =
                   violated.add(first.guarantee)
@@ -95,10 +101,10 @@ class ModelIT {
                       : steps;
               Violation violation = same.apply(shown).orElse(first);
               throw new AssertionError(
-                  "%s%n%s idempotency keys: %s%n%s"
+                  "%s%n%s: %s%n%s"
                       .formatted(
                           violation.getMessage(),
-                          keys ? "With" : "Without",
+                          variant,
                           Sequences.format(shown),
                           violation.trace),
                   violation);

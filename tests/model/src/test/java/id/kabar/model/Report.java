@@ -87,11 +87,16 @@ final class Report {
   /** Its latest row in the shop's table; 0 if it has none. */
   long row;
 
+  long firstRow;
+
   /** When its first row was committed. */
   Instant insertedAt = Instant.MAX;
 
   /** When the reader first began a poll with that row in the table. */
   Instant polledAt = Instant.MAX;
+
+  /** Since when the shop's table keeps this requested correction or erasure. */
+  Instant keptSince = Instant.MAX;
 
   /** Since when Kabar must respect this correction or erasure. */
   Instant bindingSince = Instant.MAX;
@@ -181,6 +186,16 @@ final class Report {
 
   boolean isErasure() {
     return type == Type.ERASURE || type == Type.ERASURE_OF_FORMER_ADDRESS;
+  }
+
+  /** Limit: an erasure that finds neither an order nor an email gets no row. */
+  boolean isRequestedChange() {
+    return row == 0 && (isErasure() || is(Type.CORRECTION)) && !customer.closed;
+  }
+
+  /** Limit: Kabar repeats it only while its row has a payload. */
+  boolean isKeptAt(Instant time) {
+    return !keptSince.isAfter(time) && keptSince.isAfter(time.minus(Retention.DONE_PAYLOAD));
   }
 
   boolean isBindingAt(Instant time) {

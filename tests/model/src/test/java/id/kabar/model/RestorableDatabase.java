@@ -54,6 +54,17 @@ final class RestorableDatabase implements AutoCloseable {
     return jdbc;
   }
 
+  /** For the shop's own statements, which do not depend on Kabar's privileges. */
+  JdbcClient superuser() {
+    return JdbcClient.create(superuser);
+  }
+
+  /** The statement must keep the order and types of all columns. */
+  void alter(String statement) {
+    superuser.execute(statement);
+    superuser.execute(SqlFile.read(RestorableDatabase.class, "backups.sql"));
+  }
+
   Backup backup() {
     return new Backup(superuser.queryForObject("select pg_temp.back_up()", String.class), server);
   }

@@ -99,6 +99,10 @@ final class Restores {
   }
 
   private void lose(Report report) {
+    if (report.isKeptAt(world.time.instant())) {
+      return; // Kabar repeats it, and the runbook does not
+    }
+    report.keptSince = Instant.MAX;
     guarantees.faults.note(report, Fault.REPORT_LOST);
     if (report.inKabar && entrances.isInTable(report)) {
       guarantees.faults.note(report, Fault.ROW_RECOVERED);

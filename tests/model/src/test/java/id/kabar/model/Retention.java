@@ -10,6 +10,7 @@ final class Retention {
 
   static final Duration DONE_PAYLOAD = Duration.ofDays(2);
   static final Duration MISSING_EVENT = Duration.ofDays(3);
+  static final Duration DONE_ROW = Duration.ofDays(7);
   static final Duration KAFKA = Duration.ofDays(7);
   static final Duration FILES = Duration.ofDays(30);
   static final Duration REJECTED_REPORT = Duration.ofDays(30);

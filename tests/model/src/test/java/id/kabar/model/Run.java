@@ -15,11 +15,13 @@ import org.springframework.core.NestedExceptionUtils;
 final class Run {
 
   /** What happens once the faults have ended, with the runbook. */
-  private static final List<Step> RECOVERY = Sequences.parse("START_SERVICES SEND VERIFY RESUME");
+  private static final List<Step> RECOVERY =
+      Sequences.parse("START_SERVICES SEND VERIFY READ_OUTCOMES RESUME");
 
   /** What the services do without anyone's help. */
   private static final List<Step> ROUTINE =
-      Sequences.parse("START_SERVICES VERIFY EXPIRE_ROWS SEND RECONCILE RECONCILE");
+      Sequences.parse(
+          "START_SERVICES VERIFY READ_OUTCOMES EXPIRE_ROWS SEND RECONCILE RECONCILE UPDATE_TABLE");
 
   private static final List<Step> RUNBOOK =
       Sequences.parse("REPEAT_LOST_ORDERS SEND REPEAT_CORRECTIONS EXPIRE_ROWS");
@@ -60,8 +62,8 @@ final class Run {
   }
 
   /** Returns the first violated guarantee. */
-  static Optional<Violation> failureOf(World world, boolean idempotencyKeys, List<Step> steps) {
-    world.reset(idempotencyKeys);
+  static Optional<Violation> failureOf(World world, Variant variant, List<Step> steps) {
+    world.reset(variant);
     var run = new Run(world);
     try {
       run.run(steps);
@@ -236,7 +238,18 @@ final class Run {
           world.orderService.runScheduled(_ -> true);
         }
         sender.runScheduledTasks();
+        guarantees.history.update();
       }
+      case UPDATE_TABLE -> {
+        entrances.readTableAndKeepHouse();
+        guarantees.history.update();
+      }
+      case READ_OUTCOMES -> guarantees.history.readOutcomes();
+      case MAIL_ROW ->
+          Sequences.parse("PAY_BY_ROW READ_TABLE SEND UPDATE_TABLE").forEach(this::apply);
+      case LOSE_SERVER_TWICE ->
+          Sequences.parse("UPDATE_TABLE LOSE_SERVER SEND UPDATE_TABLE LOSE_SERVER")
+              .forEach(this::apply);
       case RECOVER -> recover();
       case WAIT_AN_HOUR -> sender.pass(Duration.ofHours(1));
       case WAIT_A_DAY -> sender.pass(Duration.ofHours(25));

@@ -53,6 +53,12 @@ final class Runbook {
         report.state = State.ABANDONED;
       } else {
         report.repeated = true;
+        if (report.is(Report.Type.EMAIL)) {
+          // Limit: a repeated email of an erased customer is stored until the erasure is repeated.
+          report.customer.all(Report.Type.ERASURE).stream()
+              .filter(each -> each.state == State.RECORDED && each.isKeptAt(world.time.instant()))
+              .forEach(each -> each.state = State.OWED);
+        }
         entrances.report(report);
       }
     }

@@ -67,6 +67,10 @@ final class SimulatedProvider implements EmailProvider {
     return accepted.stream().filter(each -> each.email().equals(email)).toList();
   }
 
+  boolean hasAccepted(UUID key) {
+    return accepted.stream().anyMatch(each -> each.key().equals(key));
+  }
+
   /** Returns the calls that have failed since the previous invocation. */
   Map<EmailName, Fault> takeFaults() {
     Map<EmailName, Fault> taken = Map.copyOf(faults);

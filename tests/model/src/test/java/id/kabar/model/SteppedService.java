@@ -24,6 +24,7 @@ import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockServletContext;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 import org.springframework.stereotype.Controller;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -75,7 +76,7 @@ final class SteppedService implements AutoCloseable {
       Class<?> type = beans().getType(name, false);
       if (type != null
           && type.getPackageName().startsWith(ClassUtils.getPackageName(application) + ".")
-          && !type.isRecord()
+          && (!type.isRecord() || type.isAnnotationPresent(Component.class))
           && !type.isInterface()
           && !KEPT.contains(name)
           && !replacements.containsKey(name)) {
@@ -143,6 +144,10 @@ final class SteppedService implements AutoCloseable {
                       ReflectionUtils.makeAccessible(method);
                       ReflectionUtils.invokeMethod(method, context.getBean(name));
                     }));
+  }
+
+  void runScheduled(String className) {
+    runScheduled(type -> type.getSimpleName().equals(className));
   }
 
   JsonNode get(String path) {

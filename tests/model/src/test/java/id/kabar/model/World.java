@@ -35,6 +35,11 @@ final class World implements AutoCloseable {
     }
   }
 
+  private static final String WITH_HISTORY =
+      "alter table kabar_outbox rename unused to outcome; grant insert on kabar_outbox to order_service";
+  private static final String WITHOUT_HISTORY =
+      "alter table kabar_outbox rename outcome to unused; revoke insert on kabar_outbox from order_service";
+
   final VirtualTime time = new VirtualTime();
   final SimulatedKafka kafka = new SimulatedKafka(time);
   final SimulatedProvider provider = new SimulatedProvider(time);
@@ -54,6 +59,7 @@ final class World implements AutoCloseable {
   final OrderServiceLink link;
 
   private final Ids ids = new Ids();
+  private Variant variant = new Variant(false, true);
 
   World() {
     Brands.resetFolders();
@@ -105,11 +111,19 @@ final class World implements AutoCloseable {
     return beans;
   }
 
-  void reset(boolean idempotencyKeys) {
+  Variant variant() {
+    return variant;
+  }
+
+  void reset(Variant next) {
+    if (next.tableKeepsHistory() != variant.tableKeepsHistory()) {
+      shopDatabase.alter(next.tableKeepsHistory() ? WITH_HISTORY : WITHOUT_HISTORY);
+    }
+    variant = next;
     time.reset();
     kafka.reset();
     relay.reset();
-    provider.reset(idempotencyKeys);
+    provider.reset(variant.idempotencyKeys());
     List.of(shopDatabase, orders, notifications).forEach(RestorableDatabase::reset);
     ids.next = new TimeOrderedIds(time, new SplittableRandom(0));
     link.up = true;

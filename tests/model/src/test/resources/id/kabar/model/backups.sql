@@ -30,8 +30,8 @@ begin
            end, relname, columns) as replacement
   where relnamespace = 'public'::regnamespace and relkind in ('r', 'S') and relname <> 'flyway_schema_history';
 
-  execute format('create function pg_temp.back_up() returns jsonb language plpgsql as %L',
+  execute format('create or replace function pg_temp.back_up() returns jsonb language plpgsql as %L',
                  'begin return jsonb_object(array[' || reads || ']); end');
-  execute format('create procedure pg_temp.restore(backup jsonb) language plpgsql as %L',
+  execute format('create or replace procedure pg_temp.restore(backup jsonb) language plpgsql as %L',
                  'begin ' || writes || ' end');
 end $$;

@@ -21,6 +21,13 @@ public final class GivenReader {
     }
   }
 
+  /** What the reader does after each poll. */
+  public static void writeChanges(BeanFactory service) {
+    try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
+      service.getBean(ShopOutboxReader.class).writeChanges(shop);
+    }
+  }
+
   /** Applies one batch, and returns whether the reader would continue at once. */
   public static boolean poll(BeanFactory service) {
     try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
