@@ -97,8 +97,10 @@ final class Duplicates {
     if (report.lost && message.at().plus(Retention.LEDGER).isBefore(repeat.at())) {
       return false;
     }
+    // Limit: an erased row is not recovered, and Kabar may take its repeat for a new report.
+    boolean erasedRow = report.firstRow != 0 && report.customer.has(Report.Type.ERASURE);
     return !lostByLedger.contains(message)
-        || (restoreDeclared && report.isDated() && !underAnotherKey)
+        || (restoreDeclared && report.isDated() && !underAnotherKey && !erasedRow)
         || !(lostElsewhere || notCopied.contains(message.key()));
   }
 }
