@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShopDatabaseIT {
 
   @Test
-  void rowsSurviveTheNextStartAndKabarsRoleCannotInsert(@TempDir Path folder) throws SQLException {
+  void rowsSurviveTheNextStartAndKabarsRoleMayChangeOnlyRows(@TempDir Path folder) throws SQLException {
     try (LocalStack stack = LocalStack.onFreePorts(folder.resolve("data"))) {
       stack.folder().claim();
       stack.with(Service.POSTGRES, 1).start("postgres");
@@ -28,7 +28,8 @@ class ShopDatabaseIT {
 
       assertThat(shop.hasWaitingRows()).isTrue();
       try (Connection kabar = DriverManager.getConnection(shop.url(), "kabar", "kabar")) {
-        assertThatThrownBy(() -> Row.testPayment().insert(kabar))
+        Row.testPayment().insert(kabar); // for its corrections and erasures
+        assertThatThrownBy(() -> kabar.createStatement().execute("truncate kabar_outbox"))
             .hasMessageContaining("permission denied");
       }
     }

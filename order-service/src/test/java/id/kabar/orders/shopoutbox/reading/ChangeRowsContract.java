@@ -452,7 +452,7 @@ abstract class ChangeRowsContract {
     keepHouse();
     drain();
 
-    assertThat(doctor.run().toString()).doesNotContain("grant");
+    assertThat(doctor.run().toString()).doesNotContain("grant insert");
     assertThat(column("type")).containsExactly("payment", "kabar-correction");
     assertThat(view().get("keepsChanges").asBoolean()).as("the first is lost").isFalse();
   }
