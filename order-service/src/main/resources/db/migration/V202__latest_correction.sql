@@ -70,7 +70,8 @@ $$;
 create trigger record_correction after insert or update on address_confirmation
 for each row execute function record_correction_request();
 
-select record_correction(order_id, row_id, created_ms)
+do $$ begin
+perform record_correction(order_id, row_id, created_ms)
 from (
 	select distinct on (order_id) *
 	from (select order_id, (row_position(row_key))[2], (row_position(row_key))[1] from applied_correction
@@ -80,6 +81,7 @@ from (
 		select order_id, null, time_of_request(corrected_at, '{}') from address_correction where caller is distinct from 'shop-outbox'
 	) as correction (order_id, row_id, created_ms)
 	order by order_id, created_ms desc nulls last, row_id desc) as latest;
+end $$;
 
 -- The salted digest of the address that an order or payment of another customer named.
 alter table rejected_report add column disputed_address text;
