@@ -50,7 +50,9 @@ final class Accounts {
         Guarantee.MISSING_EMAIL_IS_NAMED.require(
             listed.contains(report.email) || isRejected(report, reconciliation), report::toString);
         Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
-            report.isRejected() || faults.mayHaveDelayed(report.email),
+            report.isRejected()
+                || faults.mayHaveDelayed(report.email)
+                || faults.hasLostItsFiles(report.email),
             () -> report + " waits for a person");
       }
     }

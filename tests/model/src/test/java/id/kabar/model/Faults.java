@@ -145,7 +145,7 @@ final class Faults {
   }
 
   /** Limit: an email cannot be sent after orders.attachments.retention. */
-  private boolean hasLostItsFiles(EmailName email) {
+  boolean hasLostItsFiles(EmailName email) {
     return shop.reportOf(email).body.containsKey("attachments")
         && isOlderThan(email, Retention.FILES);
   }
