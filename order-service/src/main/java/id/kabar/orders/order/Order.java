@@ -21,6 +21,7 @@ import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.Mismatch.Difference;
 import id.kabar.orders.order.OrderChange.ChangeType;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.recovery.RowOrigin;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.ElementCollection;
@@ -239,19 +240,24 @@ public class Order implements Persistable<UUID> {
   }
 
   /**
-   * Whether the payment has overtaken this row while it waited for the order. Revisions decide
-   * instead if both reports have one. A recovered row has only the shop's times, which do not
-   * compare with a payment that Kabar has dated.
+   * Whether the payment has overtaken this cancellation while its row waited for the order, or it
+   * repeats such a one. Revisions decide instead if both reports have one.
    */
-  public boolean wasPaidAfter(Cancellation request, RowOrigin row) {
-    boolean waited =
-        placedByRow == null
-            ? row.takenAt().isBefore(createdAt) && (!row.recovered() || paymentRecordedAt != null)
-            : requireNonNull(row.position().id()) < placedByRow;
-    return waited
-        && paidAt != null
+  public boolean wasPaidAfter(Cancellation request, Origin origin) {
+    Instant cancelledAt = request.cancelledAt();
+    return paidAt != null
+        && cancelledAt != null
+        && !cancelledAt.isAfter(paidAt)
         && (request.revision() == null || changes().paymentRank() == null)
-        && !row.timeOf(request.cancelledAt()).isAfter(paidAt);
+        && (changes().hasOvertakenCancellation()
+            || (origin instanceof RowOrigin row && hasWaited(row)));
+  }
+
+  /** A recovered row has only the shop's times, which do not compare with those of Kabar. */
+  private boolean hasWaited(RowOrigin row) {
+    return placedByRow == null
+        ? row.takenAt().isBefore(createdAt) && (!row.recovered() || paymentRecordedAt != null)
+        : requireNonNull(row.position().id()) < placedByRow;
   }
 
   /** Whether a payment of this time is another one, such as a renewal, and no repeated report. */

@@ -31,7 +31,7 @@ public record OrderChange(
   }
 
   public enum ChangeType {
-    /** Only the revision is new. */
+    /** Only the revision is new, or the time of a cancellation that the payment overtook. */
     UNCHANGED,
     REVISED,
     /** Keeps the revision at the time of the payment. */

@@ -51,6 +51,14 @@ public final class OrderChanges {
     }
   }
 
+  public void noteOvertakenCancellation(Cancellation request, Instant now) {
+    add(ChangeType.UNCHANGED, null, total(), now, request.cancelledAt());
+  }
+
+  boolean hasOvertakenCancellation() {
+    return of(ChangeType.UNCHANGED).anyMatch(it -> it.reportedAt() != null);
+  }
+
   void notePayment(@Nullable Long revision, Instant now) {
     if (revision != null || revision() != null) {
       add(ChangeType.PAID, revision, total(), now, null);

@@ -169,12 +169,13 @@ final class RejectedReportSql {
 
   static final String DISMISS = "delete from rejected_report where id = :id returning *";
 
-  /** A dispute withholds rows for as long as its own row is failed. */
+  /** A dispute or a failed correction withholds emails for as long as its row is failed. */
   static final String PRUNE =
       """
       delete from rejected_report r
       where (last_at < now() - cast(:retention as interval)
           or id in (select id from rejected_report order by last_at desc offset :limit))
+        and (kind <> 'correction' or failed_corrections(order_number) = '{}')
         and not (exists (select from rejected_row where report_id = r.id) and
       """
           + IS_DISPUTE

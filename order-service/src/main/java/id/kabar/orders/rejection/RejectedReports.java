@@ -24,7 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The open rejected reports: at most 10,000 for 30 days, and the disputes of failed rows. */
+/** The open rejected reports: at most 10,000 for 30 days, and those that withhold emails. */
 @Component
 public class RejectedReports {
 

@@ -81,7 +81,9 @@ record CorrectionsFirst(
 
   Recorded<Order> apply(CorrectAddress request, CorrectionRow row, List<EmailAddress> named) {
     String number = requireNonNull(request.orderNumber());
-    disputes.requireNoneOrFor(number, request.customerEmail(), named);
+    if (!corrections.isRepeat(number, request.customerEmail(), row.key())) {
+      disputes.requireNoneOrFor(number, request.customerEmail(), named);
+    }
     return corrections.correctOnce(number, request.toNewCorrection(NewCorrection.BY_ROW), row);
   }
 

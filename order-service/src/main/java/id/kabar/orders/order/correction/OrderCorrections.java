@@ -140,6 +140,12 @@ public class OrderCorrections {
     return changed;
   }
 
+  /** Whether this row was applied with this address, as one that went ahead of its turn. */
+  public boolean isRepeat(String number, EmailAddress address, String rowKey) {
+    Order order = orders.lock(new OrderSelector(null, number, null));
+    return corrections.wasApplied(order.id(), rowKey) && order.hasHad(address);
+  }
+
   /** Whether a correction row was applied, or superseded by a later correction or an erasure. */
   public boolean isResolved(String orderNumber, String rowKey) {
     return corrections.isResolved(orderNumber, rowKey);

@@ -12,7 +12,6 @@ import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.EventSettings;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.history.Submission;
-import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ import org.springframework.web.ErrorResponseException;
 public class OrderCancellations {
 
   private static final String BEFORE_PAYMENT =
-      "does not follow the order's payment, which was reported later, so nothing was changed; to cancel the paid order, report the cancellation again";
+      "does not follow the order's payment, which was reported later, so nothing was changed; to cancel the paid order, report a later cancelledAt";
 
   private final VisibleOrders visible;
   private final OrderEvents events;
@@ -62,7 +61,8 @@ public class OrderCancellations {
     if (order.isOutdated(request)) {
       return outdated(order, request, report);
     }
-    if (report.origin() instanceof RowOrigin row && order.wasPaidAfter(request, row)) {
+    if (order.wasPaidAfter(request, report.origin())) {
+      order.changes().noteOvertakenCancellation(request, clock.instant());
       return repeatedCancellation(order, report).ignoring("cancelledAt", BEFORE_PAYMENT);
     }
     return order.status() == OrderStatus.PAID
