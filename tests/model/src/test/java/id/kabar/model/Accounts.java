@@ -65,7 +65,16 @@ final class Accounts {
         && !discarded.contains(report.email)
         && !report.customer.has(Report.Type.ERASURE)
         && hasTrace(report)
-        && !isListedAsExpired(report);
+        && !isListedAsExpired(report)
+        && !isSuperseded(report);
+  }
+
+  /** A paid order's cancellation resolves the rejected one from before its payment. */
+  private static boolean isSuperseded(Report report) {
+    return report.state == State.FAILED_ROW
+        && report.isKind("cancellation")
+        && report.customer.reports.stream()
+            .anyMatch(each -> each.inKabar && each.isKind("paid-cancellation"));
   }
 
   /** Limit: it is listed only as long as the ledger keeps it. */

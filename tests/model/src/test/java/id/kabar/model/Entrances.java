@@ -207,6 +207,10 @@ final class Entrances {
               List.of(world.orders, world.shopDatabase)
                   .forEach(each -> atFirstEvent.computeIfAbsent(each, RestorableDatabase::backup)));
       atFirstEvent.forEach(RestorableDatabase::returnTo);
+      if (atFirstEvent.isEmpty()) { // the batch had no event, and so was marked
+        world.advance(Duration.ofMillis(250));
+        shop.customers().forEach(this::readStatuses);
+      }
       shop.reports(State.WAITING_ROW).forEach(each -> each.interrupted = true);
       world.orderService.crash();
     }

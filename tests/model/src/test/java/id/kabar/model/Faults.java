@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The faults that each email has met. Only its own faults justify that Kabar withholds it. */
 final class Faults {
@@ -113,6 +114,8 @@ final class Faults {
       case "ADDRESS_IN_DOUBT" -> lastedUntil(email, ADDRESS_IN_DOUBT, failedAt);
       case "REQUEST_LOST" -> met.contains(REPORT_LOST);
       case "UNEXPECTED" -> hasLostItsFiles(email);
+      // Limit: a lost event has no content to replay until its lost report is repeated.
+      case "POISON" -> hasLostItsFiles(email) || met.containsAll(Set.of(EVENT_LOST, REPORT_LOST));
       default -> false;
     };
   }
@@ -146,7 +149,7 @@ final class Faults {
 
   /** Limit: an email cannot be sent after orders.attachments.retention. */
   boolean hasLostItsFiles(EmailName email) {
-    return shop.reportOf(email).body.containsKey("attachments")
+    return Stream.of("attachments", "message").anyMatch(shop.reportOf(email).body::containsKey)
         && isOlderThan(email, Retention.FILES);
   }
 
