@@ -309,7 +309,7 @@ public class Order implements Persistable<UUID> {
   /** Refunds part of a paid order, up to what has not been refunded yet. */
   public OrderRefunded refund(NewRefund request, Clock clock) {
     if (status != OrderStatus.PAID) {
-      throw new OrderNotPaid(id, status, "only a PAID order can be refunded");
+      throw new OrderNotPaid(this, "only a PAID order can be refunded");
     }
     long limit = changes().refundLimit();
     long refundable = limit - refundedAmount;
@@ -345,8 +345,7 @@ public class Order implements Persistable<UUID> {
   public OrderShipped ship(Parcel parcel, Clock clock) {
     if (status != OrderStatus.PAID && !(status == OrderStatus.PENDING && isPaidLater())) {
       throw new OrderNotPaid(
-          id,
-          status,
+          this,
           "only a PAID order, or a PENDING one that was placed with payLater, can be shipped");
     }
     UUID eventId = followUpEventId("shipment", parcel.reference());

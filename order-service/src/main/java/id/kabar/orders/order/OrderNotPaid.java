@@ -1,19 +1,19 @@
 package id.kabar.orders.order;
 
-import java.util.UUID;
 
 /** The order cannot be refunded or shipped, because it is not paid. */
 public final class OrderNotPaid extends OrderRejection {
 
-  private final OrderStatus status;
+  private final boolean mayBePaid;
 
-  OrderNotPaid(UUID id, OrderStatus status, String allowed) {
-    super("Order %s is %s; %s.".formatted(id, status, allowed));
-    this.status = status;
+  OrderNotPaid(Order order, String allowed) {
+    super("Order %s is %s; %s.".formatted(order.id(), order.status(), allowed));
+    // A late payment with a revision reopens a cancelled order.
+    this.mayBePaid = order.status() == OrderStatus.PENDING || order.changes().revision() != null;
   }
 
   @Override
   public boolean isEarly() {
-    return status == OrderStatus.PENDING;
+    return mayBePaid;
   }
 }

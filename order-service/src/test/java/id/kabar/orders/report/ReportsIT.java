@@ -165,6 +165,14 @@ class ReportsIT {
   }
 
   @Test
+  void refundWaitsForThePaymentThatACancellationHasOvertaken() {
+    apply(1, "order", ORDER);
+    apply(2, "cancellation", "{'orderNumber': '#', 'revision': 2}");
+
+    assertThat(apply(3, "refund", REFUND)).isInstanceOf(Outcome.Early.class);
+  }
+
+  @Test
   void reportWaitsOnlyForAnOrderThatCanStillBePaid() {
     assertThat(apply(1, "correction", correction("b"))).isInstanceOf(Early.class);
     assertThat(apply(2, "shipment", SHIPMENT)).isInstanceOf(Early.class);
