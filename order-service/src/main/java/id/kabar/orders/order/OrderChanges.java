@@ -74,11 +74,18 @@ public final class OrderChanges {
     if (total == total()) {
       noteRevision(revision, now);
     } else if (revision != null
-        && !isLower(revision)
+        && !isOvertakenByAnEdit(revision)
         && all().stream()
             .noneMatch(it -> revision.equals(it.revision()) && it.totalAmount() == total)) {
       add(ChangeType.REVISED_AFTER_PAYMENT, revision, total, now, null);
     }
+  }
+
+  /** A cancellation has no total, so it outdates no edit. */
+  private boolean isOvertakenByAnEdit(long revision) {
+    return all().stream()
+        .filter(it -> it.type() != ChangeType.CANCELLED && it.type() != ChangeType.CANCELLED_AGAIN)
+        .anyMatch(it -> exceeds(it.rank(), revision));
   }
 
   public @Nullable Long revision() {

@@ -51,6 +51,7 @@ class OrderChangesIT {
           pay:10@1 place:15@6 cancel@5                     | 201 200 201         | PAID 10      | Paid:10 PaidCancelled:10
           place:10 cancelById cancel@2 pay:10@2 cancel@2   | 201 200 200 201 200 | PAID 10      | Paid:10
           confirm:10 ship cancel@5 pay:10@4 track          | 201 201 201 201 200 | PAID 10      | Confirmed:10 Shipped:10 Cancelled:10 Paid:10 PaidCancelled:10
+          pay:10@1 cancel@3 place:15@2 refund:15           | 201 201 200 201     | PAID 10      | Paid:10 PaidCancelled:10 Refunded:10
           pay:10@2 place:15@1 refund:15                    | 201 200 409         | PAID 10      | Paid:10
           pay:10@1 pay:15@1 refund:16 refund:15            | 201 200 409 201     | PAID 10      | Paid:10 Refunded:10
           pay:10 confirm:15@2 place:5@3 refund:15          | 201 200 200 201     | PAID 10      | Paid:10 Refunded:10
