@@ -93,8 +93,10 @@ final class Duplicates {
     // changed.
     boolean underAnotherKey =
         world.provider.supportsIdempotencyKeys() && !repeat.key().equals(message.key());
-    // Limit: a report that orders has lost is recognized only as long as the ledger keeps it.
-    if (report.lost && message.at().plus(Retention.LEDGER).isBefore(repeat.at())) {
+    // Limit: a report that orders has lost is recognized only for the ledger's retention after its
+    // event.
+    if (report.lost
+        && world.relay.firstEventAt(message.email()).plus(Retention.LEDGER).isBefore(repeat.at())) {
       return false;
     }
     // Limit: an erased row is not recovered, and Kabar may take its repeat for a new report.

@@ -40,8 +40,10 @@ final class EmailOrder {
       return;
     }
     for (EmailName other : earlier) {
+      // Limit: until a lost report is repeated, Kabar orders later ones as if it had not been made.
       Guarantee.EMAILS_KEEP_THEIR_ORDER.require(
-          !mustPrecede(email, other), () -> email + " arrived after " + other);
+          !mustPrecede(email, other) || faults.of(other).contains(Faults.Fault.REPORT_LOST),
+          () -> email + " arrived after " + other);
     }
   }
 

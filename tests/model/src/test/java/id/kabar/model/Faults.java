@@ -143,7 +143,10 @@ final class Faults {
 
   private boolean canRepeatCall(EmailName email) {
     Instant interrupted = faults.get(email).get(CALL_INTERRUPTED).first();
+    // An email that is withheld keeps the unknown outcome of its interrupted call.
     return world.provider.supportsIdempotencyKeys()
+        && !lastedUntil(email, ADDRESS_IN_DOUBT, interrupted)
+        && !lastedUntil(email, TEMPLATES_MISSING, interrupted)
         && interrupted.plus(KEY_VALIDITY).isAfter(world.time.instant());
   }
 
