@@ -1,6 +1,5 @@
 package id.kabar.orders.order;
 
-
 /** The order cannot be refunded or shipped, because it is not paid. */
 public final class OrderNotPaid extends OrderRejection {
 

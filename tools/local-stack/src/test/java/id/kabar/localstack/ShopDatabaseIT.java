@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ShopDatabaseIT {
 
   @Test
-  void rowsSurviveTheNextStartAndKabarsRoleMayChangeOnlyRows(@TempDir Path folder) throws SQLException {
+  void rowsSurviveTheNextStartAndKabarsRoleMayChangeOnlyRows(@TempDir Path folder)
+      throws SQLException {
     try (LocalStack stack = LocalStack.onFreePorts(folder.resolve("data"))) {
       stack.folder().claim();
       stack.with(Service.POSTGRES, 1).start("postgres");
