@@ -99,7 +99,7 @@ final class Rejections {
     List<Report> waitingBefore =
         orders.stream()
             .filter(each -> each.state == State.WAITING_ROW && each.row < report.row)
-            .sorted(Comparator.comparing(each -> each.row))
+            .sorted(Comparator.comparingLong(each -> each.row))
             .toList();
     Set<String> disputed =
         Stream.concat(
