@@ -91,7 +91,7 @@ final class Edits {
             each ->
                 each.is(Report.Type.PAYMENT, Report.Type.CANCELLATION)
                     || each.body.containsKey("payLater"))
-        .max(Comparator.comparing(Report::position));
+        .max(Comparator.comparingInt(Report::position));
   }
 
   static boolean isCancelledInKabar(Customer customer) {

@@ -136,7 +136,7 @@ final class Entrances {
 
   /** Whether Kabar has neither their order nor their standalone email. */
   boolean isUnknown(Customer customer) {
-    return customer.hasOrder() || customer.hasUnreportedOrder()
+    return (customer.hasOrder() || customer.hasUnreportedOrder())
         ? world.orderOf(customer).isEmpty()
         : !customer.hasInKabar(Report.Type.EMAIL);
   }
@@ -232,7 +232,7 @@ final class Entrances {
                 .filter(each -> each.state == State.WAITING_ROW)
                 .sorted(
                     Comparator.comparing((Report each) -> !each.is(Report.Type.CORRECTION))
-                        .thenComparing(each -> each.row))
+                        .thenComparingLong(each -> each.row))
                 .toList());
     while (!rows.isEmpty()) {
       Report next = rows.getFirst();
