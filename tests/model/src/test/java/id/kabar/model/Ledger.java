@@ -59,6 +59,7 @@ final class Ledger {
 
   void check() {
     world.provider.accepted().forEach(message -> sent.add(message.key()));
+    ids("select event_id from resend").forEach(this::nameOf); // while the table still has them
     for (Map<String, Object> row : world.notifications.jdbc().sql(FINDINGS).query().listOfRows()) {
       UUID id = (UUID) row.get("event_id");
       if (row.get("finding").equals("SENT")) {

@@ -109,6 +109,11 @@ final class Operator {
 
   /** The row then counts as a new correction. */
   void retryWithAnotherAddress(Report failed) {
+    // Limit: Kabar cannot block an erased order that it never had, so nobody enters new data for
+    // it.
+    if (failed.customer.has(Report.Type.ERASURE) && !failed.customer.hasOrderInKabar()) {
+      return;
+    }
     Report replacement = shop.correct(failed.customer);
     replacement.row = failed.row;
     replacement.insertedAt = world.time.instant();
