@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Checks, once the faults have ended, that each email is sent or that Kabar names it. */
@@ -77,11 +78,15 @@ final class Accounts {
             .anyMatch(each -> each.inKabar && each.isKind("paid-cancellation"));
   }
 
-  /** Limit: it is listed only as long as the ledger keeps it. */
+  /**
+   * Limit: it is listed only as long as the ledger keeps it, and as discarded if a restored ledger
+   * has learned of it from its row's outcome.
+   */
   private boolean isListedAsExpired(Report report) {
     return Expiries.isExpired(report, world.time.instant())
         && (!isInBalance(report)
-            || views.list("state=EXPIRED").stream()
+            || Stream.of("state=EXPIRED", "state=DISCARDED")
+                .flatMap(state -> views.list(state).stream())
                 .map(Views::idOf)
                 .map(ledger::nameOf)
                 .anyMatch(report.email::equals));
