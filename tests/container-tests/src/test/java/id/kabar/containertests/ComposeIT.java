@@ -369,7 +369,7 @@ class ComposeIT {
     "orders-db, order_service, orders, create role another",
     "notifications-db, notification_service, notifications, create database another",
     "shop-db, kabar, shop, create table mine (id int)",
-    "shop-db, kabar, shop, insert into kabar_outbox default values",
+    "shop-db, kabar, shop, truncate kabar_outbox",
   })
   void databaseRolesMayDoNoMoreThanTheyNeed(
       String server, String role, String database, String sql) {
