@@ -81,10 +81,11 @@ record CorrectionsFirst(
 
   Recorded<Order> apply(CorrectAddress request, CorrectionRow row, List<EmailAddress> named) {
     String number = requireNonNull(request.orderNumber());
-    if (!corrections.isRepeat(number, request.customerEmail(), row.key())) {
-      disputes.requireNoneOrFor(number, request.customerEmail(), named);
-    }
-    return corrections.correctOnce(number, request.toNewCorrection(NewCorrection.BY_ROW), row);
+    return corrections.correctOnce(
+        number,
+        request.toNewCorrection(NewCorrection.BY_ROW),
+        row,
+        () -> disputes.requireNoneOrFor(number, request.customerEmail(), named));
   }
 
   /** Keeps the waiting corrections of an unknown order, which may arrive late or over HTTP. */

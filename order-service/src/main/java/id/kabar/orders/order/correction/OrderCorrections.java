@@ -66,15 +66,20 @@ public class OrderCorrections {
   /**
    * Applies a row once, unless a newer correction outranks it. A row that was edited to another
    * address is a new correction.
+   *
+   * @param precondition throws to reject the row; a repeated row is not checked again
    */
-  public Recorded<Order> correctOnce(String number, NewCorrection correction, CorrectionRow row) {
+  public Recorded<Order> correctOnce(
+      String number, NewCorrection correction, CorrectionRow row, Runnable precondition) {
     Order order = orders.lock(new OrderSelector(null, number, null));
     EmailAddress address = correction.address();
-    early.forget(row.key());
     boolean applied = corrections.wasApplied(order.id(), row.key());
     if (applied && order.hasHad(address)) {
+      early.forget(row.key());
       return new Recorded<>(order, false);
     }
+    precondition.run();
+    early.forget(row.key());
     boolean outranked = corrections.isOutranked(number, row.key());
     if (outranked && !applied && !row.readdressed()) {
       order.addFormerAddress(address); // the shop's other rows may name it
@@ -138,12 +143,6 @@ public class OrderCorrections {
       corrections.markApplied(order.id(), row.key());
     }
     return changed;
-  }
-
-  /** Whether this row was applied with this address, as one that went ahead of its turn. */
-  public boolean isRepeat(String number, EmailAddress address, String rowKey) {
-    Order order = orders.lock(new OrderSelector(null, number, null));
-    return corrections.wasApplied(order.id(), rowKey) && order.hasHad(address);
   }
 
   /** Whether a correction row was applied, or superseded by a later correction or an erasure. */
