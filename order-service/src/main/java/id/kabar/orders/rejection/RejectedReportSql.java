@@ -10,15 +10,21 @@ final class RejectedReportSql {
   private static final String NAMES_ANOTHER_CUSTOMER =
       "problem::jsonb @> '{\"status\": 409, \"errors\": [{\"field\": \"customerEmail\"}]}'";
 
+  private static final String IS_DISPUTE =
+      "kind in ('order', 'confirmation', 'payment') and " + NAMES_ANOTHER_CUSTOMER;
+
   static final String RECORD =
       """
-      with report as (
+      with given as (
+        select cast(:kind as text) as kind, cast(:problem as json) as problem
+      ), report as (
         insert into rejected_report as r (kind, order_id, reference, problem, disputed_address, order_number)
-        values (:kind, cast(:order as uuid), cast(:reference as text), cast(:problem as json), cast(:address as text),
+        select kind, cast(:order as uuid), cast(:reference as text), problem,
       """
-          + NUMBER
+          + ("case when " + NAMES_ANOTHER_CUSTOMER + " then cast(:address as text) end, " + NUMBER)
           + """
-        )
+
+        from given
         on conflict (coalesce(order_number, order_id::text), kind, reference) do update
         set attempts = r.attempts + 1, last_at = now(),
             disputed_address = coalesce(excluded.disputed_address, r.disputed_address),
@@ -32,8 +38,8 @@ final class RejectedReportSql {
         on conflict (row_key, report_id) do update
         set attempts = l.attempts + 1
       )
-      select id from report
-      """;
+      """
+          + ("select id, " + IS_DISPUTE + " as dispute from report, given");
 
   /**
    * A report that was rejected without a valid reference is resolved by any reference. One that
@@ -75,9 +81,6 @@ final class RejectedReportSql {
             and (substring(reference from '/.*') = substring(:reference from '/.*')
               or (coalesce(reference, '') !~ '/.' and order_number = cast(:number as text)))))
       """;
-
-  private static final String IS_DISPUTE =
-      "kind in ('order', 'confirmation', 'payment') and " + NAMES_ANOTHER_CUSTOMER;
 
   static final String DISPUTES =
       """

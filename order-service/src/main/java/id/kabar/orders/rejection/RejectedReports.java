@@ -34,6 +34,14 @@ public class RejectedReports {
   private static final int MAX_LISTED = 100;
   private static final Duration RETENTION = Duration.ofDays(30);
 
+  /**
+   * A recorded rejection.
+   *
+   * @param error one line that describes the problem, without personal data
+   * @param dispute whether it is an order or payment whose number belongs to another customer
+   */
+  public record Added(long id, String error, boolean dispute) {}
+
   private final JdbcClient jdbc;
   private volatile double sampledCount = Double.NaN;
 
@@ -49,26 +57,28 @@ public class RejectedReports {
    * row, so it is resolved even if the fix changes the row's type or order number.
    *
    * @param rowKey null for a request
-   * @return one line that describes the problem, without personal data
    */
-  public String add(Report report, ProblemDetail problem, @Nullable String rowKey) {
+  public Added add(Report report, ProblemDetail problem, @Nullable String rowKey) {
     Rejection rejection = Rejection.of(problem);
     log.warn(
         "Rejected the {} with HTTP {}: {}",
         report.describe(),
         rejection.status(),
         rejection.describe());
-    long id =
+    Added added =
         statement(RejectedReportSql.RECORD, report)
             .param("problem", JsonMapper.shared().writeValueAsString(rejection))
-            .param("address", rejection.namesAnotherCustomer() ? report.customerDigest() : null)
+            .param("address", report.customerDigest())
             .param("row", rowKey)
-            .query(Long.class)
+            .query(
+                (row, _) ->
+                    new Added(
+                        row.getLong("id"), rejection.describeFully(), row.getBoolean("dispute")))
             .single();
     if (rowKey != null) {
-      release(rowKey, id); // its previous attempt may belong to another report
+      release(rowKey, added.id()); // its previous attempt may belong to another report
     }
-    return rejection.describeFully();
+    return added;
   }
 
   /**
@@ -112,10 +122,6 @@ public class RejectedReports {
         .param("number", orderNumber)
         .query((row, _) -> ErasedAddress.parse(row.getString(1)))
         .list();
-  }
-
-  public static boolean namesAnotherCustomer(ProblemDetail problem) {
-    return Rejection.of(problem).namesAnotherCustomer();
   }
 
   /** The disputes stay. */

@@ -40,10 +40,6 @@ record Rejection(int status, String type, String detail, List<InvalidField> erro
         : new InvalidField("(a field)", error.message());
   }
 
-  boolean namesAnotherCustomer() {
-    return status == 409 && errors.stream().anyMatch(it -> it.field().equals("customerEmail"));
-  }
-
   String describe() {
     return needsErrors()
         ? errors.stream().map(InvalidField::sentence).collect(joining("; "))

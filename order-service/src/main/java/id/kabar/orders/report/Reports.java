@@ -13,7 +13,6 @@ import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderNotFound;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.order.request.PlaceOrder;
 import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.recovery.RowOutcomeSql;
@@ -93,8 +92,7 @@ public class Reports {
     ReportType<?> known = types.get(name);
     byte[] body = requireNonNullElse(json, EMPTY);
     if (known == null) {
-      return new Outcome.Rejected(
-          rejected.add(Report.ofRow(UNKNOWN_TYPE, body), unknownType(), row.key()));
+      return reject(Report.ofRow(UNKNOWN_TYPE, body), unknownType(), row);
     }
     try {
       return accept(known, body, row, List.of(related));
@@ -105,10 +103,13 @@ public class Reports {
       }
       return wait.isPositive() && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
-          : new Outcome.Rejected(
-              rejected.add(Report.ofRow(name, body), problem, row.key()),
-              known.body() == PlaceOrder.class && RejectedReports.namesAnotherCustomer(problem));
+          : reject(Report.ofRow(name, body), problem, row);
     }
+  }
+
+  private Outcome reject(Report report, ProblemDetail problem, RowOrigin row) {
+    RejectedReports.Added added = rejected.add(report, problem, row.key());
+    return new Outcome.Rejected(added.error(), added.dispute());
   }
 
   /** The type of a row, however the shop has padded or capitalized it. */
@@ -166,11 +167,13 @@ public class Reports {
   /** Records a lost row that has no payload as a rejected report, and returns its error. */
   public String rejectLost(String type, @Nullable String orderNumber, String rowKey) {
     String name = nameOf(type);
-    return rejected.add(
-        new Report(types.containsKey(name) ? name : UNKNOWN_TYPE, null, orderNumber, null),
-        Problem.NOT_FOUND.detail(
-            "Kabar lost this report in a restore, and its row no longer has a payload. Its email may have been sent. Retry the row with its payload, or dismiss it."),
-        rowKey);
+    return rejected
+        .add(
+            new Report(types.containsKey(name) ? name : UNKNOWN_TYPE, null, orderNumber, null),
+            Problem.NOT_FOUND.detail(
+                "Kabar lost this report in a restore, and its row no longer has a payload. Its email may have been sent. Retry the row with its payload, or dismiss it."),
+            rowKey)
+        .error();
   }
 
   private <T> Outcome accept(

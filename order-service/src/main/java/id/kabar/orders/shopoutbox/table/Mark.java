@@ -43,7 +43,7 @@ public record Mark(
   /**
    * A correction keeps what shows at its retry whether its address was edited.
    *
-   * @param neverApplied whether it cannot have caused an email, so that a retry takes it anew
+   * @param neverApplied whether it cannot have caused an email, so that a retry is a first attempt
    */
   public static Mark rejected(
       Row row, Outcome.Rejected rejection, byte @Nullable [] payload, boolean neverApplied) {

@@ -13,8 +13,8 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
  * is the time of the next attempt, and for a done row the time of completion. It is -1 for a row
  * that is being recovered. A done row has {@code waited_ms} 1 if Kabar's database has recorded it,
- * which version 0.3.0 did not. A failed correction has a negative one: the hash of its address. So
- * has a dispute.
+ * which version 0.3.0 did not. For a failed correction it is the negative hash of its address, and
+ * for a disputed order or payment {@link Mark#DISPUTE}.
  */
 public final class ShopOutboxSql {
 
