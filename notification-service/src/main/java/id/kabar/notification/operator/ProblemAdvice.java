@@ -2,6 +2,7 @@ package id.kabar.notification.operator;
 
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.operators.Rejection;
+import id.kabar.support.database.PoolTimeouts;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
   static Rejection ofDatabase(RuntimeException failure) {
     String detail =
-        DatabaseErrors.isPoolBusy(failure)
+        PoolTimeouts.isPoolBusy(failure)
             ? "No database connection was free in time. Retry shortly."
             : "The database is unavailable. Retry later.";
     return new Rejection(HttpStatus.SERVICE_UNAVAILABLE, "database-unavailable", detail);

@@ -2,8 +2,8 @@ package id.kabar.notification.store;
 
 import static org.springframework.core.NestedExceptionUtils.getMostSpecificCause;
 
+import id.kabar.support.database.PoolTimeouts;
 import java.sql.SQLException;
-import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -16,14 +16,9 @@ public final class DatabaseErrors {
   public static String describe(Exception failure) {
     Throwable cause = getMostSpecificCause(failure);
     String message = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
-    return (isPoolBusy(failure) ? "No connection was free: " : "")
+    return (PoolTimeouts.isPoolBusy(failure) ? "No connection was free: " : "")
         + message.lines().findFirst().orElse("")
         + sqlState(failure).map(state -> " (SQL state " + state + ")").orElse("");
-  }
-
-  /** The pool's timeout has the driver's failure as its cause, unless the pool was only busy. */
-  public static boolean isPoolBusy(Exception failure) {
-    return getMostSpecificCause(failure) instanceof SQLTransientConnectionException;
   }
 
   public static Optional<String> sqlState(Throwable failure) {

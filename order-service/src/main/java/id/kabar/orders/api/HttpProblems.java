@@ -2,6 +2,7 @@ package id.kabar.orders.api;
 
 import static org.springframework.core.NestedExceptionUtils.getMostSpecificCause;
 
+import id.kabar.support.database.PoolTimeouts;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
@@ -59,8 +60,7 @@ class HttpProblems extends ResponseEntityExceptionHandler {
       return unavailable(
           "The database is read-only (SQL state 25006), as during a failover. Nothing was changed. Retry shortly.");
     }
-    // The pool's timeout has the driver's failure as its cause, unless the pool was only busy.
-    if (cause instanceof SQLTransientConnectionException) {
+    if (PoolTimeouts.isPoolBusy(failure)) {
       log.warn("No database connection was free: {}", cause.getMessage());
       return unavailable("No database connection was free in time. Retry the same request.");
     }

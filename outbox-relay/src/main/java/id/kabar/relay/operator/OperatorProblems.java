@@ -1,6 +1,7 @@
 package id.kabar.relay.operator;
 
 import id.kabar.operators.Reasons;
+import id.kabar.support.database.PoolTimeouts;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -46,11 +47,17 @@ class OperatorProblems {
 
   @ExceptionHandler({SQLException.class, DataAccessException.class, TransactionException.class})
   ProblemDetail databaseUnavailable(Exception e) {
+    if (PoolTimeouts.isPoolBusy(e)) {
+      log.warn("No database connection was free for an operator request: {}", e.getMessage());
+      return unavailable("No database connection was free in time. Retry shortly.");
+    }
     log.warn("Database access failed for an operator request: {}", e.getMessage());
-    return detail(
-        HttpStatus.SERVICE_UNAVAILABLE,
-        "database-unavailable",
+    return unavailable(
         "The database is unavailable or timed out; nothing was changed. Retry, or use a shorter time range.");
+  }
+
+  private static ProblemDetail unavailable(String text) {
+    return detail(HttpStatus.SERVICE_UNAVAILABLE, "database-unavailable", text);
   }
 
   /** Names the field, in words of this API. */

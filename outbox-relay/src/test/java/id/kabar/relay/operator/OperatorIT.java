@@ -3,6 +3,7 @@ package id.kabar.relay.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.relay.OutboxRelayApplication;
 import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.relay.publish.GivenRelay;
@@ -13,9 +14,13 @@ import id.kabar.testservers.OpenApiTools;
 import id.kabar.testservers.ReleasedApi;
 import id.kabar.testservers.TestKafka;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -228,6 +233,26 @@ class OperatorIT {
     outbox.awaitPublished();
     assertThat(topic.ids()).containsOnlyOnce(event);
     assertThat(audit()).contains("operator cancel-replay 1 replay " + id + ": ");
+  }
+
+  @Test
+  void busyPoolIsNotReportedAsAnOutage() throws SQLException {
+    HikariDataSource pool = relay.getBean(DataSource.class).unwrap(HikariDataSource.class);
+    List<Connection> held = new ArrayList<>();
+    try {
+      while (held.size() < pool.getMaximumPoolSize()) {
+        held.add(pool.getConnection());
+      }
+
+      JsonNode problem = get(PARKED, JsonNode.class);
+
+      assertThat(problem.path("type").asString()).endsWith("/database-unavailable");
+      assertThat(problem.path("detail").asString()).startsWith("No database connection was free");
+    } finally {
+      for (Connection connection : held) {
+        connection.close();
+      }
+    }
   }
 
   private static <T> T get(String path, Class<T> type) {
