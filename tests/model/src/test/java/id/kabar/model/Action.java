@@ -93,6 +93,7 @@ enum Action {
   DISCARD_WAITING(Theme.FAILURES, 1),
   DISCARD_WAITING_RECEIPTS(Theme.FAILURES, 1),
   SEND_AGAIN(Theme.FAILURES, 3),
+  /** On the support page, or with the target 2 for a selection of dead letters. */
   CONFIRM_ARRIVAL(Theme.FAILURES, 2),
   COMPARE_VIEWS(Theme.FAILURES, 1),
 

@@ -4,6 +4,7 @@ import id.kabar.model.Report.State;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
@@ -28,24 +29,56 @@ final class Operator {
   }
 
   void forceReplay() {
-    openDeadLetters().forEach(guarantees.duplicates::permitForcedReplay);
+    openEmails().forEach(guarantees.duplicates::permitForcedReplay);
     world.notificationService.post(
         "/dead-letters/replay", Map.of("force", true, "reason", "checked"));
   }
 
   void discard() {
-    openDeadLetters().forEach(guarantees.accounts::noteDiscarded);
+    openEmails().forEach(guarantees.accounts::noteDiscarded);
     world.notificationService.post("/dead-letters/discard", Map.of("reason", "not needed"));
   }
 
-  private List<UUID> openDeadLetters() {
+  /**
+   * "It arrived", for all dead letters whose email the customer does have, whatever their cause.
+   */
+  void confirmArrivals() {
+    List<JsonNode> selected =
+        openDeadLetters()
+            .filter(
+                each -> !world.provider.accepted(guarantees.ledger.nameOf(emailOf(each))).isEmpty())
+            .toList();
+    if (selected.isEmpty()) {
+      return;
+    }
+    List<UUID> unknown =
+        selected.stream()
+            .filter(each -> each.required("cause").asString().equals("OUTCOME_UNKNOWN"))
+            .map(Operator::emailOf)
+            .toList();
+    List<UUID> others = openEmails().stream().filter(each -> !unknown.contains(each)).toList();
+    List<Long> ids = selected.stream().map(each -> each.required("id").asLong()).toList();
+    world.notificationService.post("/dead-letters/arrived", Map.of("ids", ids)).requireSuccess();
+    unknown.forEach(guarantees.ledger::permitAsSent);
+    List<UUID> open = openEmails();
+    Guarantee.LEDGER_IS_TRUE.require(
+        open.equals(others), () -> "After \"It arrived\", " + open + " are open, not " + others);
+  }
+
+  private List<UUID> openEmails() {
+    return openDeadLetters().map(Operator::emailOf).toList();
+  }
+
+  private static UUID emailOf(JsonNode deadLetter) {
+    return UUID.fromString(deadLetter.required("eventId").asString());
+  }
+
+  private Stream<JsonNode> openDeadLetters() {
     return world
         .notificationService
         .get("/dead-letters?state=OPEN&limit=500")
         .required("letters")
-        .valueStream()
-        .map(each -> UUID.fromString(each.required("eventId").asString()))
-        .toList();
+        .valueStream();
   }
 
   void discardWaiting(Step step) {

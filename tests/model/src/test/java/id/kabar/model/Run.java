@@ -313,7 +313,13 @@ final class Run {
           pick(step, Customer::isCorrectable).ifPresent(support::correct);
       case SEND_AGAIN -> support.sendAgain(step);
       case SEND_AGAIN_ELSEWHERE -> support.sendAgainElsewhere(step);
-      case CONFIRM_ARRIVAL -> support.confirmArrival(step);
+      case CONFIRM_ARRIVAL -> {
+        if (step.target() == 2) {
+          operator.confirmArrivals();
+        } else {
+          support.confirmArrival(step);
+        }
+      }
       case SEARCH -> pick(step, support::canSearch).ifPresent(support::search);
       case COMPARE_VIEWS -> {
         guarantees.views.check();
