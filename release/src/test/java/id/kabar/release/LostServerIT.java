@@ -106,7 +106,7 @@ class LostServerIT extends ServerWithShop {
     assertThat(screen)
         .contains(
             "reports 2, corrections 1, erasures 1",
-            "of which 1 may have been sent",
+            "counting the shop's copies too: 1.",
             "Resumed sending",
             "Wrote ")
         .doesNotContain("may be lost");

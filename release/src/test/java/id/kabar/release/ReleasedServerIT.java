@@ -112,7 +112,7 @@ class ReleasedServerIT {
             "Sending is paused by operator",
             "has every event of the backup",
             "cannot check",
-            "of which 2 may have been sent",
+            "counting the shop's copies too: 2.",
             "nothing is left to repeat",
             "The restore has finished");
     assertThat(operator().get("/provider").path("manual").asString()).isEqualTo("PAUSED");

@@ -76,7 +76,7 @@ public record RestoreRecovery(
     // In this order, an email that becomes a dead letter meanwhile is not missed.
     long doubted = notifications.get("/waiting-emails?limit=1").path("mayHaveBeenSent").asLong(0);
     Terminal.info(
-        "Waiting emails: %s, of which %s may have been sent. Dead letters with an unknown outcome: %s.",
+        "Waiting emails: %s. May have been sent, counting the shop's copies too: %s. Dead letters with an unknown outcome: %s.",
         waiting,
         doubted,
         notifications.get("/dead-letters/causes").at("/OUTCOME_UNKNOWN/OPEN").asLong(0));

@@ -64,7 +64,7 @@ class RestoreRecoveryTest {
     assertThat(output.toString(UTF_8))
         .contains(
             "reports 14, corrections 2, erasures 1",
-            "Waiting emails: 6, of which 4 may have been sent",
+            "Waiting emails: 6. May have been sent, counting the shop's copies too: 4.",
             "Sending is paused by dewi")
         .doesNotContain("may be lost");
     assertThat(steps).isEmpty();
