@@ -3,6 +3,7 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.serviceclient.Programs;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -39,18 +40,23 @@ class TrainedImagesIT {
     Programs.Result build = Docker.tryToBuild(name, IMAGE, "AOT_TRAINING=" + training);
     assertThat(build.code()).as(build.errors()).isZero();
     try {
-      Programs.Result cached =
-          Docker.tryToRun(
-              "run",
-              "--rm",
-              // AOTMode=on fails if the cache is unusable
-              "--env=JAVA_TOOL_OPTIONS=-XX:AOTMode=on -XX:+PrintSharedArchiveAndExit",
-              IMAGE);
+      for (String compiler : List.of("", "-XX:Flags=quick-compiler.flags")) {
+        Programs.Result cached =
+            Docker.tryToRun(
+                "run",
+                "--rm",
+                "--env=JDK_JAVA_OPTIONS=" + compiler,
+                // AOTMode=on fails if the cache is unusable
+                "--env=JAVA_TOOL_OPTIONS=-XX:AOTMode=on -XX:+PrintSharedArchiveAndExit",
+                IMAGE);
 
-      assertThat(cached.code()).as("the start, after this build:%n%s", build.errors()).isZero();
-      assertThat(cached.output().lines().filter(line -> line.contains(" " + usedClass + " ")))
-          .as("%s in the cache of this build:%n%s", usedClass, build.errors())
-          .isNotEmpty();
+        assertThat(cached.code())
+            .as("the start with '%s', after this build:%n%s", compiler, build.errors())
+            .isZero();
+        assertThat(cached.output().lines().filter(line -> line.contains(" " + usedClass + " ")))
+            .as("%s in the cache of this build:%n%s", usedClass, build.errors())
+            .isNotEmpty();
+      }
       assertThat(Long.parseLong(Docker.inspect(IMAGE, "{{.Size}}")))
           .isLessThanOrEqualTo(ImagesIT.LARGEST);
     } finally {
