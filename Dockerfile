@@ -10,7 +10,7 @@ ARG JARS_FROM=checkout
 # They run on any processor, so a build for another platform does not emulate Maven.
 FROM --platform=$BUILDPLATFORM eclipse-temurin:25-jdk AS checkout
 ENV MAVEN_ARGS="--batch-mode --quiet -P image"
-# Using the optimizing compiler for the bill of materials' checksums, and for nothing else, saves a third of the CPU time.
+# Using the optimizing compiler for the bill of materials' checksums, and for nothing else, saves over a quarter of a rebuild's time on two cores.
 ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=/build/docker/maven-compiler.json -XX:-DisplayVMOutput"
 WORKDIR /build
 COPY . .

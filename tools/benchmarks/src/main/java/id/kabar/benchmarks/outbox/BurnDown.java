@@ -33,7 +33,7 @@ public final class BurnDown implements Workload {
 
   @Override
   public int seconds(Plan plan) {
-    return plan.whole() ? 60 : 28;
+    return plan.whole() ? 120 : 28;
   }
 
   @Override
