@@ -11,6 +11,7 @@ import java.text.Normalizer;
 import java.text.Normalizer.Form;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +50,7 @@ public record EmailAddress(@JsonValue String value) {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static EmailAddress read(String typed) {
     EmailAddress address = readWellFormed(typed).withNormalizedDomain();
+    requireDomain(address.domain()); // normalizing can add characters that no domain has
     requireDeliverable(address.localPart());
     if (isTooLong(address.value()) || isTooLong(address.forMailServers().value())) {
       throw new InvalidValue(
@@ -80,9 +82,7 @@ public record EmailAddress(@JsonValue String value) {
       throw notPlain();
     }
     requireLocalPart(text.substring(0, at));
-    if (!isDomain(text.substring(at + 1))) {
-      throw new InvalidValue("must end in the domain of its mailbox, such as example.com");
-    }
+    requireDomain(text.substring(at + 1));
     return new EmailAddress(text);
   }
 
@@ -192,14 +192,18 @@ public record EmailAddress(@JsonValue String value) {
   }
 
   /** Names in any script, as long as IDNA can spell them for the mail servers. */
-  private static boolean isDomain(String domain) {
-    if (FOREIGN_DOT.matcher(domain).find()) {
-      return false;
+  private static void requireDomain(String domain) {
+    if (FOREIGN_DOT.matcher(domain).find()
+        || punycode(domain).filter(DOMAIN.asMatchPredicate()).isEmpty()) {
+      throw new InvalidValue("must end in the domain of its mailbox, such as example.com");
     }
+  }
+
+  private static Optional<String> punycode(String domain) {
     try {
-      return DOMAIN.matcher(IDN.toASCII(domain, IDNA)).matches();
+      return Optional.of(IDN.toASCII(domain, IDNA));
     } catch (IllegalArgumentException notADomain) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -211,7 +215,7 @@ public record EmailAddress(@JsonValue String value) {
     if (domain.chars().allMatch(c -> c < 0x80)) {
       return domain;
     }
-    String ascii = IDN.toASCII(domain, IDNA);
+    String ascii = punycode(domain).orElse(domain);
     String same = Normalizer.normalize(domain, Form.NFKC).toLowerCase(Locale.ROOT);
     return IDN.toUnicode(ascii, IDNA).toLowerCase(Locale.ROOT).equals(same) ? ascii : domain;
   }

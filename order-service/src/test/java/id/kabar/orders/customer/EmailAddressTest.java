@@ -98,6 +98,14 @@ class EmailAddressTest {
     }
   }
 
+  /** U+1F110 is newer than the JDK's IDNA tables, and its normal form is "(A)". */
+  @ParameterizedTest
+  @ValueSource(strings = {"ani@é🄐.example", "ani@e🄐.example"})
+  void domainThatIsInvalidOnceNormalizedIsRefusedButCanBeSearched(String typed) {
+    assertRefused(typed, "domain");
+    assertThat(EmailAddress.readStored(typed).spellings()).contains(typed.replace("🄐", "(a)"));
+  }
+
   @Test
   void hasAtMost254BytesWith64BeforeTheAt() {
     String longest = "x".repeat(64) + "@" + DOMAIN_OF_189;
