@@ -14,11 +14,13 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.database.SqlFile;
+import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -41,10 +43,7 @@ class QueuePlansIT {
   /** A scan of the smaller inbox alone reads over 1,300 buffers. */
   private static final int MAX_BUFFERS_PER_EMAIL = 60;
 
-  /**
-   * The ledger row and the dead letter with all their index entries take 60 to 65, and random ids
-   * sometimes split an index page.
-   */
+  /** The ledger row, the dead letter and their index entries take 60 to 65, plus page splits. */
   private static final int MAX_BUFFERS_PER_DEAD_LETTER = 70;
 
   private static final String BUFFERS =
@@ -53,16 +52,24 @@ class QueuePlansIT {
       where relnamespace = 'public'::regnamespace
       """;
 
-  @AutoClose private final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
+  @AutoClose("stop")
+  private static final TestPostgres SERVER = TestPostgres.isolated();
+
+  @AutoClose private final GivenStore store = new GivenStore(GivenStore.migratedDatabase(SERVER));
   private final Map<String, Long> buffers = new TreeMap<>();
+
+  /** The ids decide which index pages split, so they are the same in every run. */
+  private final Random ids = new Random(1);
 
   @ParameterizedTest
   @ValueSource(ints = {20_000, 200_000})
   void statementsReadFewBuffersWithStatisticsOfEmptyTables(int rows) {
     planOnEmptyTables(() -> runEachStatement(List.of()));
+    planOrderingRules();
     fill(rows);
 
-    runEachStatement(Stream.generate(GivenStore::receipt).limit(BATCH).toList());
+    runEachStatement(
+        Stream.generate(() -> GivenStore.receipt(nextId(), nextId())).limit(BATCH).toList());
 
     long pages = Long.parseLong(store.texts("select pg_relation_size('inbox') / 8192").getFirst());
     assertThat(buffers.remove("backlog")).isBetween(1L, pages);
@@ -198,12 +205,25 @@ class QueuePlansIT {
 
   private void planOnEmptyTables(Runnable statements) {
     for (String table : List.of("inbox", "processed_event", "dead_letter", "attempt")) {
-      store.run("alter table " + table + " set (autovacuum_enabled = off)");
       store.run("vacuum analyze " + table);
     }
     for (int poll = 0; poll < 12; poll++) { // enough for the driver and the server to cache plans
       statements.run();
     }
+  }
+
+  /** A claim that finds no email does not run them. A missing predecessor reaches every rule. */
+  private void planOrderingRules() {
+    assertThat(
+            store.statements.query(
+                "select waits_for_earlier_email(:order, 2, 1, :predecessor, false, now(), '15 min', 1)",
+                Map.of("order", nextId(), "predecessor", nextId()),
+                (row, _) -> row.getBoolean(1)))
+        .containsExactly(true);
+  }
+
+  private UUID nextId() {
+    return new UUID(ids.nextLong(), ids.nextLong());
   }
 
   private void assertReadsAtMost(long limit, Runnable statement) {
@@ -241,7 +261,7 @@ class QueuePlansIT {
         """
         with ledger as (
             insert into processed_event (event_id, order_id, state, attempts, type, last_failed_at)
-            select gen_random_uuid(), gen_random_uuid(), 'UNSENT', 1, 'type', now() from generate_series(1, 20000)
+            select md5('event' || n)::uuid, md5('order' || n)::uuid, 'UNSENT', 1, 'type', now() from generate_series(1, 20000) n
             returning event_id, order_id
         )
         insert into dead_letter

@@ -119,7 +119,11 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static Database migratedDatabase() {
-    Database database = TestPostgres.shared().freshDatabase("store", "notification_service");
+    return migratedDatabase(TestPostgres.shared());
+  }
+
+  public static Database migratedDatabase(TestPostgres server) {
+    Database database = server.freshDatabase("store", "notification_service");
     Flyway.configure()
         .dataSource(database.jdbcUrl(), database.user(), database.password())
         .load()
@@ -128,7 +132,11 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static NewEmail receipt() {
-    return email(UUID.randomUUID(), EmailKinds.RECEIPT_TYPE, new OrderPosition(1, null, null));
+    return receipt(UUID.randomUUID(), UUID.randomUUID());
+  }
+
+  public static NewEmail receipt(UUID id, UUID order) {
+    return email(id, order, EmailKinds.RECEIPT_TYPE, new OrderPosition(1, null, null));
   }
 
   public static NewEmail refundAfter(NewEmail previous) {
@@ -146,7 +154,10 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static NewEmail email(UUID order, String type, OrderPosition position) {
-    UUID id = UUID.randomUUID();
+    return email(UUID.randomUUID(), order, type, position);
+  }
+
+  private static NewEmail email(UUID id, UUID order, String type, OrderPosition position) {
     byte[] data =
         ("{\"eventId\":\"" + id + "\",\"customerEmail\":\"ani@example.com\"}").getBytes(UTF_8);
     Headers headers = new RecordHeaders().add("ce_type", type.getBytes(UTF_8));

@@ -54,6 +54,18 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
   }
 
   /**
+   * Starts a server on which only the caller writes, for a test that counts buffers. A transaction
+   * in any database of a server, including autovacuum's, delays the cleanup of dead rows. The
+   * caller stops it.
+   */
+  public static TestPostgres isolated() {
+    TestPostgres postgres = prepared(Mode.decision());
+    postgres.admin().execute("alter system set autovacuum = off");
+    postgres.admin().execute("select pg_reload_conf()");
+    return postgres;
+  }
+
+  /**
    * A new, empty database.
    *
    * @param name the start of its name; a number is added
