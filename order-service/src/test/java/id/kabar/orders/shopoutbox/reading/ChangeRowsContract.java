@@ -7,6 +7,7 @@ import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
@@ -62,6 +63,7 @@ abstract class ChangeRowsContract {
   @Autowired private ShopOutboxReader reader;
   @Autowired private ShopOutboxDiagnostic doctor;
   @Autowired private ChangeRows changes;
+  @Autowired private RowErasures erasures;
 
   private final String prefix = UUID.randomUUID() + "-";
   private ShopConnection connection;
@@ -91,8 +93,10 @@ abstract class ChangeRowsContract {
     keepHouse();
   }
 
+  /** An erasure needs another pass if the reader has marked one of its rows meanwhile. */
   @AfterEach
   void disconnect() {
+    erasures.finish(connection);
     awaitErasures();
     connection.close();
   }
