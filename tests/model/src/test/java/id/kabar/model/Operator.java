@@ -43,8 +43,9 @@ final class Operator {
    * "It arrived", for all dead letters whose email the customer does have, whatever their cause.
    */
   void confirmArrivals() {
+    List<JsonNode> before = openDeadLetters().toList();
     List<JsonNode> selected =
-        openDeadLetters()
+        before.stream()
             .filter(
                 each -> !world.provider.accepted(guarantees.ledger.nameOf(emailOf(each))).isEmpty())
             .toList();
@@ -56,7 +57,8 @@ final class Operator {
             .filter(each -> each.required("cause").asString().equals("OUTCOME_UNKNOWN"))
             .map(Operator::emailOf)
             .toList();
-    List<UUID> others = openEmails().stream().filter(each -> !unknown.contains(each)).toList();
+    List<UUID> others =
+        before.stream().map(Operator::emailOf).filter(each -> !unknown.contains(each)).toList();
     List<Long> ids = selected.stream().map(each -> each.required("id").asLong()).toList();
     world.notificationService.post("/dead-letters/arrived", Map.of("ids", ids)).requireSuccess();
     unknown.forEach(guarantees.ledger::permitAsSent);
