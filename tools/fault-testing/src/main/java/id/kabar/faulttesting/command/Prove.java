@@ -47,7 +47,7 @@ public final class Prove implements Callable<Integer> {
   private static final Map<String, Proof> PROOFS =
       """
       schedules    | 16 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
-      model        | 15 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
+      model        | 25 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
       crashes      | 11 | system-tests: NotificationCrashIT#consumersKilled* | consumers killed 100 times under load send each customer one email
       outage       |  3 | system-tests: ProviderOutageIT#whatOutlasts* | 2,000 events survive a provider outage, and each customer gets one email
       data-loss    |  8 | system-tests: *DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
