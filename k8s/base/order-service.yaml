@@ -69,7 +69,7 @@ spec:
           readinessProbe:
             httpGet: {path: /actuator/health/readiness, port: management}
             periodSeconds: 5
-            timeoutSeconds: 3
+            timeoutSeconds: 5 # longer than the wait for a database connection
             failureThreshold: 2
           lifecycle:
             preStop: # requests keep arriving until the endpoint's removal has reached every node
