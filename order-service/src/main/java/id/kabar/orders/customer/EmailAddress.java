@@ -60,8 +60,8 @@ public record EmailAddress(@JsonValue String value) {
   }
 
   /**
-   * Reads an address for search and erasure. Unlike {@link #read}, it accepts everything that an
-   * earlier release stored, such as {@code o"neil@example.com}.
+   * Reads an address for search and erasure. Unlike {@link #read}, it accepts every input that an
+   * earlier release accepted, such as {@code o"neil@example.com}.
    *
    * @throws InvalidValue if no order can have it
    */
