@@ -97,7 +97,6 @@ abstract class ChangeRowsContract {
   @AfterEach
   void disconnect() {
     erasures.finish(connection);
-    awaitErasures();
     connection.close();
   }
 
@@ -320,6 +319,20 @@ abstract class ChangeRowsContract {
     restore();
     drain();
     assertThat(List.of(address("A"), address("B"))).containsExactly("ani", ERASED);
+  }
+
+  @Test
+  void housekeepingFinishesAPendingErasure() {
+    pay("A", "ani");
+    administer("alter table kabar_outbox rename to away");
+    assertThat(requestErasure("ani", false).text("orders")).isEqualTo("1");
+    administer("alter table away rename to kabar_outbox");
+    assertThat(column("payload").toString()).contains("ani@");
+
+    keepHouse();
+
+    awaitErasures();
+    assertThat(column("payload").toString()).doesNotContain("ani@");
   }
 
   @Test
