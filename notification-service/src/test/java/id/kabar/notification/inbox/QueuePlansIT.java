@@ -58,7 +58,7 @@ class QueuePlansIT {
   @AutoClose private final GivenStore store = new GivenStore(GivenStore.migratedDatabase(SERVER));
   private final Map<String, Long> buffers = new TreeMap<>();
 
-  /** The ids decide which index pages split, so they are the same in every run. */
+  /** Seeded, because the ids of a batch decide which index pages split. */
   private final Random ids = new Random(1);
 
   @ParameterizedTest

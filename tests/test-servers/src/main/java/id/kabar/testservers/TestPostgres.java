@@ -7,10 +7,10 @@ import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One PostgreSQL 18 per JVM, started at first use: a container where a Docker engine answers, an
- * embedded process elsewhere; {@code -Dkabar.test-servers=embedded|containers} decides. It syncs
- * every commit, as in production, and has the restrictions of managed servers. It is gone when the
- * JVM is.
+ * One shared PostgreSQL 18 per JVM, started at first use: a container where a Docker engine
+ * answers, an embedded process elsewhere; {@code -Dkabar.test-servers=embedded|containers} decides.
+ * It syncs every commit, as in production, and has the restrictions of managed servers. It is gone
+ * when the JVM is.
  */
 public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPostgres {
 
@@ -89,7 +89,7 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
     return new Database(jdbcUrl(database), PostgresServer.SUPERUSER, PostgresServer.SUPERUSER);
   }
 
-  /** For tests of an outage; the test that stops it starts it again. */
+  /** A test that stops the shared server starts it again. */
   public abstract void stop();
 
   /** On the same port, with the same data; returns when it serves. */
