@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.QueryTimeoutException;
 
+@Tag("slow")
 @Tag("sql")
 class DeadLetterMetricsIT {
 

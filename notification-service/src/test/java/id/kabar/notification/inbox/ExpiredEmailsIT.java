@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An expired email is finished wherever it waits. */
+@Tag("slow")
 @Tag("sql")
 class ExpiredEmailsIT {
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A dead letter's reason decides what follows, whatever its detail says. */
+@Tag("slow")
 @Tag("sql")
 class FailureReasonsIT {
 

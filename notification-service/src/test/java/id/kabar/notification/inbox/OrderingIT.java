@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An order's emails are claimed in sequence, and none waits forever. */
+@Tag("slow")
 @Tag("sql")
 class OrderingIT {
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secret emails (S) and the others (r) take turns. */
+@Tag("slow")
 @Tag("sql")
 class SecretTurnsIT {
 

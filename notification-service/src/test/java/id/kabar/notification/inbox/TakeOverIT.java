@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A claim, the end of the hold and an operator's discard agree on whose email it is. */
+@Tag("slow")
 @Tag("sql")
 class TakeOverIT {
 

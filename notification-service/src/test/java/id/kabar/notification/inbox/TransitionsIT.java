@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The transitions of one email, including those that race or follow a crash. */
+@Tag("slow")
 @Tag("sql")
 class TransitionsIT {
 

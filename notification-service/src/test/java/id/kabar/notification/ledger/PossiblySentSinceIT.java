@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * at hour 10, a restore was declared at 20, records were lost until 30, and its database restarted
  * at 40.
  */
+@Tag("slow")
 @Tag("sql")
 class PossiblySentSinceIT {
 

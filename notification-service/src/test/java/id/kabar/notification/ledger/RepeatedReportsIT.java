@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same order number, kind and reference under another event id is neither sent nor dropped. */
+@Tag("slow")
 @Tag("sql")
 class RepeatedReportsIT {
 

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A corrected address replaces the one that an unsent email's event has. */
+@Tag("slow")
 @Tag("sql")
 class AddressCorrectionIT extends RunningService {
 

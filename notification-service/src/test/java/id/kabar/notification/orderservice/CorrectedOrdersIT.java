@@ -27,6 +27,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Corrections and erasures survive a restore of either database. */
+@Tag("slow")
 @Tag("sql")
 class CorrectedOrdersIT {
 

@@ -37,6 +37,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The outcomes that go to the shop's outbox, and those that come back after a restore. */
+@Tag("slow")
 @Tag("sql")
 class ShopOutcomesIT {
 

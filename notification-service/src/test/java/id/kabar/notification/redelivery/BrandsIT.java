@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.util.FileSystemUtils;
 
+@Tag("slow")
 @Tag("sql")
 class BrandsIT extends RunningService {
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The status that follows from what is stored about an email, and how its history shows it. */
+@Tag("slow")
 @Tag("sql")
 class EmailStatusIT {
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The SQL functions that define one rule each. */
+@Tag("slow")
 @Tag("sql")
 class QueueRulesIT {
 

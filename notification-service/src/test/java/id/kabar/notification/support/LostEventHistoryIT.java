@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** History and resend do not describe a lost event as pending. */
+@Tag("slow")
 @Tag("sql")
 class LostEventHistoryIT extends RunningService {
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Support can help with a message that the shop has written, and cannot take over an account. */
+@Tag("slow")
 @Tag("sql")
 class MessageHistoryIT extends ServiceWithWebhooks {
 

@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** "Where is my email?", and sending it again. */
+@Tag("slow")
 @Tag("sql")
 class OrderHistoryIT extends RunningService {
 

@@ -27,6 +27,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import tools.jackson.databind.JsonNode;
 
 /** Operators find, preview and resend requested emails, with or without an order. */
+@Tag("slow")
 @Tag("sql")
 class RequestedEmailHistoryIT extends ServiceWithWebhooks {
 

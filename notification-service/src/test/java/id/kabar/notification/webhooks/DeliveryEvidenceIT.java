@@ -16,6 +16,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /** Delivery reports resolve unknown outcomes, in any order and however often they arrive. */
+@Tag("slow")
 @Tag("sql")
 class DeliveryEvidenceIT extends ServiceWithWebhooks {
 

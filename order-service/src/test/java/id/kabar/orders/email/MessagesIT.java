@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class MessagesIT {
 

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** In the requests, # stands for a text that is unique to the test. */
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class FormerAddressIT {
 

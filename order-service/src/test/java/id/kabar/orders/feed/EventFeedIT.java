@@ -22,6 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class EventFeedIT {
 

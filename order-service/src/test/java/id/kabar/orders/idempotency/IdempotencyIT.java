@@ -19,6 +19,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** Repeated requests with an Idempotency-Key. */
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class IdempotencyIT {
 

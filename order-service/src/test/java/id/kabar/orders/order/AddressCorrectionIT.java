@@ -17,6 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class AddressCorrectionIT {
 

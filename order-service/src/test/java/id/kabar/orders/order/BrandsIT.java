@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class BrandsIT {
 

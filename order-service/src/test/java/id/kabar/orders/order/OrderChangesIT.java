@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * with {@code !} if it has {@code notify: false}.
  */
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class OrderChangesIT {
 

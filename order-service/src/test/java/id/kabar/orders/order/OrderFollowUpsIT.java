@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class OrderFollowUpsIT {
 

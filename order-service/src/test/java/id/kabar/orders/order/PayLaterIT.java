@@ -15,6 +15,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** Orders whose first email is not their receipt. */
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class PayLaterIT {
 

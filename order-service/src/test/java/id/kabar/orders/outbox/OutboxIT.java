@@ -22,6 +22,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class OutboxIT {
 

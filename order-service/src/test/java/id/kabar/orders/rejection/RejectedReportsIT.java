@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 @WholeService
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 @Tag("sql")
 class RejectedReportsIT {
 

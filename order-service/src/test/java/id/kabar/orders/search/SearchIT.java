@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class SearchIT {
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of a claimed event once Kafka has confirmed or rejected it. */
+@Tag("slow")
 @Tag("sql")
 class MarkingIT {
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the outbox's statements guarantee, on the schema as order-service makes it. */
+@Tag("slow")
 @Tag("sql")
 class OutboxIT {
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the outbox's tables allow, to whom, and how they are kept. */
+@Tag("slow")
 @Tag("sql")
 class OutboxTablesIT {
 

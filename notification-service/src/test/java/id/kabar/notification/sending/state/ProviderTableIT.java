@@ -25,6 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The row that all instances share. */
+@Tag("slow")
 @Tag("sql")
 class ProviderTableIT {
 

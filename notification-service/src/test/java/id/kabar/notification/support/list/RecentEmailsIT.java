@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** The list of emails. Each test stores its emails in a past hour that no other test uses. */
+@Tag("slow")
 @Tag("sql")
 class RecentEmailsIT extends RunningService {
 

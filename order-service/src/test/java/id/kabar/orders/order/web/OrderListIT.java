@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class OrderListIT {
 

@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** {@code POST /payments}, and order numbers. */
 @WholeService
+@Tag("slow")
 @Tag("sql")
 class ReportPaymentIT {
 
