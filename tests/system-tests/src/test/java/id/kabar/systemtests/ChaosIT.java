@@ -114,10 +114,6 @@ class ChaosIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"kafka-drop-records", "notifications-db-restore"})
-  @EnabledIfSystemProperty(
-      named = Proof.PROPERTY,
-      matches = "true",
-      disabledReason = "./kabar prove data-loss")
   void lostDataIsRecovered(String script, Kabar kabar) throws Exception {
     kabar.scale(Kabar.NOTIFICATION, 1);
 

@@ -89,7 +89,7 @@ class CiScriptsTest {
   void workflowRunsEveryDefaultStage() throws Exception {
     String stages = shell(".ci/run --help | sed -n 's/^Default stages: *//p'").output().strip();
 
-    assertThat(stages).contains("data-loss").doesNotContain("proofs");
+    assertThat(stages).contains("slow").doesNotContain("proofs");
     assertThat(Script.CHECKOUT.resolve(".github/workflows/ci.yml"))
         .content()
         .contains("stage: [" + stages.replace(" ", ", ") + "]");

@@ -31,29 +31,26 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * K-7 with default reconciliation settings: after a store loses data, each order has one email or a
- * dead letter. The relay keeps no payloads, and order-service requires tokens. Each provider has a
- * subclass and a stack, so that they wait for reconciliation at the same time.
+ * dead letter. The relay keeps no payloads, and order-service requires tokens. The emails are sent
+ * over SMTP, where no idempotency key hides a duplicate.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
-abstract class DataLossIT {
+class DataLossIT {
 
-  private final String provider;
+  private static final Map<String, String> WITH_KEYS = settings("http", true);
+  private static final Map<String, String> SMTP = settings("smtp", true);
+  private static final Map<String, String> WITHOUT_RECONCILIATION = settings("smtp", false);
+
   private ReplicatedPostgres notifications;
   private Kabar kabar;
   private Emails emails;
-  private Map<String, String> settings;
-
-  DataLossIT(String provider) {
-    this.provider = provider;
-    this.settings = settings(provider, false);
-  }
+  private Map<String, String> settings = WITH_KEYS;
 
   @BeforeAll
   void start() throws SQLException {
-    LocalStack stack =
-        LocalStack.onFreePorts(Path.of("target", "data-loss-" + provider).toAbsolutePath());
+    LocalStack stack = LocalStack.onFreePorts(Path.of("target", "data-loss").toAbsolutePath());
     stack.wipe();
     stack.folder().mailBySmtp(true);
     stack.folder().askForTokens(true);
@@ -76,24 +73,27 @@ abstract class DataLossIT {
   }
 
   @Test
+  @Order(1) // the stack starts with these settings, which saves a restart
+  void laggingStandbyIsPromotedWithIdempotencyKeys() throws IOException {
+    List<Purchase> waiting = recoverFromLaggingStandby(WITH_KEYS);
+
+    assertThat(waiting)
+        .allMatch(each -> emails.sentFor(each) == 1 && !emails.hasUnknownOutcome(each));
+    emails.awaitSent(emails.buy(1));
+  }
+
+  @Test
   void laggingStandbyIsPromoted() throws IOException {
-    Instant from = run(true);
-    Failover orders = failOverToLaggingStandby();
+    List<Purchase> waiting = recoverFromLaggingStandby(SMTP);
 
-    assertThat(emails.awaitBalance(from, 30).required("recovered").asInt()).isPositive();
-
-    boolean keys = provider.equals("http");
-    assertThat(orders.sent()).allMatch(each -> emails.sentFor(each) == 1);
-    assertThat(orders.waiting())
-        .allMatch(
-            each ->
-                emails.sentFor(each) == (keys ? 1 : 0) && emails.hasUnknownOutcome(each) != keys);
+    assertThat(waiting)
+        .allMatch(each -> emails.sentFor(each) == 0 && emails.hasUnknownOutcome(each));
     emails.awaitSent(emails.buy(1));
   }
 
   @Test
   void synchronousStandbyIsPromoted() throws IOException {
-    Instant from = run(true);
+    Instant from = run(SMTP);
     notifications.attachStandby(true);
     List<Purchase> orders = new ArrayList<>(emails.buy(5));
     emails.awaitSent(orders);
@@ -112,7 +112,7 @@ abstract class DataLossIT {
 
   @Test
   void kafkaDropsUnreadRecords() {
-    Instant from = run(true);
+    Instant from = run(SMTP);
     // An event from just after a database restart would count as possibly sent.
     assertThat(
             new ReconciliationWatch(kabar.management(NOTIFICATION), "")
@@ -127,7 +127,7 @@ abstract class DataLossIT {
   /** {@code -Dkabar.postgres.home} runs it on an older PostgreSQL. */
   @Test
   void burstOfWaitingEmailsIsSent() {
-    Instant from = run(true);
+    Instant from = run(SMTP);
     emails.pause();
     List<Purchase> orders = emails.buy(300);
     emails.awaitWaiting(300);
@@ -141,7 +141,7 @@ abstract class DataLossIT {
   @Test
   @Order(Integer.MAX_VALUE) // skipped records count as lag until the next restart
   void kafkaReturnsTwiceWithAnOlderCopy() {
-    Instant from = run(true);
+    Instant from = run(SMTP);
     kabar.stop(KAFKA);
     copyKafkaStorage("kafka", "kafka-copy");
     List<Purchase> orders = new ArrayList<>();
@@ -163,9 +163,9 @@ abstract class DataLossIT {
   }
 
   @Test
-  @Order(1) // the stack starts without reconciliation, which saves a restart
+  @Order(2) // it ends with the settings of the remaining tests, which saves a restart
   void emailsAreLostWhileReconciliationIsOff() throws IOException {
-    Instant from = run(false);
+    Instant from = run(WITHOUT_RECONCILIATION);
     List<Purchase> lost = new ArrayList<>(failOverToLaggingStandby().waiting());
     emails.awaitWaiting(0); // so that no provider call is frozen
     lost.addAll(dropUnreadRecords());
@@ -182,7 +182,7 @@ abstract class DataLossIT {
                             emails.sentFor(each) == 0
                                 && kabar.operator().letterOf(each.orderId()).isEmpty()));
 
-    run(true);
+    run(SMTP);
     emails.awaitBalance(from, 42);
     assertThat(lost)
         .hasSize(30)
@@ -196,6 +196,16 @@ abstract class DataLossIT {
    * @param waiting on the primary, and unknown to the standby
    */
   private record Failover(List<Purchase> sent, List<Purchase> waiting) {}
+
+  /** Checks that no sent email is repeated, and returns the orders whose emails were waiting. */
+  private List<Purchase> recoverFromLaggingStandby(Map<String, String> wanted) throws IOException {
+    Instant from = run(wanted);
+    Failover orders = failOverToLaggingStandby();
+
+    assertThat(emails.awaitBalance(from, 30).required("recovered").asInt()).isPositive();
+    assertThat(orders.sent()).allMatch(each -> emails.sentFor(each) == 1);
+    return orders.waiting();
+  }
 
   private Failover failOverToLaggingStandby() throws IOException {
     emails.pause();
@@ -235,10 +245,10 @@ abstract class DataLossIT {
   }
 
   /** Runs notification-service with these settings, and returns the start of the test's period. */
-  private Instant run(boolean reconciliation) {
+  private Instant run(Map<String, String> wanted) {
     kabar.thaw(NOTIFICATION);
-    if (!settings.equals(settings(provider, reconciliation))) {
-      settings = settings(provider, reconciliation);
+    if (!settings.equals(wanted)) {
+      settings = wanted;
       kabar.stop(NOTIFICATION);
     }
     kabar.start(NOTIFICATION);

@@ -30,7 +30,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +38,6 @@ import tools.jackson.databind.JsonNode;
  * Services of the last released version are replaced by today's, one instance after the other, and
  * back, while customers buy and the provider is unwell: no promise is broken.
  */
-@EnabledIf(value = "isRequested", disabledReason = "builds the last release: ./kabar prove upgrade")
 @Tag("slow")
 class RollingUpgradeIT {
 
@@ -56,10 +54,6 @@ class RollingUpgradeIT {
   private static final Pattern SQL = Pattern.compile("```sql\n(.+?)```", Pattern.DOTALL);
 
   private Path released = Path.of("");
-
-  static boolean isRequested() {
-    return Proof.LONG || Boolean.getBoolean("kabar.rolling-upgrade");
-  }
 
   @BeforeEach
   void buildReleasedVersion() throws IOException {

@@ -38,11 +38,6 @@ public final class Prove implements Callable<Integer> {
   /** Matches the reason that a test prints when it is skipped. */
   private static final Pattern NOT_POSSIBLE = Pattern.compile("(?m)^SKIPPED: (.*)$");
 
-  /** For classes that mostly wait. */
-  private static final String THREE_CLASSES_AT_ONCE =
-      " -Djunit.jupiter.execution.parallel.config.fixed.parallelism=3"
-          + " -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=3";
-
   /** Name, minutes on two cores, tests, and what they show. */
   private static final Map<String, Proof> PROOFS =
       """
@@ -50,7 +45,7 @@ public final class Prove implements Callable<Integer> {
       model        | 25 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
       crashes      | 11 | system-tests: NotificationCrashIT#consumersKilled* | consumers killed 100 times under load send each customer one email
       outage       |  3 | system-tests: ProviderOutageIT#whatOutlasts* | 2,000 events survive a provider outage, and each customer gets one email
-      data-loss    |  8 | system-tests: *DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
+      data-loss    |  8 | system-tests: DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       shops        | 17 | system-tests: LaravelExampleIT,VendureExampleIT,MailTransportsIT | Laravel, Vendure and Django shops each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       carts        |  3 | system-tests: CartsIT             | each of 1,000 random carts gets a receipt that adds up
       scripts      |  5 | system-tests: ChaosIT,!ChaosIT#lostDataIsRecovered | the chaos scripts pass with their fault, and fail without it
@@ -88,7 +83,6 @@ public final class Prove implements Callable<Integer> {
               ("./mvnw -B -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
                       + " -Dmaven.test.redirectTestOutputToFile=false"
                       + (tests.startsWith("kabar-release:") ? " -Prelease" : "")
-                      + (name.equals("data-loss") ? THREE_CLASSES_AT_ONCE : "")
                       + " -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.prove.seed=%s -Dit.test=%s")
                   .formatted(tests.split(": ", -1)[0], seed, tests.split(": ", -1)[1])
                   .split(" ", -1));
