@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** With {@code -Dkabar.prove=true} the replicas start together twenty times, else once. */
 @Tag("sql")
-@Tag("scenario")
 class MigrationIT {
 
   private static final int ROUNDS = Boolean.getBoolean("kabar.prove") ? 20 : 1;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import id.kabar.localstack.servers.Java;
 import id.kabar.testservers.ExternalProgram;
-import id.kabar.testservers.LongScenario;
 import id.kabar.testservers.MarkdownLinks;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +164,9 @@ class InstallIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"OneServerIT", "ComposeIT"})
+  @OnlyInProof(
+      name = "one-server",
+      coveredBy = {"OneServerIT", "ComposeIT"})
   void archiveBuildsAndStartsItsImagesFromAReadOnlyFolder() throws Exception {
     UnpackedRelease.requireDocker();
 

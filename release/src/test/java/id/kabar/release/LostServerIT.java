@@ -2,7 +2,7 @@ package id.kabar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
  * corrected an address and erased a customer since the backup, and the owner remembers neither.
  */
 @Tag("slow")
-@LongScenario(coveredBy = {"RestoreRecoveryTest", "ServerRestoreTest", "ReleasedServerIT"})
+@OnlyInProof(
+    name = "one-server",
+    coveredBy = {"RestoreRecoveryTest", "ServerRestoreTest", "ReleasedServerIT"})
 class LostServerIT extends ServerWithShop {
 
   /** How many emails each address should have by now. */

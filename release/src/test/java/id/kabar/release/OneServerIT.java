@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
  * outbox, and are never reported again.
  */
 @Tag("slow")
-@Tag("scenario")
 class OneServerIT extends ServerWithShop {
 
   /** {@code ./kabar prove one-server} adds an upgrade and a second restore. */

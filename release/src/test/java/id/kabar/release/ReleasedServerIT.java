@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -62,7 +62,9 @@ class ReleasedServerIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"ReleasedServerIT", "UpgradeIT"})
+  @OnlyInProof(
+      name = "one-server",
+      coveredBy = {"ReleasedServerIT", "UpgradeIT"})
   void upgradeOfAnOlderVersionKeepsTheData() throws IOException {
     assertUpgrades(OLDEST);
   }
@@ -96,7 +98,9 @@ class ReleasedServerIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"ReleasedServerIT", "UpgradeIT"})
+  @OnlyInProof(
+      name = "one-server",
+      coveredBy = {"ReleasedServerIT", "UpgradeIT"})
   void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent() throws IOException {
     assertRestores(OLDEST);
   }

@@ -8,13 +8,13 @@ import id.kabar.relay.Proof;
 import id.kabar.relay.RelayProcess;
 import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.relay.publish.GivenTopic.Message;
+import id.kabar.testservers.OnlyInProof;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Real relay processes, killed at random and frozen in the middle of a batch. */
 @Tag("slow")
@@ -32,10 +32,7 @@ class CrashIT {
   private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
-  @EnabledIfSystemProperty(
-      named = "kabar.prove",
-      matches = "true",
-      disabledReason = "./kabar prove outbox")
+  @OnlyInProof(name = "outbox")
   void relaysKilledAtRandomLoseNothingAndKeepTheOrderOfEveryKey() {
     Random random = new Random(Proof.seed("kabar.crash.seed"));
     List<ServerProcess> relays = new ArrayList<>();

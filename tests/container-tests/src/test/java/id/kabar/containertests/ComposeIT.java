@@ -8,7 +8,7 @@ import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,7 +163,9 @@ class ComposeIT {
 
   @Test
   @Order(2)
-  @LongScenario(coveredBy = {"LanesIT", "LargeAttachmentsIT"})
+  @OnlyInProof(
+      name = "containers",
+      coveredBy = {"LanesIT", "LargeAttachmentsIT"})
   void backlogOfTheLargestOrdersFitsTheMemoryLimits() {
     stack.useOptimizingCompiler(); // it needs more memory
     stack.up();
@@ -185,7 +187,9 @@ class ComposeIT {
 
   @Test
   @Order(1) // with the JVM options as delivered
-  @LongScenario(coveredBy = {"MessagesIT", "MessageHistoryIT"})
+  @OnlyInProof(
+      name = "containers",
+      coveredBy = {"MessagesIT", "MessageHistoryIT"})
   void backlogOfMessagesFitsTheMemoryLimits() {
     int paid = stack.verdict().figures().payments();
     Shop shop = stack.shop();
@@ -219,7 +223,9 @@ class ComposeIT {
 
   @Test
   @Order(3) // it recreates the containers, with options that shorten every later restart
-  @LongScenario(coveredBy = {"ComposeFileTest", "ReleasedServerIT"})
+  @OnlyInProof(
+      name = "containers",
+      coveredBy = {"ComposeFileTest", "ReleasedServerIT"})
   void dataSurvivesDownAndUp() {
     stack.shop().buy(5);
     int paid = stack.verdict().figures().payments();
@@ -292,7 +298,9 @@ class ComposeIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"ComposeFileTest", "ReplicasIT"})
+  @OnlyInProof(
+      name = "containers",
+      coveredBy = {"ComposeFileTest", "ReplicasIT"})
   void relaysScaleOutAndIn() {
     stack.up("--scale", "outbox-relay=4", "--no-recreate");
     assertThat(relays()).hasSize(4);

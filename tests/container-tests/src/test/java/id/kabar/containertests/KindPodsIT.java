@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.ShopDatabase.Row;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,9 @@ import tools.jackson.databind.JsonNode;
 @Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-@LongScenario(coveredBy = {"ProductionPodsIT", "ManifestWiringTest", "ComposeIT"})
+@OnlyInProof(
+    name = "containers",
+    coveredBy = {"ProductionPodsIT", "ManifestWiringTest", "ComposeIT"})
 class KindPodsIT {
 
   private static final List<String> IN_ORDER =

@@ -3,10 +3,10 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.serviceclient.Programs;
+import id.kabar.testservers.OnlyInProof;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,10 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A failed training does not fail the build, so only these tests detect that it stopped working.
  */
 @Tag("slow")
-@EnabledIfSystemProperty(
-    named = "kabar.prove",
-    matches = "true",
-    disabledReason = "./kabar prove training runs it")
+@OnlyInProof(name = "training")
 class TrainedImagesIT {
 
   private static final String IMAGE = "kabar-test/trained";

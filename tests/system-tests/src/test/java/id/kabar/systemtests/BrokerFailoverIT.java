@@ -9,6 +9,7 @@ import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,13 +20,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Three brokers with three replicas: losing a partition leader loses no event. */
-@EnabledIfSystemProperty(
-    named = Proof.PROPERTY,
-    matches = "true",
-    disabledReason = "./kabar prove brokers")
+@OnlyInProof(name = "brokers")
 @Tag("slow")
 class BrokerFailoverIT {
 

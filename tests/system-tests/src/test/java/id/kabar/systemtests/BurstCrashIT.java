@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** kill -9 during a burst over SMTP, with the default concurrency settings. */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
-@LongScenario(coveredBy = {"NotificationCrashIT", "MayBeSentWriterTest", "DispatcherTest"})
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"NotificationCrashIT", "MayBeSentWriterTest", "DispatcherTest"})
 class BurstCrashIT {
 
   private static final int EMAILS = 120;

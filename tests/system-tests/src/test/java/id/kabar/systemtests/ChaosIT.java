@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,10 +55,7 @@ class ChaosIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(
-      named = Proof.PROPERTY,
-      matches = "true",
-      disabledReason = "./kabar prove scripts")
+  @OnlyInProof(name = "scripts")
   void rowsWaitWhileTheShopsDatabaseIsUnavailable(Kabar kabar) throws Exception {
     Run run = chaos(kabar, "shop-db-unavailable", "2");
 

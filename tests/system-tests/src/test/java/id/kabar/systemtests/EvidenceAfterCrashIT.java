@@ -9,7 +9,7 @@ import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.FakePostmark.Message;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 
 /** A crash during a burst through a provider without idempotency keys. */
 @Tag("slow")
-@LongScenario(coveredBy = {"DeliveryEvidenceIT", "SmtpReportsIT", "PostmarkProviderTest"})
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"DeliveryEvidenceIT", "SmtpReportsIT", "PostmarkProviderTest"})
 class EvidenceAfterCrashIT {
 
   private static final int ORDERS = 300;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,17 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Replicas that start together do not fight over an empty database. In each build two consumers
  * show it, with which {@link RunningKabar} starts.
  */
-@EnabledIfSystemProperty(
-    named = Proof.PROPERTY,
-    matches = "true",
-    disabledReason = "takes six minutes: ./kabar prove first-starts")
+@OnlyInProof(name = "first-starts")
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
 class FirstStartIT {

@@ -8,7 +8,7 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Browser;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import id.kabar.testservers.Postfix;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,9 @@ import org.openqa.selenium.Keys;
 /** The whole stack sends through a real Postfix, with only server, login and sender set. */
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
-@LongScenario(coveredBy = {"PostfixIT", "PostfixRejectionsIT", "OrderPageIT"})
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"PostfixIT", "PostfixRejectionsIT", "OrderPageIT"})
 class MailServerIT {
 
   /** Seconds that Postfix takes per email. Set it to measure how well its connections are used. */

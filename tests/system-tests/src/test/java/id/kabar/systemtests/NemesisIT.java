@@ -1,9 +1,9 @@
 package id.kabar.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -58,10 +58,8 @@ class NemesisIT {
    * with a minute of them; {@code ScheduleTest} holds it to that.
    */
   @Test
+  @OnlyInProof(name = "schedules", coveredBy = "ChaosIT")
   void brokenPromiseIsFound() throws IOException, InterruptedException {
-    assumeThat(Proof.LONG || Boolean.getBoolean("kabar.chaos.control"))
-        .as("takes two minutes: ./kabar prove schedules")
-        .isTrue();
     Run run = chaos(Map.of("EMAIL_STUB_IGNORE_KEYS", "true"), "266", "0.2");
 
     assertThat(run.code()).as(run.output()).isEqualTo(1);

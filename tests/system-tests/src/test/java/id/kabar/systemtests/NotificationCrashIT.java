@@ -8,13 +8,12 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Provider.Delivery;
 import id.kabar.systemtests.Shop.Purchase;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -60,10 +59,7 @@ class NotificationCrashIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(
-      named = Proof.PROPERTY,
-      matches = "true",
-      disabledReason = "./kabar prove crashes")
+  @OnlyInProof(name = "crashes")
   void consumersKilledAgainAndAgainUnderLoadMailEveryPaymentOnce(Kabar kabar) {
     int duplicateRequests = kabar.figures().repeatedCalls(); // of earlier tests on this stack
     // The answer comes late: at any moment there are emails accepted and not yet written down.
@@ -110,7 +106,9 @@ class NotificationCrashIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"TakeOverIT", "TransitionsIT"})
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"TakeOverIT", "TransitionsIT"})
   void consumerFrozenPastItsClaimAndItsGroupMailsOnceWhenItThaws(Kabar kabar) {
     kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":2500,\"afterAccepting\":true}");
     String event = kabar.eventOf(kabar.shop().buy());

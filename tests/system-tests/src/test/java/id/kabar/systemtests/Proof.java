@@ -3,8 +3,7 @@ package id.kabar.systemtests;
 /** How far a test goes: far enough for each build, or as far as {@code ./kabar prove} asks for. */
 final class Proof {
 
-  static final String PROPERTY = "kabar.prove";
-  static final boolean LONG = Boolean.getBoolean(PROPERTY);
+  static final boolean LONG = Boolean.getBoolean("kabar.prove");
 
   private Proof() {}
 

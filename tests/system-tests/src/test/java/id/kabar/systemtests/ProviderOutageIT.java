@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ class ProviderOutageIT {
   }
 
   @Test
-  @LongScenario(coveredBy = "ProviderFailureIT")
+  @OnlyInProof(name = "scenarios", coveredBy = "ProviderFailureIT")
   void aFlappingProviderLosesNothing(Kabar kabar) {
     List<Purchase> purchases = new ArrayList<>();
     for (int flap = 0; flap < 2; flap++) {
@@ -91,7 +91,9 @@ class ProviderOutageIT {
         "{\"mode\": \"delay\", \"delayMillis\": 2100}",
         "{\"mode\": \"drip\", \"delayMillis\": 5000}"
       })
-  @LongScenario(coveredBy = {"HttpProviderTest", "DeliveryIT"})
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"HttpProviderTest", "DeliveryIT"})
   void aProviderSlowBelowOrAboveTheDeadlineSendsEachEmailOnce(String fault, Kabar kabar) {
     awaitAllSent(kabar, buy(kabar, 15)); // ramps concurrency up again after an earlier suspension
     kabar.provider().breaks(fault);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.ShopDatabase.Row;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,7 +31,9 @@ class RealOrdersIT {
   private final String corrected = "right-" + address;
 
   @Test
-  @LongScenario(coveredBy = {"OrderingIT", "OrderEventsIT"})
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"OrderingIT", "OrderEventsIT"})
   void cashOnDeliveryKeepsItsOrderAcrossBothTopicsAfterACrash(Kabar kabar) {
     kabar.kill(Kabar.NOTIFICATION);
     report(kabar, "/orders", order("payLater", true)).expect(201);
@@ -103,7 +105,9 @@ class RealOrdersIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"RejectedReportsIT", "ReconcileTest"})
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"RejectedReportsIT", "ReconcileTest"})
   void rejectedPaymentIsShownUntilItIsDismissed(Kabar kabar) throws Exception {
     report(kabar, "/payments", order("shippingAmount", 99_999)).expect(400);
 
@@ -122,7 +126,9 @@ class RealOrdersIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"ShopOutboxOperatorsIT", "ShopOutboxReportIT", "ShopOutboxTest"})
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"ShopOutboxOperatorsIT", "ShopOutboxReportIT", "ShopOutboxTest"})
   void failedRowFailsReconciliationUntilItIsCorrected(Kabar kabar, @TempDir Path folder)
       throws Exception {
     ShopDatabase.of(kabar.stack()).commit(Row.of("payment", Map.of("orderNumber", number)));

@@ -5,7 +5,7 @@ import static id.kabar.systemtests.Provider.Delivery.ONE_EMAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Shop.Purchase;
-import id.kabar.testservers.LongScenario;
+import id.kabar.testservers.OnlyInProof;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,7 +57,9 @@ class RelayCrashIT {
   }
 
   @Test
-  @LongScenario(coveredBy = {"ReplicasIT", "ShutdownIT"})
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"ReplicasIT", "ShutdownIT"})
   void relaysThatComeAndGoInOrderNeverPublishAnEventTwice(Kabar kabar) {
     int repeats = kabar.figures().duplicates();
     int before = kabar.figures().records();

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.Service;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.testservers.LongScenario;
 import id.kabar.testservers.OidcIssuer;
+import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The runbooks, run through the remote CLI against standalone jars that require tokens. */
 @Tag("slow")
-@LongScenario(
+@OnlyInProof(
+    name = "scenarios",
     coveredBy = {
       "RemoteTargetTest",
       "OperatorCommandsTest",

@@ -14,6 +14,7 @@ import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -73,10 +73,7 @@ class RollingUpgradeIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(
-      named = Proof.PROPERTY,
-      matches = "true",
-      disabledReason = "./kabar prove upgrade")
+  @OnlyInProof(name = "upgrade")
   void fromEmailsToOrdersAndBack() {
     LocalStack stack = releasedStack("to-orders-and-back");
     watch(

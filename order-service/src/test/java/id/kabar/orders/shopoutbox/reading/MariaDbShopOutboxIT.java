@@ -2,14 +2,16 @@ package id.kabar.orders.shopoutbox.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.testservers.LongScenario;
 import id.kabar.testservers.MySqlServer;
+import id.kabar.testservers.OnlyInProof;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-@LongScenario(coveredBy = {"MySqlShopOutboxIT", "LaravelExampleIT"})
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"MySqlShopOutboxIT", "LaravelExampleIT"})
 class MariaDbShopOutboxIT extends InnoDbContract {
 
   @ParameterizedTest

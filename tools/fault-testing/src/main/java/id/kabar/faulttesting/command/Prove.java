@@ -50,13 +50,14 @@ public final class Prove implements Callable<Integer> {
       carts        |  3 | system-tests: CartsIT             | each of 1,000 random carts gets a receipt that adds up
       scripts      |  5 | system-tests: ChaosIT,!ChaosIT#lostDataIsRecovered | the chaos scripts pass with their fault, and fail without it
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
-      first-starts |  6 | system-tests: FirstStartIT        | five replicas of each service start at once on empty databases, ten times
+      first-starts |  6 | system-tests: FirstStartIT,MigrationIT | five replicas of each service start at once on empty databases, ten times
       outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
       upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
-      scenarios    | 14 | system-tests: *IT -Dgroups=scenario,slow&sql | crashes in a burst, Postfix, the remote CLI, MariaDB, and the slow SQL tests on PostgreSQL 18
-      containers   |  7 | container-tests: id.kabar.containertests.*IT -Dgroups=scenario | Compose keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
-      one-server   | 10 | kabar-release: *IT -Dgroups=scenario | a server is upgraded, lost twice and restored in place, and every email is accounted for; requires Docker
+      scenarios    | 14 | system-tests: *IT -Dgroups=proof,slow&sql | crashes in a burst, Postfix, the remote CLI, MariaDB, and the slow SQL tests on PostgreSQL 18
+      containers   |  7 | container-tests: id.kabar.containertests.*IT -Dgroups=proof | Compose keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
+      one-server   | 10 | kabar-release: *IT                | a server is upgraded, lost twice and restored in place, and every email is accounted for; requires Docker
       training     |  9 | container-tests: TrainedImagesIT  | with either AOT_TRAINING, each service image has a usable cache and stays within its size; requires Docker
+      stub         |  2 | email-stub: EmailStubIT           | 100,000 emails pass through the small heap of email-stub
       soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load
       """
           .lines()
@@ -81,10 +82,10 @@ public final class Prove implements Callable<Integer> {
           ? List.of("./kabar", "soak", "--minutes", "15")
           : List.of(
               ("./mvnw -B -pl :%s -am verify -Dsurefire.skip=true -Dkabar.prove=true"
-                      + " -Dmaven.test.redirectTestOutputToFile=false"
+                      + " -Dkabar.prove.name=%s -Dmaven.test.redirectTestOutputToFile=false"
                       + (tests.startsWith("kabar-release:") ? " -Prelease" : "")
                       + " -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.prove.seed=%s -Dit.test=%s")
-                  .formatted(tests.split(": ", -1)[0], seed, tests.split(": ", -1)[1])
+                  .formatted(tests.split(": ", -1)[0], name, seed, tests.split(": ", -1)[1])
                   .split(" ", -1));
     }
   }

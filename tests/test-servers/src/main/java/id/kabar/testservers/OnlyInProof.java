@@ -5,18 +5,18 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A test that runs only in {@code ./kabar prove}, which selects it by its tag. */
+/** A test that runs only in one proof of {@code ./kabar prove}, and in neither tier. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@Tag("scenario")
-@EnabledIfSystemProperty(
-    named = "kabar.prove",
-    matches = "true",
-    disabledReason = "./kabar prove scenarios containers one-server")
-public @interface LongScenario {
+@Tag("proof")
+@ExtendWith(ProofCondition.class)
+public @interface OnlyInProof {
+
+  /** The proof, as {@code ./kabar prove --list} names it. */
+  String name();
 
   /** The cheaper test classes that cover the same code in every CI run. */
-  String[] coveredBy();
+  String[] coveredBy() default {};
 }
