@@ -1,4 +1,4 @@
-// PageScriptsIT runs this, with the packages of tests/node-tools on the NODE_PATH.
+// .ci/lint runs this, with the packages of tests/node-tools on the NODE_PATH.
 const javascript = require('@eslint/js');
 const globals = require('globals');
 

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
-import id.kabar.serviceclient.Programs;
-import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,9 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lints examples/woocommerce, and replays rows that its plugin and that of 0.4.0 wrote in
- * WooCommerce 10.7.0. Each file is the output of {@code select type, payload from kabar_outbox
- * order by id}.
+ * Replays rows that the plugin of examples/woocommerce and that of 0.4.0 wrote in WooCommerce
+ * 10.7.0. Each file is the output of {@code select type, payload from kabar_outbox order by id}.
  */
 @WholeService
 class WooCommerceExampleIT {
@@ -133,23 +129,5 @@ class WooCommerceExampleIT {
   void createsTheDocumentedTable() {
     assertThat(EXAMPLE.resolve("kabar-emails/mysql.sql"))
         .hasSameTextualContentAs(Path.of("../examples/sql/mysql.sql"));
-  }
-
-  /** Generic.PHP.Syntax runs {@code php -l}. */
-  @Test
-  @Tag("slow")
-  void codeSnifferFindsNothing() {
-    String phpcs = ExternalProgram.require("phpcs").toString();
-
-    assertThat(
-            List.of(
-                List.of(phpcs, "--standard=PSR12", EXAMPLE.toString()),
-                List.of(
-                    phpcs,
-                    "--standard=Generic",
-                    "--sniffs=Generic.PHP.Syntax,Generic.PHP.RequireStrictTypes",
-                    EXAMPLE.toString())))
-        .map(Programs::run)
-        .allMatch(result -> result.code() == 0);
   }
 }

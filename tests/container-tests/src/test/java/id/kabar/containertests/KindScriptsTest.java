@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.containertests.SimulatedCluster.State;
 import id.kabar.serviceclient.Programs;
-import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -178,13 +177,6 @@ class KindScriptsTest {
     assertThat(run.code()).as(run.text()).isEqualTo(143);
     assertThat(run.output()).contains("STOPPED");
     assertThat(cluster.stateOf("outbox-relay").frozen()).isZero();
-  }
-
-  @Test
-  void simulationPassesShellcheck() {
-    String shellcheck = ExternalProgram.require("shellcheck").toString();
-
-    assertThat(Checkout.run(shellcheck, SimulatedCluster.PROGRAM.toString())).isEmpty();
   }
 
   private void assertAllRun(String sources) {

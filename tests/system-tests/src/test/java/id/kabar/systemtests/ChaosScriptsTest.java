@@ -3,14 +3,12 @@ package id.kabar.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
-import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,15 +42,6 @@ class ChaosScriptsTest {
             usage -> assertThat(usage).contains("What it does: ", "Expected: ", "--on", "--orders"))
         .extracting(usage -> usage.split("[/ \n]", -1)[2])
         .isEqualTo(scripts());
-  }
-
-  @Test
-  @Tag("slow")
-  void shellcheckFindsNothing() throws Exception {
-    ExternalProgram.require("shellcheck");
-    Run run = shell("cd chaos && shellcheck --external-sources $(ls | grep -v README)");
-
-    assertThat(run).isEqualTo(new Run(0, ""));
   }
 
   @Test

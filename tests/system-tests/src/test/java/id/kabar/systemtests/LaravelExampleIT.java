@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import id.kabar.systemtests.Script.Run;
-import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
 import java.nio.file.Files;
@@ -75,23 +74,5 @@ class LaravelExampleIT {
           Script.run(Map.of("SHOP_SEED", "1", "SHOP_ORDERS", "3"), LaravelShop.php(script, url));
       assertThat(run.code()).as(run.output()).isZero();
     }
-  }
-
-  @Test
-  void codeSnifferFindsNothing() throws Exception {
-    String phpcs = ExternalProgram.require("phpcs").toString();
-
-    Run run =
-        Script.run(
-            Map.of(),
-            List.of(
-                phpcs,
-                "--standard=PSR12",
-                "--ignore=*.blade.php",
-                "examples/laravel",
-                "examples/symfony-mailer",
-                LaravelShop.SOURCES.toString()));
-
-    assertThat(run.code()).as(run.output()).isZero();
   }
 }

@@ -9,7 +9,6 @@ import static id.kabar.systemtests.MailingShop.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
-import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
 import java.nio.file.Path;
@@ -149,21 +148,6 @@ class MailTransportsIT {
           PHP.resolve(test).toString());
     }
     run(environment, python(), "-B", PYTHON.resolve("test_backend.py").toString());
-  }
-
-  /** {@link LaravelExampleIT} checks the PHP files. */
-  @Test
-  void pythonLintersFindNothing() throws Exception {
-    String ruff = ExternalProgram.require("ruff").toString();
-    String mypy = ExternalProgram.require("mypy").toString();
-    String settings = PYTHON.resolve("pyproject.toml").toString();
-    String tests = PYTHON.toString();
-    Map<String, String> caches =
-        Map.of("RUFF_CACHE_DIR", folder.toString(), "MYPY_CACHE_DIR", folder.toString());
-
-    run(caches, ruff, "check", "--config", settings, "examples/django", tests);
-    run(caches, ruff, "format", "--check", "--config", settings, "examples/django", tests);
-    run(caches, mypy, "--config-file", settings, "examples/django", tests);
   }
 
   private static void run(Map<String, String> environment, String... command) throws Exception {

@@ -66,11 +66,6 @@ class VendureExampleIT {
   }
 
   @Test
-  void passesEslint() throws Exception {
-    run(Map.of(), "node_modules/.bin/eslint --max-warnings 0 *.ts");
-  }
-
-  @Test
   void sendsOneEmailForEverythingCommittedDespiteKills(Kabar kabar) throws Exception {
     VendureShop shop = new VendureShop(project, ExampleDatabase.onPostgres(kabar, "vendure"));
     shop.database().owner().execute("create sequence rollbacks");
