@@ -53,7 +53,7 @@ jobs:
       - if: failure()
         run: kind export logs --name kabar kind-logs
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v6
         with:
           name: kind-logs
           path: kind-logs

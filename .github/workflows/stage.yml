@@ -32,10 +32,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Run ${{ inputs.stage }}
@@ -48,7 +45,7 @@ jobs:
           "${root[@]}" git config --system --add safe.directory '*'
           "${root[@]}" .ci/run "$STAGE"
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v6
         with:
           name: reports-${{ env.ARTIFACT }}
           path: |
