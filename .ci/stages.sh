@@ -4,7 +4,8 @@
 results=${scratch:?}/results # one line per test: outcome, module, class, test, message
 retried=$scratch/retried
 durations=$scratch/durations
-touch "$results" "$retried" "$durations"
+classes=$scratch/classes # one line per run of a test class: seconds, stage, class
+touch "$results" "$retried" "$durations" "$classes"
 
 # skip STAGE REASON
 skip() { printf 'SKIPPED\tstage\t%s\t\t%s\n' "$1" "$2" | tee -a "$results"; }
@@ -12,6 +13,7 @@ skip() { printf 'SKIPPED\tstage\t%s\t\t%s\n' "$1" "$2" | tee -a "$results"; }
 # stage NAME COMMAND…: does nothing after a failure. A failed command counts as one failed test.
 stage() {
   local name=$1 begin=$SECONDS
+  current_stage=$name
   shift
   if grep -q '^FAILED' "$results"; then
     printf '     -  %s (not run)\n' "$name" >>"$durations"
@@ -26,6 +28,12 @@ reports() { find . -path '*/target/*-reports/TEST-*.xml' "$@"; }
 
 outcomes() { reports -exec "$JAVA_HOME/bin/java" tests/test-servers/src/main/java/id/kabar/testservers/TestReports.java {} +; }
 
+record_classes() {
+  reports -exec sed -nE "s/^<testsuite .* name=\"([^\"]+)\" time=\"([0-9.]+)\".*/\\2\\t$current_stage\\t\\1/p" {} + >>"$classes"
+}
+
+slowest_classes() { sort -rn "$classes" | awk -F'\t' 'NR <= 20 { printf "%3d:%02d  %-12s %s\n", $1 / 60, $1 % 60, $2, $3 }'; }
+
 # maven_verify MODULES TESTS OPTION…: writes the outcomes to $scratch/latest. Empty MODULES and TESTS select everything.
 # Maven continues after a failed test, so that a retryable failure does not skip the modules that depend on it.
 maven_verify() {
@@ -37,6 +45,7 @@ maven_verify() {
   code=${PIPESTATUS[0]}
   # A test JVM that crashes leaves no report for its remaining classes.
   ! grep -qE 'SurefireBooterForkException|There was a timeout in the fork' "$scratch/maven.log" || code=1
+  record_classes
   outcomes >"$scratch/latest" && grep -qv '^SKIPPED' "$scratch/latest" && return "$code"
 }
 
@@ -66,6 +75,7 @@ prove() {
   reports -delete
   ./kabar prove "$proof"
   code=$?
+  record_classes
   outcomes | sed 's/^RETRY/FAILED/' >>"$results"
   [ "$code" = 0 ] || tail -n 300 "target/prove/$proof.log"
   return "$code"
@@ -88,6 +98,7 @@ summary() {
     NR == FNR { if ($1 != "SKIPPED") { ran[test]; ran[$3 "#"] } next }
     $1 == "SKIPPED" && !(test in ran)' OFS='\t' "$results" "$results" | sort -u -t$'\t' -k3,4 >"$skipped"
   section 'Duration of each stage, min:s' <"$durations"
+  slowest_classes | section 'Slowest test classes, min:s; several run at once'
   section 'Skipped' <"$skipped"
   section 'Retried after a failed start or a timeout' <"$retried"
   grep '^FAILED' "$results" | section 'Failed'

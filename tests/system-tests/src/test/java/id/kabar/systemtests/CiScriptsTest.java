@@ -67,6 +67,32 @@ class CiScriptsTest {
         .endsWith("0 passed, 1 failed, 0 skipped\n");
   }
 
+  @Test
+  void summaryListsTheTwentySlowestClasses() throws Exception {
+    Run run =
+        shell(
+            """
+            tar c tests/test-servers/src/main/java/id/kabar/testservers/TestReports.java | tar x -C "$1"
+            %s
+            cat >mvnw <<'END'
+            #!/bin/sh
+            mkdir -p shop/target/failsafe-reports
+            for n in $(seq 21); do
+              printf '<testsuite version="3" name="a.C%%s" time="%%s.5"><testcase classname="a.C%%s" name="t"/></testsuite>\\n' \\
+                $n $((n * 7)) $n >shop/target/failsafe-reports/TEST-a.C$n.xml
+            done
+            END
+            .ci/run quick
+            """
+                .formatted(IN_AN_ARCHIVE));
+
+    assertThat(run.output()).endsWith("21 passed, 0 failed, 0 skipped\n");
+    assertThat(run.output().lines().filter(line -> line.contains("a.C")))
+        .hasSize(20)
+        .startsWith("  2:27  quick        a.C21")
+        .endsWith("  0:14  quick        a.C2");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "docker, micromamba is required to install mailpit",
