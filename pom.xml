@@ -74,6 +74,12 @@
 		<snappy-java.version>1.1.10.12</snappy-java.version>
 		<zstd-jni.version>1.5.7-28</zstd-jni.version>
 		<opentelemetry.version>1.68.0</opentelemetry.version>
+		<!-- Patches that this Spring Boot lacks. Its Tomcat responds with 500 to more than ten accepted languages -->
+		<tomcat.version>11.0.30</tomcat.version>
+		<postgresql.version>42.7.15</postgresql.version>
+		<jackson-bom.version>3.1.10</jackson-bom.version>
+		<jackson-2-bom.version>2.21.10</jackson-2-bom.version>
+		<jackson-yaml.version>3.1.9</jackson-yaml.version> <!-- the newest available; only json-schema-validator uses it, in tests -->
 		<selenium.version>4.52.0</selenium.version>
 		<springdoc.version>3.1.1</springdoc.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
@@ -347,6 +353,11 @@
 				<groupId>com.networknt</groupId>
 				<artifactId>json-schema-validator</artifactId>
 				<version>${json-schema-validator.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>tools.jackson.dataformat</groupId>
+				<artifactId>jackson-dataformat-yaml</artifactId>
+				<version>${jackson-yaml.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>org.checkerframework</groupId>

@@ -95,6 +95,14 @@ class SignInIT extends RunningService {
   }
 
   @Test
+  void browserMayAcceptMoreThanTenLanguages() {
+    String languages = "id,en,de,fr,es,it,nl,pt,ja,ko,zh,ar;q=0.1";
+
+    assertThat(operator().with("Accept-Language", languages).call("GET", "/me", null).status())
+        .isEqualTo(200);
+  }
+
+  @Test
   void signingInAgainReplacesTheSession() {
     Session planted = signedIn("agent");
 
