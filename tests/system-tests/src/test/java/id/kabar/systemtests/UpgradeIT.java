@@ -4,13 +4,13 @@ import static id.kabar.localstack.Service.KAFKA;
 import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
 import static id.kabar.localstack.Service.ORDER_SERVICE;
 import static id.kabar.localstack.Service.OUTBOX_RELAY;
-import static id.kabar.localstack.Service.POSTGRES;
+import static id.kabar.localstack.servers.PostgresServer.SUPERUSER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.KafkaServer;
-import id.kabar.localstack.servers.ServerProcess;
+import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
@@ -18,9 +18,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -57,6 +54,19 @@ class UpgradeIT {
   private static final String REQUESTED1 =
       """
       {"kind": "low-stock", "key": "requested1", "to": "requested1@example.com", "data": {"name": "Tea", "sku": "T-1", "left": 3}}
+      """;
+
+  /** They are deleted after 30 days, which no setting changes. */
+  private static final String RENEW_REJECTED_REPORTS = "update rejected_report set last_at = now()";
+
+  /** Undoes the erasure and the correction, as the restore of an earlier backup would. */
+  private static final String LOSE_CHANGES =
+      """
+      update orders set customer_email = 'erased1@example.com' where order_number = 'R/erased1';
+      update orders set customer_email = 'mistyped1@example.com', former_emails = null where order_number = 'R/mistyped1';
+      delete from address_confirmation;
+      delete from latest_correction;
+      delete from applied_row where row_key not like '%@%'
       """;
 
   @Test
@@ -127,56 +137,144 @@ class UpgradeIT {
   }
 
   @Test
-  void dataOf5c86e2fOpensWhole() throws IOException, SQLException {
-    try (Kabar kabar = start(unpackWithTemplates("5c86e2f"))) {
+  void dataOf5c86e2fOpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithTemplates("5c86e2f", "5c86e2f"), RENEW_REJECTED_REPORTS)) {
       resumeAndAssertRequestedEmailsAndRows(kabar, Map.of());
+      reloadTemplates(kabar);
+      assertWelcomeIsSent(kabar);
       assertHasMetricsOf("5c86e2f", kabar);
     }
   }
 
-  /** To keep this archive small, its write-ahead log was zeroed except for the last checkpoint. */
   @Test
-  void dataOf20ffe7bOpensWhole() throws IOException, SQLException {
-    LocalStack stack =
-        unpackWithTemplates("20ffe7b").with(NOTIFICATION_SERVICE, "EMAIL_LANGUAGES", "de");
-    try (Kabar kabar = start(stack)) {
-      resumeAndAssertRequestedEmailsAndRows(
-          kabar,
-          Map.of(
-              "revised1", List.of(),
-              "cancelled1", List.of("Your order R/cancelled1 was cancelled"),
-              "branded1", List.of("Zahlung für Bestellung R/branded1"),
-              "secret1", List.of()));
-
-      JsonNode revised = find(kabar, "revised1@example.com");
-      assertThat(revised.required("status").asString()).isEqualTo("CANCELLED");
-      assertThat(revised.required("totalAmount").asInt()).isEqualTo(2790);
-      JsonNode branded = kabar.provider().messagesFor("branded1@example.com").getFirst();
-      assertThat(branded.required("from").asString()).contains("<post@tea.example>");
-      assertThat(
-              kabar
-                  .management(Kabar.NOTIFICATION)
-                  .get("/emails?kind=password-reset")
-                  .findValuesAsString("state"))
-          .containsExactly("EXPIRED");
-      Kabar.patiently("the secret is deleted")
-          .until(() -> secretsWithData(stack), List.of(false)::equals);
+  void dataOf20ffe7bOpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("20ffe7b"), RENEW_REJECTED_REPORTS)) {
+      resumeAndAssertCancellationsBrandAndSecret(kabar, Map.of());
+      reloadTemplates(kabar);
+      assertWelcomeIsSent(kabar);
       assertHasMetricsOf("20ffe7b", kabar);
     }
   }
 
-  /** Whether each secret email still has its data. */
-  private static List<Boolean> secretsWithData(LocalStack stack) throws SQLException {
-    try (Connection connection = stack.postgres().connect("orders")) {
-      return JdbcClient.create(new SingleConnectionDataSource(connection, true))
-          .sql("select secret_data is not null from email_request where secret")
-          .query(Boolean.class)
-          .list();
+  @Test
+  void dataOf33e5667OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("33e5667"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      assertRepeatsTheLostChanges(kabar);
+
+      resumeAndAssertCancellationsBrandAndSecret(
+          kabar,
+          Map.of(
+              "written1", List.of(),
+              "written2", List.of("Grüße written2"),
+              "written3", List.of("Grüße written3"),
+              "private1", List.of("Grüße private1")));
+
+      List.of("written2", "written3", "private1").forEach(it -> assertSentAsWritten(kabar, it));
+      assertPreviewed(kabar, "W/1", "Grüße written1");
+      assertPreviewed(kabar, "W/2", "Grüße written2");
+      for (String key : List.of("private1", "written3")) {
+        JsonNode email = requested(kabar, "key=" + key);
+        assertThat(email.required("private").asBoolean()).as(key).isTrue();
+        kabar.management(Kabar.NOTIFICATION).call("GET", previewOf(email), null).expect(409);
+      }
+      assertThat(
+              database(kabar.stack(), "shop")
+                  .sql(
+                      "select concat_ws(' ', type, status, left(outcome, 4)) from kabar_outbox where id in (1, 4, 5) order by id")
+                  .query(String.class)
+                  .list())
+          .containsExactly("email done sent", "kabar-erasure done", "kabar-correction done");
+      assertHasMetricsOf("20ffe7b", kabar); // 33e5667 added metrics to only one service
+      assertHasMetricsOf("33e5667", Kabar.NOTIFICATION, kabar);
+      assertWelcomeIsSent(kabar);
     }
   }
 
+  private static void assertRepeatsTheLostChanges(Kabar kabar) {
+    ServiceClient orders = kabar.shop().orders();
+    Kabar.patiently("the erasure and the correction, and no report, are repeated")
+        .until(
+            () -> orders.get("/shop-outbox").required("recovered"),
+            recovered ->
+                recovered.required("reports").asInt() == 0
+                    && recovered.required("erasures").asInt() == 1
+                    && recovered.required("corrections").asInt() == 1);
+    Kabar.patiently("the repeated correction is committed")
+        .until(
+            () ->
+                orders
+                    .get("/orders?orderNumber=R/mistyped1")
+                    .at("/orders/0/customerEmail")
+                    .asString(),
+            "corrected1@example.com"::equals);
+  }
+
+  private static void assertSentAsWritten(Kabar kabar, String customer) {
+    JsonNode email = kabar.provider().messagesFor(customer + "@example.com").getFirst();
+    assertThat(email.required("from").asString()).matches("\"?Tea\"? <.+>");
+    assertThat(email.required("html").asString()).isEqualTo("<p>Hello <img src=cid:logo></p>");
+    assertThat(email.required("text").asString()).isEqualTo("Hello\n");
+    assertThat(email.required("attachments").valueStream())
+        .map(file -> file.required("name").asString() + " " + file.required("contentId").asString())
+        .containsExactly("logo.gif logo");
+  }
+
+  private static void assertPreviewed(Kabar kabar, String reference, String subject) {
+    String preview = previewOf(requested(kabar, "reference=" + reference));
+    assertThat(kabar.management(Kabar.NOTIFICATION).get(preview).required("subject").asString())
+        .isEqualTo(subject);
+  }
+
+  private static JsonNode requested(Kabar kabar, String query) {
+    return kabar.shop().orders().get("/emails?" + query).required("emails").required(0);
+  }
+
+  private static String previewOf(JsonNode email) {
+    return "/orders/%s/emails/%s/preview"
+        .formatted(email.required("id").asString(), email.required("eventId").asString());
+  }
+
   /**
-   * Checks what every archive since 5c86e2f has.
+   * Checks what every archive since 20ffe7b has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertCancellationsBrandAndSecret(
+      Kabar kabar, Map<String, List<String>> others) throws IOException {
+    Map<String, List<String>> subjects = new HashMap<>(others);
+    subjects.putAll(
+        Map.of(
+            "revised1", List.of(),
+            "cancelled1", List.of("Your order R/cancelled1 was cancelled"),
+            "branded1", List.of("Zahlung für Bestellung R/branded1"),
+            "secret1", List.of()));
+    resumeAndAssertRequestedEmailsAndRows(kabar, subjects);
+
+    JsonNode revised = find(kabar, "revised1@example.com");
+    assertThat(revised.required("status").asString()).isEqualTo("CANCELLED");
+    assertThat(revised.required("totalAmount").asInt()).isEqualTo(2790);
+    JsonNode branded = kabar.provider().messagesFor("branded1@example.com").getFirst();
+    assertThat(branded.required("from").asString()).contains("<post@tea.example>");
+    assertThat(
+            kabar
+                .management(Kabar.NOTIFICATION)
+                .get("/emails?kind=password-reset")
+                .findValuesAsString("state"))
+        .containsExactly("EXPIRED");
+    Kabar.patiently("the secret is deleted")
+        .until(() -> secretsWithData(kabar.stack()), List.of(false)::equals);
+  }
+
+  /** Whether each secret email still has its data. */
+  private static List<Boolean> secretsWithData(LocalStack stack) {
+    return database(stack, "orders")
+        .sql("select secret_data is not null from email_request where secret")
+        .query(Boolean.class)
+        .list();
+  }
+
+  /**
+   * Checks what every archive since 5c86e2f has, and adds the templates that a dead letter awaits.
    *
    * @param others the subjects that the archive's other customers must receive
    */
@@ -214,16 +312,23 @@ class UpgradeIT {
         .containsExactly("R/badrow1 failed");
     assertThat(orders.get("/rejected-reports").findValuesAsString("orderNumber"))
         .containsExactly("R/badrow1");
-    assertSentOnceItsTemplatesExist(kabar);
+    addWelcomeTemplates(kabar);
   }
 
-  private static void assertSentOnceItsTemplatesExist(Kabar kabar) throws IOException {
+  private static void addWelcomeTemplates(Kabar kabar) throws IOException {
     Path welcome = Files.createDirectory(kabar.stack().home().resolve("welcome"));
     Files.writeString(welcome.resolve("subject.txt"), "Welcome");
     Files.writeString(welcome.resolve("body.txt"), "Your account is ready.");
 
     Files.move(welcome, templatesOf(kabar.stack()).resolve("en/welcome"));
+  }
 
+  /** Saves the wait for the periodic reload, which the test of the latest release covers. */
+  private static void reloadTemplates(Kabar kabar) {
+    kabar.management(Kabar.NOTIFICATION).get("/email/preview?kind=welcome");
+  }
+
+  private static void assertWelcomeIsSent(Kabar kabar) {
     kabar.awaitMessages("notemplate1@example.com", 1);
     kabar.awaitConsumed();
     assertSubjects(kabar, "notemplate1", List.of("Welcome"));
@@ -253,7 +358,12 @@ class UpgradeIT {
     // The inbox, Kafka, the outbox, a dead letter, a pending order, and two copies of refunds
     int common = 3 + 2 + 3 + 1 + 1 + 2;
     int expected = sentBefore + common + others.values().stream().mapToInt(List::size).sum();
-    Kabar.patiently(expected + " emails").until(() -> kabar.provider().acceptedInAll() >= expected);
+    Kabar.patiently(expected + " emails")
+        .until(
+            () -> {
+              skipPostponements(kabar);
+              return kabar.provider().acceptedInAll() >= expected;
+            });
     kabar.awaitConsumed();
     assertThat(kabar.provider().acceptedInAll()).isEqualTo(expected);
     assertThat(kabar.provider().acceptedFor(ACCOUNTING)).isEqualTo(copiesBefore + 2);
@@ -267,6 +377,26 @@ class UpgradeIT {
             "pending1", List.of("Payment"))
         .forEach((name, subjects) -> assertSubjects(kabar, name, subjects));
     others.forEach((name, subjects) -> assertSubjects(kabar, name, subjects));
+  }
+
+  /**
+   * An old email that waits for an earlier one of its order is checked only every 15 seconds. The
+   * claim still decides whether it may be sent.
+   */
+  private static void skipPostponements(Kabar kabar) {
+    database(kabar.stack(), "notifications")
+        .sql(
+            """
+            update inbox
+            set due_at = now()
+            where event_id in (
+              select event_id
+              from inbox
+              where due_at between now() and now() + interval '15 s'
+                and event_id not in (select event_id from processed_event where state = 'SENDING')
+              for update skip locked)
+            """)
+        .update();
   }
 
   /** The stub has kept only the keys of the emails from before the upgrade. */
@@ -293,23 +423,36 @@ class UpgradeIT {
 
   private static void assertHasMetricsOf(String version, Kabar kabar) throws IOException {
     for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
-      List<String> exported =
-          kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
-      assertThat(Files.readAllLines(RELEASED.resolve(version + "-" + service + "-metrics.txt")))
-          .filteredOn(metric -> !exported.contains(metric))
-          .as("missing metrics of " + service)
-          .isEmpty();
+      assertHasMetricsOf(version, service, kabar);
     }
+  }
+
+  private static void assertHasMetricsOf(String version, String service, Kabar kabar)
+      throws IOException {
+    List<String> exported =
+        kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
+    assertThat(Files.readAllLines(RELEASED.resolve(version + "-" + service + "-metrics.txt")))
+        .filteredOn(metric -> !exported.contains(metric))
+        .as("missing metrics of " + service)
+        .isEmpty();
   }
 
   private static Kabar open(String version) throws IOException {
     return start(unpack(version));
   }
 
-  private static LocalStack unpackWithTemplates(String version) throws IOException, SQLException {
+  private static LocalStack unpackWithBrand(String version) throws IOException {
+    return unpackWithTemplates(version, "20ffe7b")
+        .with(NOTIFICATION_SERVICE, "EMAIL_LANGUAGES", "de");
+  }
+
+  /**
+   * @param templates the release that first had the same example templates
+   */
+  private static LocalStack unpackWithTemplates(String version, String templates)
+      throws IOException {
     LocalStack stack = unpack(version);
-    PathUtils.copyDirectory(RELEASED.resolve(version + "-templates"), templatesOf(stack));
-    renewRejectedReports(stack);
+    PathUtils.copyDirectory(RELEASED.resolve(templates + "-templates"), templatesOf(stack));
     return stack.with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templatesOf(stack).toString());
   }
 
@@ -328,11 +471,16 @@ class UpgradeIT {
             .withOneRelay()
             .with(ORDER_SERVICE, "ORDERS_ATTACHMENTS_RETENTION", "36500d")
             .with(ORDER_SERVICE, "ORDERS_EMAILS_RETENTION", "36500d")
+            .with(ORDER_SERVICE, "ORDERS_SHOP_OUTBOX_RETENTION", "36500d")
+            .with(ORDER_SERVICE, "ORDERS_SHOP_OUTBOX_PAYLOAD_RETENTION", "36500d")
+            .with(
+                OUTBOX_RELAY, "RELAY_TOPICS_REFRESH", "1s") // creates the new routes' topic sooner
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVED", "order.moved")
             .with(OUTBOX_RELAY, "RELAY_ROUTES_ORDERMOVEDAGAIN", "order.moved")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_SETTLEDLETTERRETENTION", "36500d")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_RETENTION", "36500d")
             .with(NOTIFICATION_SERVICE, "NOTIFICATION_LEDGER_ADDRESSRETENTION", "36500d")
+            .with(NOTIFICATION_SERVICE, "NOTIFICATION_REDRIVE_POLLINTERVAL", "500ms")
             .with(NOTIFICATION_SERVICE, "EMAIL_KINDS_REFUND_COPY_TO", ACCOUNTING);
     // Otherwise the first retention check may delete the old records before they are protected.
     ((KafkaServer) stack.with(KAFKA, 1).instance("kafka"))
@@ -340,31 +488,31 @@ class UpgradeIT {
     return stack;
   }
 
-  private static Kabar start(LocalStack stack) {
-    stack.start(UpgradeIT::ageless);
+  /**
+   * @param statements run in order-service's database before that service starts
+   */
+  private static Kabar start(LocalStack stack, String... statements) {
+    stack.start(
+        server -> {
+          if (server instanceof PostgresServer) {
+            Stream.of(statements).forEach(sql -> database(stack, "orders").sql(sql).update());
+          } else if (server instanceof KafkaServer kafka) {
+            ageless(kafka);
+          }
+        });
     return new Kabar(stack);
   }
 
-  /** They are deleted after 30 days, which no setting changes. */
-  private static void renewRejectedReports(LocalStack stack) throws SQLException {
-    stack.folder().claim();
-    stack.with(POSTGRES, 1).postgres().start();
-    try (Connection connection = stack.postgres().connect("orders");
-        Statement statement = connection.createStatement()) {
-      statement.executeUpdate("update rejected_report set last_at = now()");
-    } finally {
-      stack.postgres().stop();
-    }
+  private static JdbcClient database(LocalStack stack, String name) {
+    return JdbcClient.create(
+        new DriverManagerDataSource(stack.postgres().jdbcUrl(name), SUPERUSER, SUPERUSER));
   }
 
   /**
    * However old the data has become, Kafka keeps it. It has forgotten how far its readers were, as
    * it does after a week without them.
    */
-  private static void ageless(ServerProcess server) {
-    if (!(server instanceof KafkaServer kafka)) {
-      return;
-    }
+  private static void ageless(KafkaServer kafka) {
     try (Admin admin =
         Admin.create(
             Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers()))) {
