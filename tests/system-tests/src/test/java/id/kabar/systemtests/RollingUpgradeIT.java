@@ -51,6 +51,9 @@ class RollingUpgradeIT {
        {"mode": "reset", "afterAccepting": true, "share": 0.05}]
       """;
 
+  private static final Map<String, String> MESSAGE =
+      Map.of("subject", "Written by the shop", "text", "Grüße, {{name}}", "html", "<p>Grüße</p>");
+
   private static final Pattern SQL = Pattern.compile("```sql\n(.+?)```", Pattern.DOTALL);
 
   private Path released = Path.of("");
@@ -87,9 +90,9 @@ class RollingUpgradeIT {
         });
   }
 
-  /** The released version knows no messages, and finds templates of their kind. */
+  /** {@link UpgradeIT} covers the messages that wait in the released version's inbox. */
   @Test
-  void releasedVersionSendsNoMessageAndItsSuccessorSendsEachOnce(@TempDir Path templates)
+  void eitherVersionSendsTheMessagesOfTheOtherOnceAndUnchanged(@TempDir Path templates)
       throws IOException {
     Path note = Files.createDirectories(templates.resolve("en/note"));
     Files.writeString(note.resolve("subject.txt"), "From the template");
@@ -97,53 +100,64 @@ class RollingUpgradeIT {
     LocalStack stack =
         LocalStack.onFreePorts(Path.of("target", "upgrade-messages"))
             .withOneRelay()
-            .with(NOTIFICATION_SERVICE, 1)
-            .with(NOTIFICATION_SERVICE, released)
+            .with(ORDER_SERVICE, released)
             .with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
-    var message = Map.of("subject", "Written by the shop", "text", "Hello");
     stack.wipe();
     stack.start();
     try (Kabar kabar = new Kabar(stack)) {
-      requestNote(kabar, "template", Map.of());
-      requestNote(kabar, "private", Map.of("message", message));
-      requestNote(kabar, "labelled", Map.of("message", message, "reference", "1042"));
+      requestNotes(kabar, "before");
+      assertNotesArrive(kabar, "before");
+
+      // These cross the exchange in both databases.
+      kabar.operate(Kabar.NOTIFICATION, "/provider/pause", Map.of("reason", "the exchange"));
+      requestNotes(kabar, "waiting");
       ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
-      Kabar.patiently("a dead letter for each message")
-          .until(
-              () -> notifications.get("/dead-letters?state=OPEN").required("letters").size() == 2);
-      kabar.awaitConsumed();
+      Kabar.patiently("four emails in the inbox")
+          .until(() -> notifications.get("/provider").required("waiting").asInt() == 4);
 
-      // A secret message is retried instead, until it expires.
-      String failedLookups = "notification_unaddressed_total";
-      double before = kabar.metric(Kabar.NOTIFICATION, failedLookups);
-      requestNote(kabar, "secret", Map.of("message", message, "secret", true));
-      Kabar.patiently("an attempt at the secret message")
-          .until(() -> kabar.metric(Kabar.NOTIFICATION, failedLookups) > before);
-      assertThat(kabar.provider().latest(10))
-          .map(
-              email ->
-                  email.required("to").asString() + ": " + email.required("subject").asString())
-          .containsExactly("template@example.com: From the template");
-
-      stack.with(NOTIFICATION_SERVICE, Checkout.find().sources());
-      kabar.stop(Kabar.NOTIFICATION);
-      kabar.start(Kabar.NOTIFICATION);
-      kabar.replayAll();
-
-      for (String name : List.of("private", "labelled", "secret")) {
-        JsonNode email = kabar.awaitMessages(name + "@example.com", 1).getFirst();
-        assertThat(email.required("subject").asString()).isEqualTo("Written by the shop");
-        assertThat(email.required("text").asString()).isEqualTo("Hello");
-      }
-      kabar.awaitConsumed();
+      stack.with(ORDER_SERVICE, Checkout.find().sources()).with(NOTIFICATION_SERVICE, released);
+      List<ServerProcess> exchanged =
+          List.of(stack.instance(Kabar.ORDER_SERVICE), stack.instance(Kabar.NOTIFICATION));
+      ServerProcess.stopAll(exchanged);
+      exchanged.forEach(ServerProcess::launch);
+      exchanged.forEach(ServerProcess::awaitReady);
       assertThat(kabar.provider().acceptedInAll()).isEqualTo(4);
+      kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "the exchange"));
+      requestNotes(kabar, "after");
+
+      assertNotesArrive(kabar, "waiting");
+      assertNotesArrive(kabar, "after");
+      kabar.awaitConsumed();
+      assertThat(kabar.provider().acceptedInAll()).isEqualTo(12);
+      assertThat(kabar.provider().latest(12))
+          .as("requests that the provider recognized as duplicates")
+          .allMatch(email -> email.required("repeats").asInt() == 0);
     }
+  }
+
+  private static void requestNotes(Kabar kabar, String batch) {
+    requestNote(kabar, batch + "-template", Map.of());
+    requestNote(kabar, batch + "-private", Map.of("message", MESSAGE));
+    requestNote(kabar, batch + "-labelled", Map.of("message", MESSAGE, "reference", "1042"));
+    requestNote(kabar, batch + "-secret", Map.of("message", MESSAGE, "secret", true));
   }
 
   private static void requestNote(Kabar kabar, String name, Map<String, Object> fields) {
     var request = new HashMap<>(fields);
     request.putAll(Map.of("kind", "note", "key", name, "to", name + "@example.com"));
     kabar.shop().orders().call("POST", "/emails", request).expect(201);
+  }
+
+  private static void assertNotesArrive(Kabar kabar, String batch) {
+    JsonNode rendered = kabar.awaitMessages(batch + "-template@example.com", 1).getFirst();
+    assertThat(rendered.required("subject").asString()).isEqualTo("From the template");
+    assertThat(rendered.required("text").asString()).contains("It needs no data.");
+    for (String name : List.of("-private", "-labelled", "-secret")) {
+      JsonNode email = kabar.awaitMessages(batch + name + "@example.com", 1).getFirst();
+      MESSAGE.forEach(
+          (part, written) ->
+              assertThat(email.required(part).asString()).as(batch + name).isEqualTo(written));
+    }
   }
 
   private LocalStack releasedStack(String name) {
