@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -30,14 +32,15 @@ import tools.jackson.databind.JsonNode;
 class ReleasedServerIT {
 
   /** A version that has fixtures. */
-  private record Released(String version, String commit) {
+  record Released(String version, String commit) {
     Path fixture() {
       return Path.of("src/test/resources/released", commit).toAbsolutePath();
     }
   }
 
-  private static final Released LATEST = new Released("0.4.0", "20ffe7b");
-  private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
+  private static final Released LATEST = new Released("0.5.0", "33e5667");
+  static final List<Released> OLDER =
+      List.of(new Released("0.3.0", "5c86e2f"), new Released("0.4.0", "20ffe7b"));
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
@@ -61,12 +64,13 @@ class ReleasedServerIT {
     assertUpgrades(LATEST);
   }
 
-  @Test
+  @ParameterizedTest
+  @FieldSource("OLDER")
   @OnlyInProof(
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
-  void upgradeOfAnOlderVersionKeepsTheData() throws IOException {
-    assertUpgrades(OLDEST);
+  void upgradeOfAnOlderVersionKeepsTheData(Released released) throws IOException {
+    assertUpgrades(released);
   }
 
   private void assertUpgrades(Released released) throws IOException {
@@ -83,12 +87,12 @@ class ReleasedServerIT {
     replayAndAssertEachUnsentEmailArrivedOnce();
   }
 
-  @Test
-  void checkRestoresTheBackupWithoutSettingUpAServer() {
-    for (Released released : List.of(OLDEST, LATEST)) {
-      assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
-          .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
-    }
+  /** The backup of the latest version is restored in full by the next test. */
+  @ParameterizedTest
+  @FieldSource("OLDER")
+  void checkRestoresTheBackupWithoutSettingUpAServer(Released released) {
+    assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
+        .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
     assertThat(folder).isEmptyDirectory();
   }
 
@@ -97,12 +101,14 @@ class ReleasedServerIT {
     assertRestores(LATEST);
   }
 
-  @Test
+  @ParameterizedTest
+  @FieldSource("OLDER")
   @OnlyInProof(
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
-  void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent() throws IOException {
-    assertRestores(OLDEST);
+  void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent(Released released)
+      throws IOException {
+    assertRestores(released);
   }
 
   private void assertRestores(Released released) throws IOException {
