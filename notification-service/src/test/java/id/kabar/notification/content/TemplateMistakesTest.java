@@ -223,7 +223,8 @@ class TemplateMistakesTest {
       strings = {
         "../examples/templates",
         "src/test/resources/released/5c86e2f-templates",
-        "src/test/resources/released/20ffe7b-templates"
+        "src/test/resources/released/20ffe7b-templates",
+        "src/test/resources/released/33e5667-templates"
       })
   void shippedTemplatesHaveNoWarning(String templates) {
     assertThat(new GivenContent("templates", templates).templates.run()).hasSize(1);

@@ -93,6 +93,7 @@ class ReplayItemsIT {
     assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
   }
 
+  /** 33e5667 has the same statements as 20ffe7b. */
   @ParameterizedTest
   @CsvSource({
     "current, current",

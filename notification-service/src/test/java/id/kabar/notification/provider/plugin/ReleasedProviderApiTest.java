@@ -77,9 +77,18 @@ class ReleasedProviderApiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"56b6b35, false, false", "5c86e2f, true, false", "20ffe7b, true, true"})
+  @CsvSource({
+    "56b6b35, false, false, false",
+    "5c86e2f, true, false, false",
+    "20ffe7b, true, true, false",
+    "33e5667, true, true, true"
+  })
   void mailgunExampleCompilesAndSends(
-      String release, boolean sendsFiles, boolean sendsBrands, @TempDir Path folder)
+      String release,
+      boolean sendsFiles,
+      boolean sendsBrands,
+      boolean sendsImages,
+      @TempDir Path folder)
       throws IOException {
     build(release, "MailgunProvider", folder);
     server.answersAt("/v3/mg.toko.example/messages", "{\"id\":\"<m-1>\"}");
@@ -96,6 +105,7 @@ class ReleasedProviderApiTest {
       assertThat(mailgun.send(UUID.randomUUID(), EMAIL, Handover.NONE)).contains("m-1");
       assertThat(mailgun.supportsAttachments()).isEqualTo(sendsFiles);
       assertThat(mailgun.supportsBrands()).isEqualTo(sendsBrands);
+      assertThat(mailgun.supportsInlineAttachments()).isEqualTo(sendsImages);
     }
   }
 
@@ -141,7 +151,30 @@ class ReleasedProviderApiTest {
             """);
   }
 
-  /** The manuals of 5c86e2f and 20ffe7b have the same example. */
+  @Test
+  void confidentialEmailWithAnImageKeepsItsReleasedConstructorsAndJson()
+      throws ReflectiveOperationException {
+    Class<String> text = String.class;
+    Attachment image =
+        Attachment.class
+            .getConstructor(text, text, byte[].class, text)
+            .newInstance("a", "image/gif", new byte[1], "logo");
+    Email email =
+        Email.class
+            .getConstructor(
+                text, text, text, text, text, text, Map.class, List.class, boolean.class)
+            .newInstance("f", "t", "s", "x", "h", null, Map.of(), List.of(image), true);
+
+    assertThat(email.confidential()).isTrue();
+    assertThat(JsonMapper.shared().writeValueAsString(email))
+        .isEqualTo(
+            """
+            {"from":"f","to":"t","subject":"s","text":"x","html":"h",\
+            "attachments":[{"name":"a","contentType":"image/gif","content":"AA==","contentId":"logo"}]}\
+            """);
+  }
+
+  /** The manuals of 5c86e2f, 20ffe7b and 33e5667 have the same example. */
   @Test
   void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
     build("56b6b35", "PickupEmail", folder);

@@ -266,6 +266,19 @@ public abstract class ShopOutboxContract {
     assertThat(outbox.keepsOutcomes()).isTrue();
   }
 
+  @Test
+  void tableOf33e5667WorksAndKeepsOutcomes() throws IOException {
+    administer("drop table kabar_outbox");
+    shop.execute(Files.readString(Path.of("src/test/resources/released", "33e5667-" + script())));
+    administer("grant select, insert, update, delete on kabar_outbox to " + kabar.user());
+    insert("payment", "A", PAID);
+    assertThat(drain()).containsExactly("done");
+
+    finish(outcomes(kabar), eventId("A", "OrderPaid"), "sent");
+
+    assertThat(column("outcome")).containsExactly("sent " + eventId("A", "OrderPaid"));
+  }
+
   private RowOutcomes outcomes(Database database) {
     return new RowOutcomes(outbox(database), JdbcClient.create(api.sql()), settings(database));
   }

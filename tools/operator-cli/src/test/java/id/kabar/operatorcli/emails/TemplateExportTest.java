@@ -37,6 +37,7 @@ class TemplateExportTest {
         .contains("en/receipt/body.html", "partials/layout.html")
         .containsAll(filesIn(RELEASED.resolve("5c86e2f-templates")))
         .containsAll(filesIn(RELEASED.resolve("20ffe7b-templates")))
+        .containsAll(filesIn(RELEASED.resolve("33e5667-templates")))
         .allSatisfy(
             name ->
                 assertThat(watched().resolve(name))
