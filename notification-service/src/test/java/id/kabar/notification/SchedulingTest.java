@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
@@ -20,12 +21,13 @@ class SchedulingTest {
         new AnnotationConfigApplicationContext(
             ThreadPoolTaskSchedulerBuilder.class, Scheduling.class, Tasks.class);
     Tasks tasks = context.getBean(Tasks.class);
-    await().pollInterval(Duration.ofMillis(5)).until(() -> tasks.annotatedRuns.get() > 0);
+    await().pollInterval(Duration.ofMillis(5)).until(() -> tasks.annotatedStarts.get() > 0);
 
     context.close();
 
     assertThat(tasks.submittedRunsDuringStop).isGreaterThanOrEqualTo(Tasks.RUNS);
-    assertThat(tasks.annotatedRunsDuringStop).isZero();
+    assertThat(tasks.annotatedStarts).as("only the run from before the shutdown").hasValue(1);
+    assertThat(tasks.annotatedEnds).as("that run is not interrupted").hasValue(1);
   }
 
   /** Stops in the phase in which the service finishes its emails. */
@@ -33,9 +35,10 @@ class SchedulingTest {
 
     static final int RUNS = 20;
 
-    final AtomicInteger annotatedRuns = new AtomicInteger();
+    final CountDownLatch stopping = new CountDownLatch(1);
+    final AtomicInteger annotatedStarts = new AtomicInteger();
+    final AtomicInteger annotatedEnds = new AtomicInteger();
     final AtomicInteger submittedRuns = new AtomicInteger();
-    int annotatedRunsDuringStop;
     int submittedRunsDuringStop;
 
     Tasks(TaskScheduler scheduler) {
@@ -43,9 +46,12 @@ class SchedulingTest {
           scheduler.scheduleWithFixedDelay(submittedRuns::incrementAndGet, Duration.ofMillis(1));
     }
 
+    /** The first run is in progress when the shutdown begins. */
     @Scheduled(fixedDelay = 1)
-    void annotated() {
-      annotatedRuns.incrementAndGet();
+    void annotated() throws InterruptedException {
+      annotatedStarts.incrementAndGet();
+      stopping.await();
+      annotatedEnds.incrementAndGet();
     }
 
     @Override
@@ -53,12 +59,12 @@ class SchedulingTest {
 
     @Override
     public void stop() {
-      int annotated = annotatedRuns.get();
+      stopping.countDown();
+      await().pollInterval(Duration.ofMillis(5)).until(() -> annotatedEnds.get() > 0);
       int submitted = submittedRuns.get();
       await()
           .pollInterval(Duration.ofMillis(5))
           .until(() -> submittedRuns.get() >= submitted + RUNS);
-      annotatedRunsDuringStop = annotatedRuns.get() - annotated;
       submittedRunsDuringStop = submittedRuns.get() - submitted;
     }
 
