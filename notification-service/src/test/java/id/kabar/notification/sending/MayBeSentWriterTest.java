@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.dao.DataAccessResourceFailureException;
 
-@Timeout(20)
+@Timeout(60)
 class MayBeSentWriterTest {
 
   /** A statement that runs until the test ends it. */

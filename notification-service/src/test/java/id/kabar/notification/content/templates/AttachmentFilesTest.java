@@ -11,7 +11,9 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +34,7 @@ class AttachmentFilesTest {
   @BeforeEach
   void writeTerms() throws IOException {
     terms = Files.createDirectories(folder.resolve("en/receipt/attachments")).resolve("terms.pdf");
-    Files.writeString(terms, "first");
+    writeJustNow("first");
   }
 
   @Test
@@ -52,7 +54,7 @@ class AttachmentFilesTest {
   @Test
   void replacedFileKeepsItsContentWhileItGrows() throws IOException {
     read();
-    Files.writeString(terms, "second");
+    writeJustNow("second");
 
     copying = true;
     assertThat(read().content()).asString(UTF_8).isEqualTo("first");
@@ -113,6 +115,12 @@ class AttachmentFilesTest {
   void unreadableFolderThatKindsShareFailsTheWholeRead(String path) throws IOException {
     Path denied = Files.createDirectories(folder.resolve(path));
     assertThatThrownBy(() -> readDenying(denied)).hasMessageEndingWith(denied.toString());
+  }
+
+  /** Postdates the file, so that it counts as just written however late it is read. */
+  private void writeJustNow(String text) throws IOException {
+    Files.writeString(terms, text);
+    Files.setLastModifiedTime(terms, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
   }
 
   /** Permissions have no effect if the tests run as root. */

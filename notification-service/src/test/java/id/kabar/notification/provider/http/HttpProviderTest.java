@@ -15,12 +15,16 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Deadline;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.notification.settings.GivenSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -162,14 +166,17 @@ class HttpProviderTest extends ProviderContract {
             .withBody("no".repeat(999))
             .withChunkedDribbleDelay(999, 50_000));
 
-    assertThat(failureAtDeadline(5).status()).isEqualTo(422);
+    assertThat(failureAtDeadline(provider, Duration.ofSeconds(5)).status()).isEqualTo(422);
   }
 
   @Test
-  void endsASlowResponseAtTheDeadline() {
-    respond(accepted().withFixedDelay(50_000));
-
-    assertThat(failureAtDeadline(1).text()).contains("within 1000 ms");
+  void endsASlowResponseAtTheDeadline() throws IOException {
+    // Not the shared server, which could record the abandoned request during the next test.
+    try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var other = contextAt("http://127.0.0.1:" + silent.getLocalPort())) {
+      assertThat(failureAtDeadline(providerOf(other), Duration.ofMillis(300)).text())
+          .contains("within 300 ms");
+    }
   }
 
   @Test
@@ -177,7 +184,8 @@ class HttpProviderTest extends ProviderContract {
   void reportsASlow2xxBodyAsUnknown() {
     respond(ok(" ".repeat(999)).withChunkedDribbleDelay(999, 50_000));
 
-    assertThat(FailureClassifier.classify(failureAtDeadline(3))).isEqualTo(FailureKind.UNKNOWN);
+    assertThat(FailureClassifier.classify(failureAtDeadline(provider, Duration.ofSeconds(3))))
+        .isEqualTo(FailureKind.UNKNOWN);
   }
 
   @Test
@@ -192,15 +200,13 @@ class HttpProviderTest extends ProviderContract {
   }
 
   /** On a virtual thread, as in the service. */
-  private FailureReport failureAtDeadline(int seconds) {
+  private static FailureReport failureAtDeadline(EmailProvider provider, Duration limit) {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       return CompletableFuture.supplyAsync(
               () ->
                   catchThrowableOfType(
                       EmailNotSent.class,
-                      () ->
-                          Deadline.within(
-                              Duration.ofSeconds(seconds), () -> provider.send(KEY, EMAIL))),
+                      () -> Deadline.within(limit, () -> provider.send(KEY, EMAIL))),
               threads)
           .join()
           .report();

@@ -29,6 +29,7 @@ public final class ScriptedSmtp implements AutoCloseable {
   public static final String GREETING = "greeting";
 
   private final ServerSocket server;
+  private final Thread listener;
   private final Map<String, String> replies = new ConcurrentHashMap<>();
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicInteger accepted = new AtomicInteger();
@@ -43,7 +44,7 @@ public final class ScriptedSmtp implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Thread.ofVirtual().start(this::listen);
+    listener = Thread.ofVirtual().start(this::listen);
   }
 
   public int port() {
@@ -141,8 +142,12 @@ public final class ScriptedSmtp implements AutoCloseable {
   public void close() {
     try {
       server.close();
+      listener.join(); // the port accepts connections until this thread has left accept()
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
     }
   }
 }
