@@ -63,7 +63,7 @@ class FolderKindTest {
   @Test
   void greetsTheCustomerOnceAndNoOtherRecipient() throws IOException {
     writeKind("en/ready", "{{orderNumber}}", "{{>greeting}}{{>totals}}");
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
 
     assertThat(email(content, "ready", ORDER).html())
         .containsOnlyOnce("Dear Sari")
@@ -91,7 +91,10 @@ class FolderKindTest {
             """);
 
     String html =
-        email(load(), "ready", ORDER.replace("Sari", "https://name.example") + ", " + fields)
+        email(
+                loadWithReceipt(),
+                "ready",
+                ORDER.replace("Sari", "https://name.example") + ", " + fields)
             .html();
 
     assertThat(Pattern.compile("href=\"(.*?)\"").matcher(html).results().map(url -> url.group(1)))
@@ -104,7 +107,7 @@ class FolderKindTest {
   @Test
   void resendToAnotherAddressKeepsTheWordingOfTheOriginal() throws IOException {
     writeKind("en/ready", "Ready", "{{toCustomer}}");
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
     Envelope toCustomer = resent(content, request(content, "ready", ORDER));
     Envelope toOther = request(content, "ready", ORDER + ", 'otherRecipient': true");
 
@@ -123,7 +126,7 @@ class FolderKindTest {
         "{{#data.rows}}{{#this.amount}}"
             + money
             + "{{/this.amount}}/{{#money}}{{data.fee}}{{/money}};{{/data.rows}}");
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
     String fields =
         ORDER
             + ", 'items': [{'quantity': 1, 'unitAmount': 1}], "
@@ -211,7 +214,7 @@ class FolderKindTest {
   @Test
   void valueThatCannotBeFormattedIsNamedButNotQuoted() throws IOException {
     writeKind("en/due", "{{#money}}{{data.due}}{{/money}}", "{{#date}}{{data.on}}{{/date}}");
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
 
     Map.of(
             "'due': 99.99, 'currency': 'EUR'", "data.due is not an integer in minor units",
@@ -232,7 +235,7 @@ class FolderKindTest {
   @Test
   void sectionNamedLikeAFormatKeepsItsMeaningInABuiltInKind() throws IOException {
     write("en/receipt/body.txt", "At {{#data.slot}}{{#time}}{{time}}{{/time}}{{/data.slot}}");
-    assertThat(load().email("receipt", "{'data': {'slot': {'time': '10-12h'}}}").text())
+    assertThat(loadWithReceipt().email("receipt", "{'data': {'slot': {'time': '10-12h'}}}").text())
         .isEqualTo("At 10-12h");
   }
 
@@ -251,7 +254,7 @@ class FolderKindTest {
         "{{#data.rows}}{{a}}{{b}}{{/data.rows}}{{data.more.any}}",
         "{{#money}}\n{{data.amountDue}}\n{{/money}}\n{{data.amountDeu}}");
     write("id/due/example.json", example);
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
 
     assertThatThrownBy(() -> email(content, "due", ORDER)).hasMessageContaining(error);
   }
@@ -271,7 +274,8 @@ class FolderKindTest {
   void kindInOneOrNoLanguageServesEveryLocale(String directory, String kind) throws IOException {
     writeKind(directory, "Hello", "Text");
     write(directory + "/.DS_Store", "\0");
-    assertThat(email(load(), kind, "'customerLocale': 'ja'").subject()).isEqualTo("Hello");
+    assertThat(email(loadWithReceipt(), kind, "'customerLocale': 'ja'").subject())
+        .isEqualTo("Hello");
   }
 
   @Test
@@ -305,14 +309,14 @@ class FolderKindTest {
     Files.createSymbolicLink(folder.resolve("..data"), Path.of("..2026_12_01"));
     Files.createSymbolicLink(folder.resolve("en"), Path.of("..data/en"));
 
-    assertThat(email(load(), "ready", ORDER).attachments())
+    assertThat(email(loadWithReceipt(), "ready", ORDER).attachments())
         .extracting(Attachment::name)
         .containsExactly("map.png");
   }
 
   @Test
   void requestedBuiltInKindTakesItsFieldsFromDataAndNeedsAnOrder() {
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
     String paid = data("'paidAt': '2026-11-30T10:15:30Z', 'totalAmount': 1");
 
     assertThat(email(content, "receipt", ORDER + ", " + paid).text())
@@ -327,7 +331,7 @@ class FolderKindTest {
 
   @Test
   void secondRecipientGetsTheCustomersReceiptWithoutThePersonalSentences() {
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
     String order =
         ORDER
             + ", 'paidAt': '2026-11-20T10:15:30Z', 'items': [{'name': 'Tea', 'quantity': 3, 'unitAmount': 800}]";
@@ -374,7 +378,7 @@ class FolderKindTest {
   void fixedAttachmentGetsItsExtensionOrAWarning() throws IOException {
     write("en/receipt/attachments/Terms", "%PDF-1.7");
     write("en/receipt/attachments/Returns.pdf", "<html>");
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
 
     assertThat(content.email("receipt", "{}").attachments())
         .extracting(Attachment::name)
@@ -388,7 +392,7 @@ class FolderKindTest {
   void pointsOutMisspelledKindsAndFolders() throws IOException {
     writeKind("en/low-stock", "Low", "Reorder");
     write("en/low-stock/attachment/List.pdf", "x");
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
 
     assertThatThrownBy(() -> email(content, "low_stock", ORDER))
         .hasMessageEndingWith("body.txt, or request the existing kind low-stock instead");
@@ -399,7 +403,7 @@ class FolderKindTest {
   @Test
   void neverSendsAnEmailWithoutAnAttachmentThatIsTooLarge() throws IOException {
     write("en/receipt/attachments/catalog.pdf", "x".repeat(5 * 1024 * 1024 + 1));
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
 
     assertThatThrownBy(() -> content.email("receipt", "{}"))
         .hasMessageContainingAll("Waiting for the templates of receipt: ", "limit of 5 MiB");
@@ -490,6 +494,10 @@ class FolderKindTest {
 
   private GivenContent load(String... settings) {
     return GivenContent.in(folder, settings);
+  }
+
+  private GivenContent loadWithReceipt() {
+    return GivenContent.withReceiptIn(folder);
   }
 
   private static Envelope resent(GivenContent content, Envelope original) {

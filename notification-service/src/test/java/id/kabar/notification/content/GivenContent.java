@@ -33,6 +33,10 @@ public final class GivenContent {
   }
 
   GivenContent(List<EmailKind> custom, String... namesAndValues) {
+    this(Stream.concat(builtIn(), custom.stream()), namesAndValues);
+  }
+
+  private GivenContent(Stream<EmailKind> classes, String... namesAndValues) {
     var environment = new MockEnvironment();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       environment.setProperty("email." + namesAndValues[i], namesAndValues[i + 1]);
@@ -40,19 +44,26 @@ public final class GivenContent {
     ContentSettings content = Binder.get(environment).bindOrCreate("email", ContentSettings.class);
     EmailSettings email = GivenSettings.email(namesAndValues);
     var branding = new Branding(content, email, environment);
-    Stream<EmailKind> builtIn =
-        Stream.of(
-            new ConfirmationEmail(),
-            new ReceiptEmail(),
-            new RefundEmail(),
-            new ShipmentEmail(),
-            new TrackingEmail(),
-            new CancellationEmail(),
-            new PaidCancellationEmail());
     var copies = new CopyRecipients(environment);
-    kinds = new EmailKinds(Stream.concat(builtIn, custom.stream()).toList(), copies);
+    kinds = new EmailKinds(classes.toList(), copies);
     templates = new Templates(kinds, branding, copies, email);
     renderer = new EmailRenderer(templates);
+  }
+
+  private static Stream<EmailKind> builtIn() {
+    return Stream.of(
+        new ConfirmationEmail(),
+        new ReceiptEmail(),
+        new RefundEmail(),
+        new ShipmentEmail(),
+        new TrackingEmail(),
+        new CancellationEmail(),
+        new PaidCancellationEmail());
+  }
+
+  /** With a template folder and one built-in kind: compiling the others takes most of the time. */
+  static GivenContent withReceiptIn(Path folder) {
+    return new GivenContent(Stream.of(new ReceiptEmail()), "templates", folder.toString());
   }
 
   /** With a template folder. */

@@ -27,7 +27,7 @@ final class GivenKind {
       Files.createDirectories(file.getParent());
       Files.writeString(file, files[i + 1]);
     }
-    content = new GivenContent("templates", folder.toString());
+    content = GivenContent.withReceiptIn(folder);
   }
 
   Email email(Map<String, ?> data) {

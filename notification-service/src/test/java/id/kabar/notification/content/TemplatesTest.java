@@ -33,7 +33,7 @@ class TemplatesTest {
 
   @Test
   void builtInTemplatesServeOtherLanguagesAndKinds() {
-    GivenContent content = load();
+    GivenContent content = GivenContent.in(folder);
     assertThat(receipt(content, "id-ID").subject()).isEqualTo("Lunas INV/2026/0042");
     assertThat(receipt(content, "en-US").subject()).startsWith("Payment received");
     assertThat(receipt(content, "fr").subject()).startsWith("Payment received");
@@ -267,7 +267,8 @@ class TemplatesTest {
   void partialsAndLabelsOfTheShopApplyToBuiltInTemplates() throws IOException {
     write("partials/footer.html", "Registered in Bandung");
     write("en/labels.properties", "greeting = \"Hi\" ");
-    assertThat(load().email("refund", "{}").html()).contains("Registered in Bandung", "Hi Sari");
+    assertThat(GivenContent.in(folder).email("refund", "{}").html())
+        .contains("Registered in Bandung", "Hi Sari");
   }
 
   @Test
@@ -309,7 +310,7 @@ class TemplatesTest {
 
   @Test
   void reloadsValidChangesAndKeepsThePreviousTemplatesOtherwise() throws IOException {
-    GivenContent content = load();
+    GivenContent content = GivenContent.in(folder);
 
     write("id/subject.txt", "{{#orderId}} Lunas");
     content.templates.reload();
@@ -332,11 +333,11 @@ class TemplatesTest {
     for (var file : builtIn.templates.builtInSources().entrySet()) {
       write(file.getKey(), file.getValue());
     }
-    assertThat(receipt(load(), "id")).isEqualTo(receipt(builtIn, "id"));
+    assertThat(receipt(GivenContent.in(folder), "id")).isEqualTo(receipt(builtIn, "id"));
   }
 
   private GivenContent load() {
-    return new GivenContent("templates", folder.toString());
+    return GivenContent.withReceiptIn(folder);
   }
 
   private static Email receipt(GivenContent content, String locale) {
