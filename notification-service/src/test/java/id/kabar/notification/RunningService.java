@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
+import id.kabar.notification.orderservice.LongTimeoutClient;
 import id.kabar.notification.provider.FakeProvider;
+import id.kabar.notification.sending.SendLoop;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.serviceclient.ServiceClient;
@@ -57,12 +59,14 @@ import tools.jackson.databind.JsonNode;
       "notification.dead-letters.publish-backoff=200ms",
       "notification.dead-letters.sample-interval=500ms",
       "notification.redrive.enabled=false",
+      "email.connect-timeout=20s",
+      "email.timeout=30s", // a busy machine must not cause a second call
       "email.webhooks.secrets=whsec_b2xkIHNlY3JldA==,whsec_a2FiYXI=",
       "resilience4j.retry.instances.email.wait-duration=5ms",
       "resilience4j.circuitbreaker.instances.email.sliding-window-size=10000",
       "resilience4j.circuitbreaker.instances.email.minimum-number-of-calls=10000"
     })
-@Import({NotificationsDatabase.class, KafkaBroker.class})
+@Import({NotificationsDatabase.class, KafkaBroker.class, LongTimeoutClient.class})
 public abstract class RunningService {
 
   protected static final FakeProvider PROVIDER = new FakeProvider();
@@ -77,6 +81,7 @@ public abstract class RunningService {
   @Autowired protected JdbcClient jdbc;
   @Autowired protected CircuitBreakerRegistry breakers;
   @Autowired protected SendingState sending;
+  @Autowired private SendLoop sendLoop;
   @LocalServerPort protected int port;
 
   @DynamicPropertySource
@@ -114,6 +119,7 @@ public abstract class RunningService {
   protected void activateSending() {
     provider(
         "shut_until = null, outage_since = null, refusal = null, throttled_until = null, manual = 'AUTOMATIC'");
+    sendLoop.wakeUp();
   }
 
   /** As if an instance had detected that the provider is down. */
@@ -206,6 +212,11 @@ public abstract class RunningService {
 
   protected void awaitDeadLetter(UUID event, String stateAndCause) {
     eventually().until(() -> deadLetterOf(event), stateAndCause::equals);
+  }
+
+  /** Keeps waking the send loop, which otherwise finds a retry or replay only twice a second. */
+  protected ConditionFactory eventuallyWithWakeUps() {
+    return eventually().conditionEvaluationListener(_ -> sendLoop.wakeUp());
   }
 
   public static ConditionFactory eventually() {

@@ -7,6 +7,8 @@ import org.springframework.test.context.TestPropertySource;
 /** The running service with outages that begin and end within seconds. */
 @TestPropertySource(
     properties = {
+      "email.connect-timeout=2s",
+      "email.timeout=3s", // a longer one would extend the claims that an outage leaves behind
       "notification.listener.backoff=200ms",
       "notification.listener.max-retries=1",
       "notification.listener.stall-timeout=3s",

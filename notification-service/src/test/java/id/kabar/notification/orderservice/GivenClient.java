@@ -14,7 +14,7 @@ public final class GivenClient {
   /** Takes settings without the prefix {@code notification}, such as {@code orders.url}. */
   public static OrderServiceClient with(Map<String, String> settings) {
     var binder = new Binder(new MapConfigurationPropertySource(settings));
-    return new OrderServiceClient(
+    return new LongTimeoutClient(
         binder.bindOrCreate("orders", OrderServiceSettings.class),
         new DefaultSslBundleRegistry(),
         Clock.systemUTC());

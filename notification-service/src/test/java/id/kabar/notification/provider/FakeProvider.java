@@ -10,21 +10,33 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import static com.github.tomakehurst.wiremock.stubbing.Scenario.STARTED;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.MappingBuilder;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.extension.Parameters;
+import com.github.tomakehurst.wiremock.extension.ServeEventListener;
 import com.github.tomakehurst.wiremock.http.Fault;
+import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
+import com.github.tomakehurst.wiremock.stubbing.StubMapping;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /** An email provider on this machine that does as it is told. */
 public final class FakeProvider {
 
   private static final String PATH = "/v1/messages";
 
+  private volatile CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
+
   private final WireMockServer server =
       new WireMockServer(
-          wireMockConfig().dynamicPort().globalTemplating(true).containerThreads(80));
+          wireMockConfig()
+              .dynamicPort()
+              .globalTemplating(true)
+              .containerThreads(80)
+              .extensions(new HeldResponses()));
 
   public FakeProvider() {
     server.start();
@@ -41,10 +53,15 @@ public final class FakeProvider {
 
   /** Forgets all calls and accepts everything from here on. */
   public void reset() {
-    server.resetAll();
+    releaseResponses();
+    // Removed last: an email in flight would get a 404 in between, which suspends sending.
+    List<StubMapping> previous = server.getStubMappings();
     server.stubFor(
         options(urlEqualTo(PATH)).willReturn(aResponse().withHeader("Accept-Attachments", "true")));
     accepts();
+    previous.forEach(server::removeStub);
+    server.resetScenarios();
+    server.resetRequests();
   }
 
   public void accepts() {
@@ -53,6 +70,15 @@ public final class FakeProvider {
 
   public void acceptsAfter(Duration delay) {
     answers(accepted().withFixedDelay((int) delay.toMillis()));
+  }
+
+  /** Calls are recorded, but get no response until {@link #releaseResponses}. */
+  public void holdResponses() {
+    released = new CompletableFuture<>();
+  }
+
+  public void releaseResponses() {
+    released.complete(null);
   }
 
   /** The body comes in drops that would take far longer than the deadline. */
@@ -101,11 +127,23 @@ public final class FakeProvider {
 
   /** Only the email of this event. */
   public void answersFor(UUID event, int status) {
+    server.stubFor(responseFor(event, status));
+  }
+
+  /** Only the next call for this event. */
+  public void answersOnceFor(UUID event, int status) {
     server.stubFor(
-        post(urlEqualTo(PATH))
-            .atPriority(1)
-            .withHeader("Idempotency-Key", equalTo(event.toString()))
-            .willReturn(aResponse().withStatus(status)));
+        responseFor(event, status)
+            .inScenario(event.toString())
+            .whenScenarioStateIs(STARTED)
+            .willSetStateTo("answered"));
+  }
+
+  private static MappingBuilder responseFor(UUID event, int status) {
+    return post(urlEqualTo(PATH))
+        .atPriority(1)
+        .withHeader("Idempotency-Key", equalTo(event.toString()))
+        .willReturn(aResponse().withStatus(status));
   }
 
   public int calls() {
@@ -131,5 +169,18 @@ public final class FakeProvider {
         .withStatus(202)
         .withHeader("Content-Type", "application/json")
         .withBody("{\"id\":\"message-{{request.headers.Idempotency-Key}}\"}");
+  }
+
+  private final class HeldResponses implements ServeEventListener {
+
+    @Override
+    public void beforeResponseSent(ServeEvent call, Parameters parameters) {
+      released.join();
+    }
+
+    @Override
+    public String getName() {
+      return "held-responses";
+    }
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.serviceclient.ServiceClient;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
 
   @Test
   void reportMayArriveWhileTheSendIsInFlight() {
-    PROVIDER.acceptsAfter(Duration.ofSeconds(20));
+    PROVIDER.holdResponses();
     UUID order = paidOrder(event);
     eventually().until(() -> PROVIDER.callsFor(event) > 0);
 
@@ -73,6 +72,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
     assertThat(stateOf(event)).isEqualTo("SENT");
     assertThat(one(Long.class, "select count(*) from inbox where event_id = ?", event)).isZero();
     assertThat(steps(order)).containsSubsequence("ACCEPTED", "DELIVERED");
+    PROVIDER.releaseResponses();
   }
 
   @Test
