@@ -3,6 +3,7 @@ package id.kabar.notification.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.RunningService;
+import id.kabar.notification.kafka.Topics;
 import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class RetentionIT extends RunningService {
 
   @Autowired Retention retention;
+  @Autowired Topics topics;
 
   @Test
   void anEventIsKnownForAsLongAsTheBrokerKeepsIt() throws Exception {
@@ -104,5 +106,7 @@ class RetentionIT extends RunningService {
   private void keepEventsFor(Duration time) throws Exception {
     TestKafka.shared()
         .configure(settings.topics().orderPaid(), "retention.ms", Long.toString(time.toMillis()));
+    // The broker learns of the change after the controller has confirmed it.
+    eventually().until(topics::retention, time::equals);
   }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class ReplayIT extends RunningService {
     for (int round = 1; round <= 5; round++) {
       int calls = round;
       assertThat(replay(event, null).status()).isEqualTo(200);
-      eventually()
+      eventuallyWithWakeUps()
           .until(
               () ->
                   deadLetterOf(event).equals("OPEN REJECTED") && PROVIDER.callsFor(event) == calls);
@@ -120,7 +121,9 @@ class ReplayIT extends RunningService {
     suspendSending(); // so that they are claimed together with the others
     values.keySet().forEach(event -> assertThat(replay(event, null).status()).isEqualTo(200));
     List<UUID> others = pay(5);
-    eventually().until(() -> get("/provider").get("waiting").asInt() == 8);
+    String waiting = "select count(*) = 1 from inbox where event_id = ?";
+    Stream.concat(values.keySet().stream(), others.stream())
+        .forEach(event -> eventually().until(() -> one(Boolean.class, waiting, event)));
     activateSending();
 
     others.forEach(this::awaitSent);

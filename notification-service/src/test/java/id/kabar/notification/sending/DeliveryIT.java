@@ -7,6 +7,7 @@ import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -73,14 +74,13 @@ class DeliveryIT extends RunningService {
 
   @Test
   void permanentFailureEndsTheRedeliveriesAtOnce() {
-    PROVIDER.answers(409);
-    UUID event = records().paid();
-    eventually().until(() -> PROVIDER.callsFor(event) >= 1);
+    UUID event = UUID.randomUUID();
     PROVIDER.answers(422);
+    PROVIDER.answersOnceFor(event, 409);
+    records().paid(event, UUID.randomUUID());
     awaitDeadLetter(event, "OPEN REJECTED");
-    long rejections = PROVIDER.callsFor(event);
-    assertThat(rejections).isLessThanOrEqualTo(5);
-    assertThat(attemptsOf(event)).isEqualTo((int) rejections);
+    assertThat(PROVIDER.callsFor(event)).isEqualTo(2);
+    assertThat(attemptsOf(event)).isEqualTo(2);
   }
 
   @ParameterizedTest
@@ -99,18 +99,25 @@ class DeliveryIT extends RunningService {
   @Test
   void aDeadOwnersClaimIsTakenOverWhenItHasExpired() {
     UUID event = UUID.randomUUID();
-    jdbc.sql(
+    OffsetDateTime expiry =
+        one(
+            OffsetDateTime.class,
             """
             insert into processed_event
                 (event_id, order_id, state, owner, claim_expires_at, attempts, unknown_since)
             values (?, gen_random_uuid(), 'SENDING', 'dead-host:1/token', now() + interval '2 s', 1, now())
-            """)
-        .param(event)
-        .update();
+            returning claim_expires_at
+            """,
+            event);
     records().paid(event, UUID.randomUUID());
 
-    assertThat(PROVIDER.callsFor(event)).isZero();
     awaitSent(event);
+    assertThat(
+            one(
+                OffsetDateTime.class,
+                "select sent_at from processed_event where event_id = ?",
+                event))
+        .isAfterOrEqualTo(expiry);
     assertThat(PROVIDER.callsFor(event)).isEqualTo(1);
     assertThat(deadLetterOf(event)).isEqualTo("NONE");
   }
@@ -136,7 +143,7 @@ class DeliveryIT extends RunningService {
     awaitDeadLetter(rejection, "OPEN REJECTED");
     PROVIDER.answers(500);
     UUID unknown = records().paid();
-    awaitDeadLetter(unknown, "OPEN PROVIDER_UNAVAILABLE");
+    awaitLastAttempt(unknown);
 
     assertThat(outcomeUnknown(rejection)).isFalse();
     assertThat(outcomeUnknown(unknown)).isTrue();
@@ -146,21 +153,21 @@ class DeliveryIT extends RunningService {
   void aSlowProviderTakesNeitherTransactionsNorConnections() {
     double missed = connectionsMissed(); // by others: this service may have lived through an outage
     int connections = (int) meters.get("hikaricp.connections.max").gauge().value();
-    PROVIDER.acceptsAfter(Duration.ofSeconds(2));
+    // After a suspension, each accepted email allows one more concurrent call.
+    pay(3 * connections).forEach(this::awaitSent);
+
+    PROVIDER.holdResponses();
     List<UUID> events = pay(3 * connections);
-    eventually().until(() -> underWay(events) > connections);
-    do {
-      assertThat(
-              one(
-                  Integer.class,
-                  """
-                  select count(*) from pg_stat_activity
-                  where datname = current_database() and state like 'idle in transaction%'
-                    and state_change < clock_timestamp() - interval '500 ms'
-                  """))
-          .isZero();
-    } while (underWay(events) > 0);
+    eventually().until(() -> events.stream().allMatch(event -> PROVIDER.callsFor(event) > 0));
+    // Periodic tasks use both for a moment; a held call would never return them.
+    eventually().until(this::idleTransactions, count -> count == 0);
+    eventually()
+        .until(meters.get("hikaricp.connections.active").gauge()::value, count -> count == 0);
+    assertThat(underWay(events)).isEqualTo(events.size());
+
+    PROVIDER.releaseResponses();
     events.forEach(this::awaitSent);
+    assertThat(events).allMatch(event -> PROVIDER.callsFor(event) == 1);
     assertThat(connectionsMissed()).isEqualTo(missed);
   }
 
@@ -171,7 +178,7 @@ class DeliveryIT extends RunningService {
     awaitDeadLetter(rejected, "OPEN REJECTED");
     PROVIDER.answers(503);
     UUID unavailable = records().paid();
-    awaitDeadLetter(unavailable, "OPEN PROVIDER_UNAVAILABLE");
+    awaitLastAttempt(unavailable);
     records().value(0, "key", "not json " + OrderPaidRecords.ADDRESS, "id.kabar.OrderPaid.v1");
     PROVIDER.accepts();
     awaitSent(records().paid());
@@ -218,6 +225,10 @@ class DeliveryIT extends RunningService {
     awaitSent(behind);
   }
 
+  private void awaitLastAttempt(UUID event) {
+    eventuallyWithWakeUps().until(() -> deadLetterOf(event), "OPEN PROVIDER_UNAVAILABLE"::equals);
+  }
+
   private void givenAnAttemptOfUnknownOutcome(UUID event, String ago) {
     jdbc.sql(
             """
@@ -237,6 +248,15 @@ class DeliveryIT extends RunningService {
 
   private double connectionsMissed() {
     return meters.get("hikaricp.connections.timeout").counter().count();
+  }
+
+  private int idleTransactions() {
+    return one(
+        Integer.class,
+        """
+        select count(*) from pg_stat_activity
+        where datname = current_database() and state like 'idle in transaction%'
+        """);
   }
 
   private int underWay(List<UUID> events) {
