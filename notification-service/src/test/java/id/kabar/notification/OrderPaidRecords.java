@@ -115,7 +115,11 @@ public final class OrderPaidRecords {
   public List<ConsumerRecord<byte[], byte[]>> all() {
     try (var consumer =
         new KafkaConsumer<>(
-            Map.<String, Object>of("bootstrap.servers", TestKafka.shared().bootstrapServers()),
+            Map.<String, Object>of(
+                "bootstrap.servers",
+                TestKafka.shared().bootstrapServers(),
+                "fetch.max.wait.ms",
+                10), // close() waits for the last fetch, which finds nothing
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer())) {
       Collection<TopicPartition> partitions =
