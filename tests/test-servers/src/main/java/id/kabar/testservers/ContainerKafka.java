@@ -41,7 +41,7 @@ final class ContainerKafka extends TestKafka {
   }
 
   static void awaitBroker(Admin admin, Duration atMost) {
-    await()
+    await("the Kafka container responds")
         .atMost(atMost)
         .ignoreExceptions() // a call that nobody answers ends sooner
         .until(() -> !admin.describeCluster().nodes().get().isEmpty());

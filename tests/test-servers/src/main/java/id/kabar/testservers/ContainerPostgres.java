@@ -42,7 +42,7 @@ final class ContainerPostgres extends TestPostgres {
   @Override
   public void start() {
     DockerClientFactory.lazyClient().startContainerCmd(container.getContainerId()).exec();
-    await().atMost(Duration.ofMinutes(1)).until(this::answers);
+    await("the PostgreSQL container responds").atMost(Duration.ofMinutes(1)).until(this::answers);
   }
 
   @Override

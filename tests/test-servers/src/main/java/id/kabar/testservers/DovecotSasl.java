@@ -72,7 +72,7 @@ public final class DovecotSasl implements AutoCloseable {
         ServerProcess.of(
             "dovecot",
             List.of(port),
-            home.resolve("dovecot.log"),
+            ServerLogs.create("dovecot"),
             List.of(program.toString(), "-F", "-c", settings.toString()),
             Map.of(),
             "starting up");

@@ -6,15 +6,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
-/** Starts a server in a temporary folder; both are gone when this JVM is. */
+/** Starts a server in a temporary folder; both are gone when this JVM is, but its log stays. */
 final class Embedded {
 
   private Embedded() {}
 
-  static <S extends ServerProcess> S started(String name, Function<Path, S> server) {
-    S started = server.apply(temporary(name));
+  /**
+   * @param server creates it from its folder and its log file
+   */
+  static <S extends ServerProcess> S started(String name, BiFunction<Path, Path, S> server) {
+    S started = server.apply(temporary(name), ServerLogs.create(name));
     started.diesWithThisJvm();
     started.start();
     return started;

@@ -7,8 +7,7 @@ final class EmbeddedKafka extends TestKafka {
 
   private final KafkaServer server =
       Embedded.started(
-          "kafka",
-          home -> new KafkaServer(home, Ports.free(), Ports.free(), home.resolve("kafka.log")));
+          "kafka", (home, log) -> new KafkaServer(home, Ports.free(), Ports.free(), log));
 
   @Override
   public String bootstrapServers() {

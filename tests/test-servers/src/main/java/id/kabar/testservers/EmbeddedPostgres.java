@@ -6,8 +6,7 @@ import id.kabar.localstack.servers.PostgresServer;
 final class EmbeddedPostgres extends TestPostgres {
 
   private final PostgresServer server =
-      Embedded.started(
-          "postgres", home -> new PostgresServer(home, Ports.free(), home.resolve("postgres.log")));
+      Embedded.started("postgres", (home, log) -> new PostgresServer(home, Ports.free(), log));
 
   @Override
   String jdbcUrl(String database) {

@@ -5,14 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.time.Instant;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Shows the latest output when a test fails. Maven writes all output of tests, including the logs
- * of the services in their JVM, to {@code target/*-reports/CLASS-output.txt}.
+ * Shows the latest output and a {@link FailureSummary} when a test fails. Maven writes all output
+ * of tests, including the logs of the services in their JVM, to {@code
+ * target/*-reports/CLASS-output.txt}.
  */
 public final class LogOnFailure implements TestExecutionListener {
 
@@ -21,6 +24,7 @@ public final class LogOnFailure implements TestExecutionListener {
       new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8);
 
   private final RecentOutput output = new RecentOutput(System.out, 200);
+  private final FailureSummary summary = new FailureSummary(ServerLogs.BUILD_FOLDER, Instant.now());
 
   @Override
   public void testPlanExecutionStarted(TestPlan plan) {
@@ -29,11 +33,24 @@ public final class LogOnFailure implements TestExecutionListener {
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-    if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-      String recent = output.drain();
-      if (!recent.isEmpty()) {
-        CONSOLE.println("The last output before " + test.getDisplayName() + " failed:\n" + recent);
-      }
+    if (result.getStatus() != TestExecutionResult.Status.FAILED) {
+      return;
     }
+    String recent = output.drain();
+    if (!recent.isEmpty()) {
+      CONSOLE.println("The last output before " + test.getDisplayName() + " failed:\n" + recent);
+    }
+    result
+        .getThrowable()
+        .map(failure -> summary.of(topLevelClass(test), failure))
+        .ifPresent(text -> CONSOLE.println(test.getDisplayName() + " failed:\n" + text));
+  }
+
+  private static String topLevelClass(TestIdentifier test) {
+    return test.getUniqueIdObject().getSegments().stream()
+        .filter(segment -> segment.getType().startsWith("class"))
+        .map(UniqueId.Segment::getValue)
+        .findFirst()
+        .orElse("*");
   }
 }

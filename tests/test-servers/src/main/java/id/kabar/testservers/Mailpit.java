@@ -2,16 +2,16 @@ package id.kabar.testservers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 
 /** A real Mailpit on loopback: an SMTP server that parses and keeps every message. */
@@ -19,32 +19,36 @@ public final class Mailpit implements AutoCloseable {
 
   private final int smtpPort = Ports.free();
   private final ServiceClient api;
-  private final Process process;
+  private final ServerProcess process;
 
-  /** Starts it with its database and log in this folder, and returns when it is ready. */
+  /** Starts it with its database in this folder, and returns when it is ready. */
   public Mailpit(Path folder) throws IOException {
-    String address = "127.0.0.1:" + Ports.free();
+    int httpPort = Ports.free();
+    String address = "127.0.0.1:" + httpPort;
     api = ServiceClient.of(URI.create("http://" + address));
+    List<String> command =
+        List.of(
+            ExternalProgram.require("mailpit").toString(),
+            "--listen=" + address,
+            "--smtp=127.0.0.1:" + smtpPort,
+            "--database=" + folder.resolve("mailpit.db"),
+            "--disable-version-check",
+            "--smtp-disable-rdns",
+            "--block-remote-css-and-fonts");
     process =
-        new ProcessBuilder(
-                ExternalProgram.require("mailpit").toString(),
-                "--listen=" + address,
-                "--smtp=127.0.0.1:" + smtpPort,
-                "--database=" + folder.resolve("mailpit.db"),
-                "--disable-version-check",
-                "--smtp-disable-rdns",
-                "--block-remote-css-and-fonts")
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("mailpit.log").toFile())
-            .start();
-    try {
-      Awaitility.await("Mailpit")
-          .atMost(Duration.ofMinutes(2))
-          .until(() -> api.isHealthy("/readyz"));
-    } catch (RuntimeException e) {
-      close();
-      throw e;
-    }
+        new ServerProcess("mailpit", List.of(httpPort, smtpPort), ServerLogs.create("mailpit")) {
+          @Override
+          protected List<String> command() {
+            return command;
+          }
+
+          @Override
+          protected boolean isReady(OsProcess running) {
+            return api.isHealthy("/readyz") && Ports.isHeldBy(running, smtpPort);
+          }
+        };
+    process.diesWithThisJvm();
+    process.start();
   }
 
   public int smtpPort() {
@@ -76,6 +80,6 @@ public final class Mailpit implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.kill();
   }
 }

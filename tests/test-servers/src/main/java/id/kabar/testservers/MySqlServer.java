@@ -43,8 +43,9 @@ public final class MySqlServer extends ServerProcess {
   private final Path folder;
   private final List<String> extraOptions;
 
-  private MySqlServer(Product product, Path program, Path folder, List<String> extraOptions) {
-    super(product.program, List.of(Ports.free()), folder.resolve("server.log"));
+  private MySqlServer(
+      Product product, Path program, Path folder, Path log, List<String> extraOptions) {
+    super(product.program, List.of(Ports.free()), log);
     this.product = product;
     this.program = program;
     this.folder = folder;
@@ -61,7 +62,8 @@ public final class MySqlServer extends ServerProcess {
     Path program = ExternalProgram.require(product.program);
     ExternalProgram.require("mariadb");
     return Embedded.started(
-        product.program, folder -> new MySqlServer(product, program, folder, List.of(options)));
+        product.program,
+        (folder, log) -> new MySqlServer(product, program, folder, log, List.of(options)));
   }
 
   /** Creates a database, and returns it as its owner, whose name and password are {@code name}. */

@@ -42,7 +42,7 @@ public final class OidcIssuer implements AutoCloseable {
     this.process = process;
   }
 
-  /** Starts an issuer that logs to the folder; skips the test if the package is not installed. */
+  /** Starts an issuer in the folder; skips the test if the package is not installed. */
   public static OidcIssuer start(Path folder, Duration tokenLifetime) throws IOException {
     Path modules = ExternalProgram.nodeModules();
     Path script = folder.resolve("oidc-issuer.mjs");
@@ -54,7 +54,7 @@ public final class OidcIssuer implements AutoCloseable {
         ServerProcess.of(
             "oidc-provider",
             List.of(port),
-            folder.resolve("oidc-provider.log"),
+            ServerLogs.create("oidc-provider"),
             List.of(ExternalProgram.require("node").toString(), script.toString()),
             Map.of(
                 "MODULES",

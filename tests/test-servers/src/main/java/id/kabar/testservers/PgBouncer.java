@@ -20,8 +20,9 @@ public final class PgBouncer extends ServerProcess {
   private final int port;
   private volatile String pooling;
 
-  private PgBouncer(Path program, Path folder, Database database, int port, String pooling) {
-    super("pgbouncer", List.of(port), folder.resolve("pgbouncer.log"));
+  private PgBouncer(
+      Path program, Path folder, Path log, Database database, int port, String pooling) {
+    super("pgbouncer", List.of(port), log);
     this.program = program;
     this.folder = folder;
     this.database = database;
@@ -37,7 +38,8 @@ public final class PgBouncer extends ServerProcess {
   public static PgBouncer start(Database database, String pooling) {
     Path program = ExternalProgram.require("pgbouncer");
     return Embedded.started(
-        "pgbouncer", home -> new PgBouncer(program, home, database, Ports.free(), pooling));
+        "pgbouncer",
+        (home, log) -> new PgBouncer(program, home, log, database, Ports.free(), pooling));
   }
 
   /** Ends it and starts it anew on the same port, as its operator might. */

@@ -31,6 +31,7 @@ public final class Postfix implements AutoCloseable {
   public static final int CONNECTION_LIMIT = 3;
 
   private final Path home;
+  private final Path log = ServerLogs.create("postfix");
   private final int port = Ports.free();
   private final List<String> mailboxes;
 
@@ -90,8 +91,7 @@ public final class Postfix implements AutoCloseable {
   }
 
   public String log() throws IOException {
-    Path log = home.resolve("postfix.log");
-    return Files.exists(log) ? new String(Files.readAllBytes(log), UTF_8) : "";
+    return new String(Files.readAllBytes(log), UTF_8);
   }
 
   @Override
@@ -148,6 +148,7 @@ public final class Postfix implements AutoCloseable {
     return new ClassPathResource("postfix/" + name)
         .getContentAsString(UTF_8)
         .replace("@HOME@", home.toString())
+        .replace("@LOG@", log.toString())
         .replace("@PORT@", Integer.toString(port))
         .replace("@CONNECTIONS@", Integer.toString(CONNECTION_LIMIT));
   }
@@ -170,7 +171,8 @@ public final class Postfix implements AutoCloseable {
       stdin.write(input.getBytes(UTF_8));
     }
     if (process.onExit().orTimeout(3, TimeUnit.MINUTES).join().exitValue() != 0) {
-      throw new IOException(command + " failed: " + Files.readString(output) + log());
+      throw new IOException(
+          command + " failed: " + Files.readString(output) + "Log " + log + ":\n" + log());
     }
   }
 }

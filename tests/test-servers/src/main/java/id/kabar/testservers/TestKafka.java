@@ -24,9 +24,8 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private static final class Shared {
-    static final TestKafka INSTANCE = started(Mode.decision());
-  }
+  private static final StartedOnce<TestKafka> SHARED =
+      new StartedOnce<>(() -> started(Mode.decision()));
 
   private static TestKafka started(Mode.Decision decision) {
     TestKafka kafka =
@@ -39,19 +38,23 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
   }
 
   public static TestKafka shared() {
-    return Shared.INSTANCE;
+    return SHARED.get();
   }
 
   public abstract String bootstrapServers();
 
   /** Returns when every partition has its leader; a topic that is there already stays as it is. */
   public void createTopic(String name, int partitions) {
+    createTopic(name, partitions, Map.of());
+  }
+
+  /** Likewise, with settings of its own. */
+  public void createTopic(String name, int partitions, Map<String, String> settings) {
+    NewTopic topic =
+        new NewTopic(name, Optional.of(partitions), Optional.empty()).configs(settings);
     try (Admin admin = admin()) {
       try {
-        admin
-            .createTopics(List.of(new NewTopic(name, Optional.of(partitions), Optional.empty())))
-            .all()
-            .get();
+        admin.createTopics(List.of(topic)).all().get();
       } catch (ExecutionException e) {
         if (!(e.getCause() instanceof TopicExistsException)) {
           throw new IllegalStateException("Topic %s was not created".formatted(name), e.getCause());
@@ -60,7 +63,11 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
         Thread.currentThread().interrupt();
         throw new IllegalStateException("interrupted", e);
       }
-      await().atMost(PATIENCE).until(() -> hasLeaders(admin, name));
+      await("topic " + name + " has its leaders")
+          .atMost(PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(20))
+          .until(() -> hasLeaders(admin, name));
     }
   }
 

@@ -31,9 +31,8 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
       end $$
       """;
 
-  private static final class Shared {
-    static final TestPostgres INSTANCE = prepared(Mode.decision());
-  }
+  private static final StartedOnce<TestPostgres> SHARED =
+      new StartedOnce<>(() -> prepared(Mode.decision()));
 
   private final AtomicInteger databases = new AtomicInteger();
 
@@ -50,7 +49,7 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
   }
 
   public static TestPostgres shared() {
-    return Shared.INSTANCE;
+    return SHARED.get();
   }
 
   /**

@@ -36,9 +36,7 @@ class DatabaseScriptsIT {
       throws Exception {
     ExternalProgram.require("psql");
     PostgresServer server =
-        Embedded.started(
-            "managed",
-            home -> new PostgresServer(home, Ports.free(), home.resolve("postgres.log")));
+        Embedded.started("managed", (home, log) -> new PostgresServer(home, Ports.free(), log));
     try {
       Database superuser =
           new Database(
