@@ -2,12 +2,14 @@ package id.kabar.relay.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,12 @@ class PromptSocketFactoryTest {
     send();
     assertThat(here.getInputStream().read(new byte[1])).isOne();
     here.setSoTimeout(1);
-    assertThat(here.getInputStream().read(new byte[8])).isOne();
+
+    // The JDK times out without reading if the thread is preempted for the millisecond.
+    await()
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(e -> "Read timed out".equals(e.getMessage()))
+        .untilAsserted(() -> assertThat(here.getInputStream().read(new byte[8])).isOne());
   }
 
   private void send() {
