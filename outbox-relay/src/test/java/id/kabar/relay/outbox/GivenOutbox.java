@@ -200,7 +200,7 @@ public final class GivenOutbox {
   }
 
   public void awaitPublished() {
-    await().until(() -> pending() == 0);
+    await("the outbox is empty").until(() -> pending() == 0);
   }
 
   public long parked() {

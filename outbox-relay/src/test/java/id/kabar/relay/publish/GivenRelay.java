@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
@@ -46,6 +47,18 @@ public final class GivenRelay implements AutoCloseable {
   /** One that publishes OrderPaid to the topic. */
   public GivenRelay(GivenOutbox outbox, GivenTopic topic, String... settings) {
     this(outbox, Settings.routing(topic, settings), Map.of());
+  }
+
+  /** One whose timeouts outlast a test's waits, so that a slow broker causes no duplicates. */
+  static GivenRelay withLongTimeouts(GivenOutbox outbox, GivenTopic topic, String... settings) {
+    Stream<String> timeouts =
+        Stream.of(
+            "timeouts.max-block=3m",
+            "timeouts.delivery=4m",
+            "timeouts.batch=5m",
+            "timeouts.session=6m");
+    return new GivenRelay(
+        outbox, topic, Stream.concat(timeouts, Stream.of(settings)).toArray(String[]::new));
   }
 
   public GivenRelay(GivenOutbox outbox, RelaySettings settings, Map<String, Object> kafka) {

@@ -23,13 +23,6 @@ import org.springframework.kafka.core.KafkaAdmin;
 /** A topic of its own on the shared broker, and all that is in it. */
 public final class GivenTopic {
 
-  private static final String SERVERS = TestKafka.shared().bootstrapServers();
-  private static final KafkaAdmin ADMIN = new KafkaAdmin(Map.of("bootstrap.servers", SERVERS));
-
-  static {
-    ADMIN.setModifyTopicConfigs(true);
-  }
-
   private final String name;
 
   private GivenTopic(String name) {
@@ -44,8 +37,13 @@ public final class GivenTopic {
 
   /** It wants a second replica, and there is no other broker: every send waits. */
   static GivenTopic thatConfirmsNothing() {
-    GivenTopic topic = fresh();
-    topic.configure("min.insync.replicas", "2");
+    return with("min.insync.replicas", "2");
+  }
+
+  /** Has the setting from the start, whereas the broker applies a change asynchronously. */
+  static GivenTopic with(String setting, String value) {
+    GivenTopic topic = absent();
+    TestKafka.shared().createTopic(topic.name, 3, Map.of(setting, value));
     return topic;
   }
 
@@ -63,7 +61,7 @@ public final class GivenTopic {
 
   /** Everything in the topic at this moment; the order within a key is the order in Kafka. */
   public List<Message> messages() {
-    Map<String, Object> config = Map.of("bootstrap.servers", SERVERS, "max.poll.records", 5000);
+    Map<String, Object> config = Map.of("bootstrap.servers", servers(), "max.poll.records", 5000);
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
       List<TopicPartition> partitions =
@@ -105,19 +103,30 @@ public final class GivenTopic {
   }
 
   void delete() {
-    ADMIN.deleteTopics(name);
+    admin().deleteTopics(name);
   }
 
   int partitions() {
-    return ADMIN.describeTopics(name).get(name).partitions().size();
+    return admin().describeTopics(name).get(name).partitions().size();
   }
 
   void addPartitions(int total) {
-    ADMIN.createOrModifyTopics(new NewTopic(name, Optional.of(total), Optional.empty()));
+    admin().createOrModifyTopics(new NewTopic(name, Optional.of(total), Optional.empty()));
   }
 
   void configure(String setting, String value) {
-    ADMIN.createOrModifyTopics(
-        new NewTopic(name, Optional.empty(), Optional.empty()).configs(Map.of(setting, value)));
+    admin()
+        .createOrModifyTopics(
+            new NewTopic(name, Optional.empty(), Optional.empty()).configs(Map.of(setting, value)));
+  }
+
+  private static KafkaAdmin admin() {
+    KafkaAdmin admin = new KafkaAdmin(Map.of("bootstrap.servers", servers()));
+    admin.setModifyTopicConfigs(true);
+    return admin;
+  }
+
+  private static String servers() {
+    return TestKafka.shared().bootstrapServers();
   }
 }

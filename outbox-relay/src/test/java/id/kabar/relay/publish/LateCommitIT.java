@@ -23,7 +23,7 @@ class LateCommitIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();
   private final GivenTopic topic = GivenTopic.fresh();
-  private final GivenRelay given = new GivenRelay(outbox, topic);
+  private final GivenRelay given = GivenRelay.withLongTimeouts(outbox, topic);
   private final Watermarks watermarks = new Watermarks(Duration.ofDays(1));
   private final String key = outbox.keyInBucket(7);
   private final String neighbour = outbox.neighbourInBucket(7);

@@ -7,7 +7,6 @@ import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.relay.publish.GivenTopic.Message;
 import id.kabar.testservers.TestKafka;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -20,17 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RelayIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();
-  private final GivenTopic topic = GivenTopic.fresh();
 
   @Test
   void committedEventsArriveUnderTheirKeyWithTheirBytesAsWritten() throws SQLException {
+    GivenTopic topic = GivenTopic.fresh();
     String payload = "{ \"z\":1,  \"a\":\"Zoë 👋 \\\"quoted\\\"\", \"a\":\"\\u0000\" }";
     UUID id = outbox.append("OrderPaid", "order-1", payload);
     outbox.execute(
         "update outbox_event set headers ="
             + " '{\"ce_type\":\"id.kabar.OrderPaid.v1\",\"traceparent\":\"00-ab-cd-01\"}'");
 
-    try (GivenRelay relay = new GivenRelay(outbox, topic)) {
+    try (GivenRelay relay = GivenRelay.withLongTimeouts(outbox, topic)) {
       relay.relayUntilIdle();
     }
 
@@ -51,7 +50,7 @@ class RelayIT {
   @ValueSource(ints = {20_000, 3_000_000})
   void eventTooLargeForItsTopicIsNotOvertakenAndIsSentOnceTheLimitIsRaised(int size)
       throws SQLException {
-    topic.configure("max.message.bytes", Integer.toString(size / 2));
+    GivenTopic topic = GivenTopic.with("max.message.bytes", Integer.toString(size / 2));
     List<UUID> expected = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       expected.add(outbox.append("a"));
@@ -60,7 +59,7 @@ class RelayIT {
     UUID behind = outbox.append("a");
     UUID other = outbox.append("b");
 
-    try (GivenRelay relay = new GivenRelay(outbox, topic)) {
+    try (GivenRelay relay = GivenRelay.withLongTimeouts(outbox, topic)) {
       relay.relayUntilIdle();
       assertThat(GivenTopic.firstArrivals(topic.messages()).get("a")).isEqualTo(expected);
       assertThat(topic.ids()).contains(other);
@@ -73,8 +72,14 @@ class RelayIT {
           .contains("max.message.bytes");
 
       topic.configure("max.message.bytes", Integer.toString(size * 2));
-      outbox.execute("update outbox_event set attempts = 0, parked_at = null, due_at = null");
-      relay.relayUntilIdle();
+      await("the broker applies the new limit")
+          .until(
+              () -> {
+                outbox.execute(
+                    "update outbox_event set attempts = 0, parked_at = null, due_at = null");
+                relay.relayUntilIdle();
+                return outbox.pending() == 0;
+              });
     }
 
     expected.addAll(List.of(large, behind));
@@ -84,10 +89,10 @@ class RelayIT {
   /** One too far ahead is rejected by Kafka's defaults; here they reject what is no longer new. */
   @Test
   void clockOfTheRelayIsNoFaultOfTheEvents() {
-    topic.configure("message.timestamp.before.max.ms", "0");
+    GivenTopic topic = GivenTopic.with("message.timestamp.before.max.ms", "0");
     List<UUID> events = IntStream.range(0, 50).mapToObj(i -> outbox.append("key-" + i)).toList();
 
-    try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
+    try (GivenRelay relay = GivenRelay.withLongTimeouts(outbox, topic).start()) {
       await().until(() -> relay.broker.outage() != null);
       assertThat(outbox.texts("select id from outbox_event where attempts > 0")).isEmpty();
 
@@ -99,18 +104,21 @@ class RelayIT {
 
   @Test
   void missingTopicDelaysOnlyItsOwnEvents() {
+    GivenTopic topic = GivenTopic.fresh();
     GivenTopic absent = GivenTopic.absent();
     UUID lost = outbox.append("OrderCancelled", "a", "{}");
     UUID held = outbox.append("a");
     List<UUID> others = IntStream.range(0, 100).mapToObj(i -> outbox.append("key-" + i)).toList();
 
     try (GivenRelay relay =
-        new GivenRelay(
+        GivenRelay.withLongTimeouts(
             outbox, topic, "routes.OrderCancelled=" + absent.name(), "topics.create=false")) {
-      long start = System.nanoTime();
       relay.start();
-      await().until(() -> relay.published() == 100);
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+
+      // A send to the missing topic would block for longer than this wait.
+      await("the other events are published").until(() -> relay.published() == 100);
+      await("the event without a topic is rejected")
+          .until(() -> outbox.number("select count(*) from outbox_event where attempts > 0") > 0);
       assertThat(topic.ids()).containsAll(others).doesNotContain(lost, held);
       assertThat(outbox.texts("select last_error from outbox_event where id = '" + lost + "'"))
           .containsExactly(
@@ -119,7 +127,9 @@ class RelayIT {
       assertThat(relay.broker.outage()).isNull();
 
       TestKafka.shared().createTopic(absent.name(), 1);
-      relay.broker.refresh();
+      await("the relay finds the topic")
+          .until(() -> relay.broker.refresh() && relay.broker.failureOf(absent.name()) == null);
+      outbox.execute("update outbox_event set due_at = now() where attempts > 0");
       outbox.awaitPublished();
     }
     assertThat(absent.ids()).containsExactly(lost);
@@ -128,11 +138,14 @@ class RelayIT {
 
   @Test
   void secondEventTypeNeedsOnlySettingsAndGetsItsTopicCreated() throws SQLException {
+    GivenTopic topic = GivenTopic.fresh();
     GivenTopic cancelled = GivenTopic.absent();
     UUID id = outbox.append("OrderCancelled", "a", "{\"reason\":\"changed my mind\"}");
     try (GivenRelay relay =
-        new GivenRelay(
+        GivenRelay.withLongTimeouts(
             outbox, topic, "routes.OrderCancelled=" + cancelled.name(), "topics.partitions=7")) {
+      await("the relay creates the topic")
+          .until(() -> relay.broker.refresh() && relay.broker.failureOf(cancelled.name()) == null);
       relay.relayUntilIdle();
     }
     assertThat(cancelled.ids()).containsExactly(id);

@@ -27,9 +27,9 @@ class ReplicasIT {
 
   @Test
   void threeRelaysKeepTheOrderOfEveryKeyWithoutDuplicates() {
-    try (GivenRelay _ = new GivenRelay(outbox, topic).start();
-        GivenRelay _ = new GivenRelay(outbox, topic).start();
-        GivenRelay _ = new GivenRelay(outbox, topic).start()) {
+    try (GivenRelay _ = GivenRelay.withLongTimeouts(outbox, topic).start();
+        GivenRelay _ = GivenRelay.withLongTimeouts(outbox, topic).start();
+        GivenRelay _ = GivenRelay.withLongTimeouts(outbox, topic).start()) {
       outbox.appendMany(1000, 10);
       outbox.awaitPublished();
     }
@@ -44,7 +44,7 @@ class ReplicasIT {
       throws InterruptedException, ExecutionException {
     outbox.appendMany(1000, 10);
     CyclicBarrier meeting = new CyclicBarrier(4);
-    try (GivenRelay relay = new GivenRelay(outbox, topic);
+    try (GivenRelay relay = GivenRelay.withLongTimeouts(outbox, topic);
         ExecutorService relays = Executors.newVirtualThreadPerTaskExecutor()) {
       Callable<Pace> batch =
           () -> {

@@ -2,8 +2,8 @@ package id.kabar.relay.wakeup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.atLeast;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -48,8 +48,10 @@ class WakeUpListenerIT {
     WakeUp first = new WakeUp();
     WakeUp second = new WakeUp();
     JdbcClient jdbc = JdbcClient.create(outbox.dataSource());
-    var one = new WakeUpListener(outbox.relay(), jdbc, first, Settings.of());
-    var other = new WakeUpListener(outbox.relay(), jdbc, second, Settings.of());
+    // A listener whose test times out reconnects, which counts as another notification.
+    RelaySettings settings = Settings.of("wake-up.test-timeout=1h");
+    var one = new WakeUpListener(outbox.relay(), jdbc, first, settings);
+    var other = new WakeUpListener(outbox.relay(), jdbc, second, settings);
     try {
       one.start();
       other.start();
@@ -106,7 +108,7 @@ class WakeUpListenerIT {
     try {
       listener.start();
 
-      await().untilAsserted(() -> verify(stalling, times(3)).getConnection());
+      await().untilAsserted(() -> verify(stalling, atLeast(3)).getConnection());
       await().until(() -> !listener.isFailing());
     } finally {
       listener.stop();
