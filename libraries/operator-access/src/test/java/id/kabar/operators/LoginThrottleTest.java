@@ -17,13 +17,16 @@ class LoginThrottleTest {
 
   @Test
   void delaysTheNextLoginOfAnAddressAfterAFailure() throws Exception {
-    LoginThrottle filter = new LoginThrottle(Duration.ofMillis(300), null);
-    filter.doFilter(request("10.0.0.1"), new MockHttpServletResponse(), WRONG);
-    long start = System.nanoTime();
+    Duration pause = Duration.ofMillis(300);
+    LoginThrottle filter = new LoginThrottle(pause, null);
+    MockHttpServletRequest failed = request("10.0.0.1");
+    MockHttpServletResponse response = new MockHttpServletResponse();
 
+    long start = System.nanoTime(); // the pause begins with the failed login
+    filter.doFilter(failed, response, WRONG);
     filter.doFilter(request("10.0.0.1"), new MockHttpServletResponse(), RIGHT);
 
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(250));
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(pause);
   }
 
   @Test
