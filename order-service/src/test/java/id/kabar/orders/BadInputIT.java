@@ -14,7 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.apache.coyote.AbstractProtocol;
+import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,9 +233,11 @@ class BadInputIT {
 
   @Test
   void aBodyThatComesTooLateMaySimplyBeSentAgain() {
-    AbstractProtocol<?> protocol = Shop.protocol(context);
-    int usual = protocol.getConnectionTimeout();
-    protocol.setConnectionTimeout(200);
+    var protocol = (AbstractHttp11Protocol<?>) Shop.protocol(context);
+    assertThat(protocol.getDisableUploadTimeout()).as("the connection's timeout applies").isTrue();
+    // For the body only: a short timeout for the connection could end it before the head is sent.
+    protocol.setConnectionUploadTimeout(200);
+    protocol.setDisableUploadTimeout(false);
     try {
       String head =
           """
@@ -249,7 +251,7 @@ class BadInputIT {
 
       assertRefused(answer, 408, "body-too-late");
     } finally {
-      protocol.setConnectionTimeout(usual);
+      protocol.setDisableUploadTimeout(true);
     }
   }
 

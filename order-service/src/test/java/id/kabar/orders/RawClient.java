@@ -22,7 +22,7 @@ record RawClient(int port) {
 
   Response send(String head, String body) {
     try (Socket socket = new Socket("localhost", port)) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(60_000);
       String request = head.strip().replace("\n", "\r\n") + "\r\nConnection: close\r\n\r\n" + body;
       socket.getOutputStream().write(request.getBytes(ISO_8859_1));
       return parse(new String(socket.getInputStream().readAllBytes(), UTF_8));

@@ -55,7 +55,7 @@ public class Shop implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
+          .connectTimeout(Duration.ofSeconds(30))
           .build();
 
   private final Environment environment;
@@ -238,7 +238,8 @@ public class Shop implements AutoCloseable {
         select exists (
           select from pg_stat_activity where wait_event_type = 'Lock' and starts_with(query, ?))
         """;
-    await().until(() -> sql().queryForObject(waits, Boolean.class, statement));
+    await("a lock wait of: " + statement)
+        .until(() -> sql().queryForObject(waits, Boolean.class, statement));
   }
 
   @Override

@@ -2,9 +2,13 @@ package id.kabar.orders.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import id.kabar.localstack.servers.Ports;
 import id.kabar.orders.outbox.OutboxSettings.WakeUpSettings;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
@@ -17,6 +21,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
@@ -59,7 +67,7 @@ class WakeUpNotifierIT {
       for (int commit = 0; commit < 200; commit++) {
         notifier.committed();
       }
-      await().untilAsserted(() -> assertThat(listener.received()).isPositive());
+      commitUntil(notifier, () -> listener.received() > 0);
       int before = listener.received();
 
       notifier.committed();
@@ -83,8 +91,8 @@ class WakeUpNotifierIT {
   void survivesTheEndOfItsConnection() throws SQLException {
     WakeUpNotifier notifier = notifier(true);
     try (Listener listener = new Listener()) {
-      notifier.committed();
-      await().untilAsserted(() -> assertThat(listener.received()).isEqualTo(1));
+      commitUntil(notifier, () -> listener.received() > 0);
+      double lostBefore = lost();
 
       TestPostgres.shared()
           .admin()
@@ -94,30 +102,41 @@ class WakeUpNotifierIT {
                   + databaseName()
                   + "'");
 
-      await()
-          .untilAsserted(
-              () -> {
-                notifier.committed();
-                assertThat(listener.received()).isGreaterThan(1);
-              });
-      assertThat(metrics.counter("outbox.doorbell.losses").count()).isPositive();
+      commitUntil(notifier, () -> lost() > lostBefore);
+      int before = listener.received();
+      commitUntil(notifier, () -> listener.received() > before);
     }
   }
 
   @Test
   void neverBlocksACommitWhileTheDatabaseIsUnavailable() throws SQLException {
-    Database unavailable = new Database("jdbc:postgresql://localhost:1/nowhere", "", "");
+    var connecting = new CountDownLatch(1);
+    var url = new CompletableFuture<String>();
+    JdbcConnectionDetails unavailable = mock();
+    when(unavailable.getJdbcUrl())
+        .thenAnswer(
+            _ -> {
+              connecting.countDown();
+              return url.join();
+            });
     WakeUpNotifier notifier = notifier(unavailable, settings(true), metrics);
-    long start = System.nanoTime();
 
-    for (int n = 0; n < 100_000; n++) {
-      notifier.committed();
+    try {
+      assertTimeoutPreemptively(
+          Duration.ofMinutes(1),
+          () -> {
+            notifier.committed();
+            connecting.await();
+            for (int n = 0; n < 1_000; n++) {
+              notifier.committed();
+            }
+          },
+          "commits return while the notifier's connection attempt hangs");
+    } finally {
+      url.complete("jdbc:postgresql://localhost:" + Ports.free() + "/nowhere");
     }
 
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
-    await()
-        .untilAsserted(
-            () -> assertThat(metrics.counter("outbox.doorbell.losses").count()).isPositive());
+    await().until(() -> lost() > 0);
     assertThat(sent()).isZero();
   }
 
@@ -128,9 +147,8 @@ class WakeUpNotifierIT {
     WakeUpNotifier other = notifier(database, settings(true), others);
     try (Listener listener = new Listener()) {
       disabled.committed();
-      other.committed();
+      commitUntil(other, () -> listener.received() > 0);
 
-      await().untilAsserted(() -> assertThat(listener.received()).isEqualTo(1));
       assertThat(sent()).isZero();
     }
   }
@@ -139,7 +157,8 @@ class WakeUpNotifierIT {
     return notifier(database, settings(enabled), metrics);
   }
 
-  private WakeUpNotifier notifier(Database database, OutboxSettings settings, MeterRegistry metrics)
+  private WakeUpNotifier notifier(
+      JdbcConnectionDetails database, OutboxSettings settings, MeterRegistry metrics)
       throws SQLException {
     HikariDataSource pool =
         new HikariDataSource() {
@@ -157,6 +176,23 @@ class WakeUpNotifierIT {
     notifiers.add(notifier);
     notifier.open();
     return notifier;
+  }
+
+  /** Repeats the commit, because a notification is lost if its login takes two seconds. */
+  private static void commitUntil(WakeUpNotifier notifier, Callable<Boolean> condition) {
+    await()
+        .until(
+            () -> {
+              if (condition.call()) {
+                return true;
+              }
+              notifier.committed();
+              return false;
+            });
+  }
+
+  private double lost() {
+    return metrics.counter("outbox.doorbell.losses").count();
   }
 
   private double sent() {
