@@ -3,6 +3,8 @@ package id.kabar.emailstub;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -10,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Random;
@@ -76,9 +77,27 @@ class Caller implements AutoCloseable {
     return http.send(message(key, body).build(), BodyHandlers.ofString());
   }
 
-  HttpResponse<String> send(@Nullable String key, String body, Duration patience)
+  /** Returns when the response's head has arrived. */
+  HttpResponse<InputStream> sendForStream(String key, String body)
       throws IOException, InterruptedException {
-    return http.send(message(key, body).timeout(patience).build(), BodyHandlers.ofString());
+    return http.send(message(key, body).build(), BodyHandlers.ofInputStream());
+  }
+
+  /** Sends a whole request, and closes the connection without reading the response. */
+  void sendAndHangUp(String key, String body) throws IOException {
+    String request =
+        String.join(
+            "\r\n",
+            "POST /v1/messages HTTP/1.1",
+            "Host: " + address.getAuthority(),
+            "Content-Type: application/json",
+            "Content-Length: " + body.getBytes(UTF_8).length,
+            "Idempotency-Key: " + key,
+            "",
+            body);
+    try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+    }
   }
 
   HttpResponse<String> sendTraced(String traceparent, String body)
@@ -138,7 +157,7 @@ class Caller implements AutoCloseable {
 
   @Override
   public void close() {
-    http.close();
+    http.shutdownNow(); // close() would wait for calls that a fault still delays
     if (stub != null) {
       stub.close();
     }

@@ -3,24 +3,24 @@ package id.kabar.emailstub;
 import static id.kabar.emailstub.Caller.email;
 import static id.kabar.emailstub.EmailProviderTest.assertCounts;
 import static id.kabar.emailstub.EmailProviderTest.assertProblem;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,39 +97,54 @@ class FaultsTest {
   }
 
   @Test
-  void delayedCallIsInFlightUntilItsEmailIsDelivered() throws Exception {
-    caller.givenFault("{'mode': 'delay', 'delayMillis': 1500}");
+  void delayedCallKeepsItsKeyInFlightAndIsNotDeliveredYet() throws Exception {
+    caller.givenFault("{'mode': 'delay', 'delayMillis': 600000}");
 
-    List<CompletableFuture<HttpResponse<String>>> calls =
-        Stream.generate(() -> caller.sendAsync("k", email("ann@example.com"))).limit(10).toList();
-    CompletableFuture.anyOf(calls.toArray(CompletableFuture[]::new)).join();
-    assertThat(caller.inbox().path("accepted").intValue()).isZero();
+    List<CompletableFuture<HttpResponse<String>>> calls = tenAtOnce("stays in flight");
 
-    List<HttpResponse<String>> answers = calls.stream().map(CompletableFuture::join).toList();
-    assertThat(answers).extracting(HttpResponse::statusCode).containsOnly(202, 409);
+    eventually("nine calls are rejected")
+        .until(() -> calls.stream().filter(CompletableFuture::isDone).count() == 9);
+    assertThat(calls)
+        .filteredOn(CompletableFuture::isDone)
+        .allSatisfy(call -> assertProblem(call.join(), 409));
+    assertCounts(caller.inbox(), 0, 0, 9, 0);
+  }
+
+  @Test
+  void delayedCallsWithOneKeyDeliverOneEmail() throws Exception {
+    caller.givenFault("{'mode': 'delay', 'delayMillis': 300}");
+
+    assertThat(tenAtOnce("k"))
+        .extracting(call -> call.join().statusCode())
+        .contains(202)
+        .isSubsetOf(202, 409);
     assertThat(caller.inbox().path("accepted").intValue()).isEqualTo(1);
   }
 
   @Test
   void delayAfterAcceptingDeliversAtOnceAndAnswersRetries() throws Exception {
-    caller.givenFault("{'mode': 'delay', 'delayMillis': 60000, 'afterAccepting': true}");
-    assertThatThrownBy(() -> caller.send("k", email("ann@example.com"), Duration.ofMillis(500)))
-        .isInstanceOf(HttpTimeoutException.class);
-    await().untilAsserted(() -> assertCounts(caller.inbox(), 1, 0, 0, 1));
+    caller.givenFault("{'mode': 'delay', 'delayMillis': 600000, 'afterAccepting': true}");
 
+    var first = caller.sendAsync("k", email("ann@example.com"));
+
+    eventually("the email is delivered")
+        .untilAsserted(() -> assertCounts(caller.inbox(), 1, 0, 0, 1));
     caller.noFault();
     // A repeated answer does not bring back the delay of the first.
-    HttpResponse<String> again = caller.send("k", email("ann@example.com"), Duration.ofSeconds(20));
-    assertThat(again.statusCode()).isEqualTo(202);
+    eventually("the key is no longer in flight")
+        .until(() -> caller.send("k", email("ann@example.com")).statusCode() == 202);
+    assertThat(caller.inbox().path("accepted").intValue()).isEqualTo(1);
+    assertThat(first).isNotDone();
   }
 
   @Test
   void callerWhoGaveUpIsDeliveredAllTheSame() throws Exception {
-    caller.givenFault("{'mode': 'delay', 'delayMillis': 800}");
-    assertThatThrownBy(() -> caller.send("k", email("ann@example.com"), Duration.ofMillis(200)))
-        .isInstanceOf(HttpTimeoutException.class);
+    caller.givenFault("{'mode': 'delay', 'delayMillis': 300}");
 
-    await().until(() -> caller.inbox().path("accepted").intValue() == 1);
+    caller.sendAndHangUp("given up", email("ann@example.com"));
+
+    eventually("the email is delivered")
+        .until(() -> caller.inbox().path("accepted").intValue() == 1);
   }
 
   @Test
@@ -146,16 +161,25 @@ class FaultsTest {
 
   @Test
   void drippingAnswerStartsEarlyAndEndsLate() throws Exception {
-    caller.givenFault("{'mode': 'drip', 'delayMillis': 1500}");
+    caller.givenFault("{'mode': 'drip', 'delayMillis': 10000}");
 
-    assertThatThrownBy(
-            () -> caller.sendAsync("k", email("ann@example.com")).get(300, TimeUnit.MILLISECONDS))
-        .isInstanceOf(TimeoutException.class);
-    // The headers are there long before: a client's time-out on them does not notice.
-    HttpResponse<String> answer = caller.send("k", email("ann@example.com"), Duration.ofSeconds(1));
+    // The head comes with the first of ten parts, so a client's timeout on it does not notice.
+    HttpResponse<InputStream> started = caller.sendForStream("k", email("ann@example.com"));
+    try (InputStream body = started.body()) {
+      byte[] arrived = new byte[1024];
+      assertThat(started.statusCode()).isEqualTo(202);
+      assertThat(new String(arrived, 0, body.read(arrived), UTF_8))
+          .startsWith("{")
+          .doesNotContain("}");
+    }
 
+    caller.givenFault("{'mode': 'drip', 'delayMillis': 300}");
+    long start = System.nanoTime();
+    HttpResponse<String> answer = caller.send("k", email("ann@example.com"));
+
+    assertThat(since(start)).isGreaterThanOrEqualTo(Duration.ofMillis(250));
     assertThat(answer.statusCode()).isEqualTo(202);
-    assertThat(answer.body()).contains("\"id\"");
+    assertThat(Caller.json(answer.body()).has("id")).isTrue();
     assertCounts(caller.inbox(), 1, 1, 0, 1);
   }
 
@@ -240,6 +264,16 @@ class FaultsTest {
             .toList();
 
     assertThat(shown).hasSizeGreaterThan(7).allSatisfy(fault -> caller.givenFault(fault));
+  }
+
+  private static List<CompletableFuture<HttpResponse<String>>> tenAtOnce(String key) {
+    return Stream.generate(() -> caller.sendAsync(key, email("ann@example.com")))
+        .limit(10)
+        .toList();
+  }
+
+  private static ConditionFactory eventually(String condition) {
+    return await(condition).atMost(Duration.ofMinutes(1));
   }
 
   private static Duration since(long start) {

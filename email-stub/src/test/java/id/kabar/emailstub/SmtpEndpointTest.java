@@ -13,6 +13,7 @@ import jakarta.mail.internet.MimeMultipart;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.InstantSource;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -112,9 +113,15 @@ class SmtpEndpointTest {
     }
   }
 
+  /**
+   * Leaves the port in TIME_WAIT: a server can still bind it, but the kernel does not assign it to
+   * the stub's HTTP server or to another test's.
+   */
   private static int free() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
+      server.accept().close();
+      return client.getPort();
     }
   }
 }

@@ -55,7 +55,9 @@ class WebhooksTest {
   }
 
   private Heard next() throws InterruptedException {
-    return heard.poll(20, TimeUnit.SECONDS);
+    Heard next = heard.poll(1, TimeUnit.MINUTES);
+    assertThat(next).as("a report within a minute").isNotNull();
+    return next;
   }
 
   @Test
