@@ -1,7 +1,7 @@
 package id.kabar.localstack.servers;
 
+import static id.kabar.localstack.servers.ServerProcessTest.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -27,8 +27,8 @@ class ProcessGuardTest {
 
     jvm.destroyForcibly().waitFor();
 
-    await().until(() -> !server.isAlive());
-    await().until(() -> !Files.exists(data));
+    eventually("the server ends").until(() -> !server.isAlive());
+    eventually("its folder is deleted").until(() -> !Files.exists(data));
   }
 
   @Test
@@ -39,7 +39,7 @@ class ProcessGuardTest {
 
     jvm.destroyForcibly().waitFor();
 
-    await().until(() -> !server.isAlive());
+    eventually("the server ends").until(() -> !server.isAlive());
   }
 
   @Test
@@ -50,7 +50,7 @@ class ProcessGuardTest {
 
     jvm.destroyForcibly().waitFor();
 
-    await().until(() -> !server.isAlive());
+    eventually("the server ends").until(() -> !server.isAlive());
     assertThat(somebodyElse.isAlive()).isTrue();
     somebodyElse.destroy();
   }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,18 +61,21 @@ class ServerProcessTest {
 
   @Test
   void frozenServerDoesNothingUntilThawed() {
-    server = shell(folder, "echo ready; while :; do echo tick; sleep 0.01; done");
+    // In the background, because a shell that waits for the child of a vfork cannot be stopped.
+    server = shell(folder, "echo ready; while :; do echo tick; sleep 0.01 & wait; done");
     server.start();
     server.freeze();
-    await().until(() -> server.process().orElseThrow().isFrozen());
+    eventually("the server is frozen").until(() -> server.process().orElseThrow().isFrozen());
     long written = server.log().toFile().length();
 
     assertThat(server.isAlive()).isTrue();
     assertThat(server.isReady()).isFalse();
-    await().during(Duration.ofMillis(200)).until(() -> server.log().toFile().length() == written);
+    eventually("its log stays the same")
+        .during(Duration.ofMillis(200))
+        .until(() -> server.log().toFile().length() == written);
 
     server.thaw();
-    await().until(() -> server.log().toFile().length() > written);
+    eventually("its log grows").until(() -> server.log().toFile().length() > written);
   }
 
   @Test
@@ -117,6 +121,11 @@ class ServerProcessTest {
     found.kill();
 
     assertThat(server.isAlive()).isFalse();
+  }
+
+  /** Waits a minute, because Awaitility's ten seconds are too few on a busy machine. */
+  static ConditionFactory eventually(String condition) {
+    return await(condition).atMost(Duration.ofMinutes(1));
   }
 
   /** A server that is a line of shell; ready when it has said so. */

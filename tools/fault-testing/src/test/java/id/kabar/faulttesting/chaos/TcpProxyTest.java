@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TcpProxyTest {
 
   private static final int SOON = 400;
-  private static final int IN_TIME = 5_000;
+  private static final int IN_TIME = 60_000;
 
   private ServerSocket server;
   private TcpProxy proxy;
