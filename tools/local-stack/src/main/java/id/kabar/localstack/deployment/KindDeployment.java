@@ -33,9 +33,15 @@ final class KindDeployment implements LocalDeployment {
   private static final int KAFKA = 29092;
 
   private final Tool kubectl;
+  private final int kafkaPort;
   private final List<ServerProcess> forwards = new ArrayList<>();
 
   KindDeployment(Tool kubectl) {
+    this(kubectl, KAFKA);
+  }
+
+  KindDeployment(Tool kubectl, int kafkaPort) {
+    this.kafkaPort = kafkaPort;
     this.kubectl = kubectl.with("--context", "kind-kabar", "--namespace", "kabar-demo");
   }
 
@@ -100,7 +106,7 @@ final class KindDeployment implements LocalDeployment {
         jdbcUrl("notifications"),
         PostgresServer.SUPERUSER,
         password("orders"),
-        "localhost:" + forward("statefulset/kafka", KAFKA),
+        "localhost:" + forward("statefulset/kafka", kafkaPort),
         url(Service.EMAIL_STUB).toString());
   }
 
@@ -137,7 +143,7 @@ final class KindDeployment implements LocalDeployment {
 
   /** The port of this machine that leads to the workload's. */
   private int forward(String workload, int port) {
-    int here = port == KAFKA ? KAFKA : Ports.free();
+    int here = port == kafkaPort ? kafkaPort : Ports.free();
     ServerProcess forward =
         ServerProcess.of(
             "kubectl port-forward",

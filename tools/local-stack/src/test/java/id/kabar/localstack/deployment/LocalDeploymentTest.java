@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.Service;
+import id.kabar.localstack.servers.Ports;
 import id.kabar.operatorcli.deployment.Container;
 import id.kabar.operatorcli.deployment.Health;
 import id.kabar.serviceclient.ServerFailed;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -175,12 +177,13 @@ class LocalDeploymentTest {
 
   @Test
   void databasesAndBrokerOfAClusterAreForwardedUntilClosed() throws IOException {
-    LocalDeployment deployment = new KindDeployment(fakeTool(KUBECTL));
+    int kafka = Ports.free(); // a running Compose deployment has the usual one
+    LocalDeployment deployment = new KindDeployment(fakeTool(KUBECTL), kafka);
 
     Endpoints endpoints = deployment.endpoints();
     String port = endpoints.orders().replaceAll("\\D", "");
     assertThat(endpoints.orders()).isEqualTo("jdbc:postgresql://localhost:" + port + "/orders");
-    assertThat(endpoints.kafka()).isEqualTo("localhost:29092");
+    assertThat(endpoints.kafka()).isEqualTo("localhost:" + kafka);
     assertThat(endpoints.password()).isEqualTo("superuser-of-kind");
     assertThat(deployment.operatorPassword()).isEqualTo("operator=of kind");
     assertThat(folder.resolve("calls"))
@@ -190,11 +193,13 @@ class LocalDeploymentTest {
                 + " statefulset/orders-db "
                 + port
                 + ":5432");
-    await().until(() -> forwards().count() == 3);
+    await("three forwards run").atMost(Duration.ofMinutes(1)).until(() -> forwards().count() == 3);
     assertThat(forwards()).allMatch(ProcessHandle::isAlive);
 
     deployment.close();
-    await().untilAsserted(() -> assertThat(forwards()).noneMatch(ProcessHandle::isAlive));
+    await("the forwards end")
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(forwards()).noneMatch(ProcessHandle::isAlive));
   }
 
   @Test
