@@ -8,20 +8,22 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(30)
+@Timeout(120)
 class BaseImagesTest {
+
+  private static final Duration SHORT = Duration.ofSeconds(3);
+  private static final Duration NOT_REACHED = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
 
   @Test
-  void pullsEachBaseImageOnceAndWaitsForASlowDownload() throws IOException {
-    assertThat(callsOf("echo Pulling; case $2 in postgres:*) sleep 3.5 ;; esac"))
+  void pullsEachBaseImageOnce() throws IOException {
+    assertThat(callsOf("echo Pulling", NOT_REACHED))
         .map(call -> call.replaceAll("[\\d.]+", "N"))
         .containsExactly(
             "pull postgres:N-alpine",
@@ -30,18 +32,29 @@ class BaseImagesTest {
             "pull eclipse-temurin:N-jre");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"exit 1", "exec sleep 60"})
-  void unreachableOrSilentRegistryIsTriedOnce(String script) throws IOException {
-    assertThat(callsOf(script)).hasSize(1);
+  @Test
+  void unreachableRegistryIsTriedOnce() throws IOException {
+    assertThat(callsOf("exit 1", NOT_REACHED)).hasSize(1);
   }
 
-  private List<String> callsOf(String script) throws IOException {
+  @Test
+  @Tag("slow")
+  void downloadMayOutlastTheResponseTimeout() throws IOException {
+    assertThat(callsOf("echo Pulling; case $2 in postgres:*) sleep 3.5 ;; esac", SHORT)).hasSize(4);
+  }
+
+  @Test
+  @Tag("slow")
+  void silentRegistryIsTriedOnce() throws IOException {
+    assertThat(callsOf("exec sleep 600", SHORT)).hasSize(1);
+  }
+
+  private List<String> callsOf(String script, Duration responseTimeout) throws IOException {
     Path docker =
         Files.writeString(
             folder.resolve("docker"), "#!/bin/sh\necho \"$*\" >>\"$0.calls\"\n" + script);
     Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
-    new BaseImages(docker.toString(), Duration.ofSeconds(3)).pull(Release.running());
+    new BaseImages(docker.toString(), responseTimeout).pull(Release.running());
     return Files.readAllLines(folder.resolve("docker.calls"));
   }
 }
