@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** One operator command, run in this JVM, and its output. */
@@ -56,8 +57,17 @@ public record CommandRun(int code, String output, String errors) {
             return !environment.containsKey("SPRING_CONFIG_IMPORT");
           }
         };
-    return of(
-        () -> RootCommand.compose(cli, "kabar", List.of(OperatorCli.COMMANDS)).execute(words));
+    return of(() -> RootCommand.compose(cli, "kabar", List.of(needed(words))).execute(words));
+  }
+
+  /** As the kabar command does it: reading all commands takes longer than running one. */
+  private static List<Class<?>> needed(String[] words) {
+    List<Class<?>> named =
+        OperatorCli.COMMANDS.stream()
+            .filter(
+                it -> words.length > 0 && it.getAnnotation(Command.class).name().equals(words[0]))
+            .toList();
+    return named.isEmpty() ? OperatorCli.COMMANDS : named;
   }
 
   private static CommandRun of(IntSupplier command) {
