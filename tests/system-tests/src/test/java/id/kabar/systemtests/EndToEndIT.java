@@ -8,6 +8,7 @@ import id.kabar.faulttesting.history.Figures;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,14 +20,24 @@ class EndToEndIT {
   @Test
   void eachPaymentGetsOneEmailAlthoughARelayAndTheConsumerAreKilled(Kabar kabar) {
     int mailedBefore = kabar.figures().mailed();
-    // The provider responds late, so the consumer dies with emails accepted and not yet recorded.
-    kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":1500,\"afterAccepting\":true}");
-    List<Purchase> purchases = new ArrayList<>(buy(kabar, 10));
+    kabar
+        .provider()
+        .breaks(
+            """
+            {"mode": "delay", "delayMillis": 60000, "afterAccepting": true, "address": "^unanswered"}
+            """);
 
+    List<Purchase> purchases = new ArrayList<>(buy(kabar, 10));
     kabar.kill(RELAY);
-    purchases.addAll(buy(kabar, 10));
-    kabar.awaitEmail(kabar.eventOf(purchases.getLast()));
+    purchases.addAll(buy(kabar, 9));
+    purchases.add(kabar.shop().buy("unanswered"));
+    String unanswered = kabar.eventOf(purchases.getLast());
+    kabar.awaitEmail(unanswered);
     kabar.kill(NOTIFICATION);
+    assertThat(kabar.databases().stateOf(unanswered))
+        .as("the email that the provider has accepted without responding")
+        .isNotEqualTo(Optional.of("SENT"));
+    kabar.provider().works();
     purchases.addAll(buy(kabar, 10));
 
     Figures history = kabar.settle().figures();
