@@ -462,6 +462,8 @@
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
 							<kabar.quick-tier>${kabar.quick-tier}</kabar.quick-tier>
+							<!-- A failed test keeps its folder, which may hold the log that the failure names -->
+							<junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
 						</systemPropertyVariables>
 						<!-- A name of its own, else a build that runs no test of a module fails for what an earlier one left there -->
 						<summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
