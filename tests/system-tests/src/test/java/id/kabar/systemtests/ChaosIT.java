@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chaos scripts: they break what they say, and tell a broken promise from a kept one. */
 @ExtendWith(RunningKabar.class)
@@ -109,20 +108,7 @@ class ChaosIT {
         .doesNotContain("PASS", "Effect:");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"kafka-drop-records", "notifications-db-restore"})
-  void lostDataIsRecovered(String script, Kabar kabar) throws Exception {
-    kabar.scale(Kabar.NOTIFICATION, 1);
-
-    Run run = chaos(kabar, script, "5");
-
-    assertThat(run.code()).as(run.output()).isZero();
-    assertThat(run.output())
-        .containsPattern("[1-9] were missing and have been recovered")
-        .contains("PASS " + script);
-  }
-
-  private static Run chaos(Kabar kabar, String script, String orders)
+  static Run chaos(Kabar kabar, String script, String orders)
       throws IOException, InterruptedException {
     Run run = Script.run(kabar, "chaos/" + script, "--on", "local", "--orders", orders);
     kabar.stack().adoptOthers(); // what the script has started

@@ -107,7 +107,8 @@ final class RunningKabar
     }
   }
 
-  private static Kabar start() {
+  /** Starts a stack, which the caller closes. */
+  static Kabar start() {
     int number = STARTS.incrementAndGet();
     Path home = Path.of("target", "stack-" + number).toAbsolutePath();
     int webhooks = Ports.free();

@@ -45,10 +45,10 @@ public final class Prove implements Callable<Integer> {
       model        | 25 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
       crashes      | 11 | system-tests: NotificationCrashIT#consumersKilled* | consumers killed 100 times under load send each customer one email
       outage       |  3 | system-tests: ProviderOutageIT#whatOutlasts* | 2,000 events survive a provider outage, and each customer gets one email
-      data-loss    |  8 | system-tests: DataLossIT,ChaosIT#lostDataIsRecovered | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
+      data-loss    |  8 | system-tests: DataLoss*IT         | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       shops        | 17 | system-tests: LaravelExampleIT,VendureExampleIT,MailTransportsIT | Laravel, Vendure and Django shops each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       carts        |  3 | system-tests: CartsIT             | each of 1,000 random carts gets a receipt that adds up
-      scripts      |  5 | system-tests: ChaosIT,!ChaosIT#lostDataIsRecovered | the chaos scripts pass with their fault, and fail without it
+      scripts      |  5 | system-tests: ChaosIT             | the chaos scripts pass with their fault, and fail without it
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  6 | system-tests: FirstStartIT,MigrationIT | five replicas of each service start at once on empty databases, ten times
       outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput

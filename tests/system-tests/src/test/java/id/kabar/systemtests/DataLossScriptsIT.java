@@ -1,0 +1,37 @@
+package id.kabar.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.systemtests.Script.Run;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The chaos scripts that destroy data. They have their own stack, because the history check of a
+ * shared one reads the records of every earlier test.
+ */
+@Tag("slow")
+class DataLossScriptsIT {
+
+  @AutoClose private static Kabar kabar;
+
+  @BeforeAll
+  static void start() {
+    kabar = RunningKabar.start();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka-drop-records", "notifications-db-restore"})
+  void lostDataIsRecovered(String script) throws Exception {
+    Run run = ChaosIT.chaos(kabar, script, "5");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output())
+        .containsPattern("[1-9] were missing and have been recovered")
+        .contains("PASS " + script);
+    kabar.settle();
+  }
+}
