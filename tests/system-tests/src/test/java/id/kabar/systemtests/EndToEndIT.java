@@ -8,7 +8,6 @@ import id.kabar.faulttesting.history.Figures;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,9 +33,8 @@ class EndToEndIT {
     String unanswered = kabar.eventOf(purchases.getLast());
     kabar.awaitEmail(unanswered);
     kabar.kill(NOTIFICATION);
-    assertThat(kabar.databases().stateOf(unanswered))
-        .as("the email that the provider has accepted without responding")
-        .isNotEqualTo(Optional.of("SENT"));
+    assertThat(kabar.databases().mayBeSent(unanswered)).as("its outcome is unknown").isTrue();
+    assertThat(kabar.databases().stateOf(unanswered)).get().isNotEqualTo("SENT");
     kabar.provider().works();
     purchases.addAll(buy(kabar, 10));
 
