@@ -53,6 +53,9 @@ jobs:
             libraries/*/target/*-reports
             tests/*/target/*-reports
             tools/*/target/*-reports
+            */target/server-logs
+            libraries/*/target/server-logs
+            tests/*/target/server-logs
             tests/system-tests/target/*/logs
             target/prove
           retention-days: 7

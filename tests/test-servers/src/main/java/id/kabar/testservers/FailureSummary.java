@@ -1,5 +1,7 @@
 package id.kabar.testservers;
 
+import static java.util.stream.Collectors.joining;
+
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -25,7 +28,7 @@ record FailureSummary(Path buildFolder, Instant since) {
   private static final int MAX_LOGS = 16;
 
   String of(String testClass, Throwable failure) {
-    List<String> lines = new ArrayList<>(causes(failure));
+    List<String> lines = new ArrayList<>(causes(testClass, failure));
     String reports = testClass.endsWith("IT") ? "failsafe-reports" : "surefire-reports";
     lines.add("Test output: " + buildFolder.resolve(reports).resolve(testClass + "-output.txt"));
     try {
@@ -39,12 +42,12 @@ record FailureSummary(Path buildFolder, Instant since) {
   }
 
   /** Spring reports a server's failure as the last of many causes. */
-  private static List<String> causes(Throwable failure) {
+  private static List<String> causes(String testClass, Throwable failure) {
     List<String> lines = new ArrayList<>();
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
       if (cause instanceof ConditionTimeoutException) {
-        lines.add("Wait timed out at " + caller(cause) + ": " + cause.getMessage());
+        lines.add("Wait timed out at " + callers(testClass, cause) + ": " + cause.getMessage());
       } else if (cause instanceof ServerFailed) {
         lines.add("Server failed: " + cause.getMessage());
       }
@@ -52,11 +55,16 @@ record FailureSummary(Path buildFolder, Instant since) {
     return lines;
   }
 
-  private static String caller(Throwable timeout) {
-    return Arrays.stream(timeout.getStackTrace())
-        .filter(frame -> frame.getClassName().startsWith("id.kabar."))
-        .findFirst()
+  /** The line of the wait, which may be in a fixture, and the lines of the test that led to it. */
+  private static String callers(String testClass, Throwable timeout) {
+    List<StackTraceElement> frames =
+        Arrays.stream(timeout.getStackTrace())
+            .dropWhile(frame -> !frame.getClassName().startsWith("id.kabar."))
+            .toList();
+    return Stream.concat(
+            frames.stream().limit(1),
+            frames.stream().skip(1).filter(frame -> frame.getClassName().equals(testClass)))
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-        .orElse("an unknown line");
+        .collect(joining(", called from "));
   }
 }

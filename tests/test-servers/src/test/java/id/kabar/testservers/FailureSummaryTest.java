@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,21 @@ class FailureSummaryTest {
             line -> assertThat(line).endsWith(target + "/failsafe-reports/a.ShopIT-output.txt"),
             line -> assertThat(line).isEqualTo("Server log: " + relay),
             line -> assertThat(line).isEqualTo("Server log: " + kafka));
+  }
+
+  @Test
+  void namesTheLineOfTheTestThatCalledAFixturesWait() {
+    var timeout = new ConditionTimeoutException("not sent");
+    timeout.setStackTrace(
+        new StackTraceElement[] {
+          new StackTraceElement("org.awaitility.Await", "until", "Await.java", 1),
+          new StackTraceElement("id.kabar.Fixture", "awaitSent", "Fixture.java", 2),
+          new StackTraceElement("id.kabar.Fixture", "sent", "Fixture.java", 3),
+          new StackTraceElement("id.kabar.ShopIT", "pays", "ShopIT.java", 4)
+        });
+
+    assertThat(new FailureSummary(target, START).of("id.kabar.ShopIT", timeout))
+        .contains("Wait timed out at Fixture.java:2, called from ShopIT.java:4: not sent");
   }
 
   @Test
