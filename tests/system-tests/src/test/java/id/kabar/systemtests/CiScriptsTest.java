@@ -121,6 +121,21 @@ class CiScriptsTest {
         .contains("stage: [" + stages.replace(" ", ", ") + "]");
   }
 
+  /** With a mistyped name, a test would run nowhere. */
+  @Test
+  void everyProofThatATestNamesExists() throws Exception {
+    String named =
+        shell(
+                """
+                grep -rhzoP --include='*IT.java' --exclude-dir=target '@OnlyInProof\\(\\s*name = "\\K[^"]+' . | tr '\\0' '\\n'
+                """)
+            .output();
+
+    assertThat(named.lines())
+        .isNotEmpty()
+        .isSubsetOf(shell("KABAR_BUILD=no .ci/list-proofs").output().lines().toList());
+  }
+
   @Test
   void mavenRunsOnJdk25AlthoughJavaHomeNamesAnotherFolder() throws Exception {
     Run run = shell("PATH=\"$JAVA_HOME/bin:$PATH\" JAVA_HOME=$1 ./mvnw --version");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("proof")
+@Tag("slow")
 @ExtendWith(ProofCondition.class)
 public @interface OnlyInProof {
 
