@@ -110,8 +110,17 @@ public final class Browser
   @Override
   public void close() {
     if (driver != null) {
+      List<ProcessHandle> launched = launchedProcesses();
       driver.quit();
+      launched.forEach(ProcessHandle::destroyForcibly);
     }
+  }
+
+  /** Debian starts the browser from a shell script, and chromedriver ends only that script. */
+  private List<ProcessHandle> launchedProcesses() {
+    return driver.getCapabilities().getCapability("goog:processID") instanceof Number script
+        ? ProcessHandle.of(script.longValue()).stream().flatMap(ProcessHandle::descendants).toList()
+        : List.of();
   }
 
   /** Signs in through the form that stands in for this page, and waits for the page. */
