@@ -51,6 +51,16 @@ record Databases(Sources sources) {
             .formatted(UUID.fromString(eventId)));
   }
 
+  /** Ends every session of the relays that does not wait for a lock, and waits until it is gone. */
+  void endUnblockedRelaySessions() {
+    number(
+        sources.orders(),
+        """
+        select count(pg_terminate_backend(pid, 60000)) from pg_stat_activity
+        where usename = 'outbox_relay' and cardinality(pg_blocking_pids(pid)) = 0
+        """);
+  }
+
   /** Ends the claim of a killed instance, as the passing of its lifetime would. */
   void expireClaim(String eventId) {
     JdbcClient.create(source(sources.notifications()))

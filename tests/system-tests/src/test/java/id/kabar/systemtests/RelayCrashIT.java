@@ -43,6 +43,8 @@ class RelayCrashIT {
     try (RowLock settling = payAndHoldItsSettling(kabar, purchase)) {
       settling.awaitVictim();
       kabar.freeze(RELAY);
+      // A claim that its other worker has already sent would get the event next.
+      kabar.databases().endUnblockedRelaySessions();
       settling.endVictims(); // as its silence would end it in the middle of a round
     }
     kabar.thaw(OTHER_RELAY);
