@@ -39,8 +39,8 @@ class ReleasedServerIT {
   }
 
   private static final Released LATEST = new Released("0.5.0", "33e5667");
-  static final List<Released> OLDER =
-      List.of(new Released("0.3.0", "5c86e2f"), new Released("0.4.0", "20ffe7b"));
+  static final List<Released> RECENT = List.of(new Released("0.4.0", "20ffe7b"), LATEST);
+  private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
@@ -59,18 +59,18 @@ class ReleasedServerIT {
     release.removeContainersAndImages(folder);
   }
 
-  @Test
-  void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
-    assertUpgrades(LATEST);
+  @ParameterizedTest
+  @FieldSource("RECENT")
+  void upgradeKeepsTheDataAndSendsTheWaitingEmails(Released released) throws IOException {
+    assertUpgrades(released);
   }
 
-  @ParameterizedTest
-  @FieldSource("OLDER")
+  @Test
   @OnlyInProof(
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
-  void upgradeOfAnOlderVersionKeepsTheData(Released released) throws IOException {
-    assertUpgrades(released);
+  void upgradeOfAnOlderVersionKeepsTheData() throws IOException {
+    assertUpgrades(OLDEST);
   }
 
   private void assertUpgrades(Released released) throws IOException {
@@ -87,28 +87,27 @@ class ReleasedServerIT {
     replayAndAssertEachUnsentEmailArrivedOnce();
   }
 
-  /** The backup of the latest version is restored in full by the next test. */
-  @ParameterizedTest
-  @FieldSource("OLDER")
-  void checkRestoresTheBackupWithoutSettingUpAServer(Released released) {
-    assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
-        .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
+  @Test
+  void checkRestoresTheBackupWithoutSettingUpAServer() {
+    for (Released released : List.of(OLDEST, LATEST)) {
+      assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
+          .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
+    }
     assertThat(folder).isEmptyDirectory();
   }
 
-  @Test
-  void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
-    assertRestores(LATEST);
+  @ParameterizedTest
+  @FieldSource("RECENT")
+  void restoreSendsNothingThatMayHaveBeenSent(Released released) throws IOException {
+    assertRestores(released);
   }
 
-  @ParameterizedTest
-  @FieldSource("OLDER")
+  @Test
   @OnlyInProof(
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
-  void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent(Released released)
-      throws IOException {
-    assertRestores(released);
+  void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent() throws IOException {
+    assertRestores(OLDEST);
   }
 
   private void assertRestores(Released released) throws IOException {
