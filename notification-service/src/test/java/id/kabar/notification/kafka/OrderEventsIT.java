@@ -7,10 +7,12 @@ import id.kabar.notification.RunningService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** An order with several emails, from both topics to the operator API. */
+@Tag("slow")
 class OrderEventsIT extends RunningService {
 
   private static final String REFUNDED = "id.kabar.OrderRefunded.v1";

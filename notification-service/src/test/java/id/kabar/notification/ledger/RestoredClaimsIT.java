@@ -16,11 +16,13 @@ import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a claim means after a database has lost data. */
+@Tag("slow")
 class RestoredClaimsIT {
 
   @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * order-service lost an order in a failover, after its event had reached Kafka. The shop reports it
  * again: the order gets a new id, and its event the same one unless the report differs.
  */
+@Tag("slow")
 class LostOrderIT extends RunningService {
 
   @Autowired CorrectedOrders corrected;

@@ -8,6 +8,7 @@ import id.kabar.orders.WholeService;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
       "orders.idempotency.keep=2h",
       "orders.compatibility.order-not-pending=true"
     })
+@Tag("slow")
 class OrderSettingsIT {
 
   @Autowired Shop shop;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,6 +41,7 @@ import org.springframework.test.context.DynamicPropertySource;
 
 /** The API of a shop with API keys and tokens, of which some belong to one customer. */
 @WholeService
+@Tag("slow")
 class ApiAccessIT {
 
   private static final KeyPair KEYS = keys();

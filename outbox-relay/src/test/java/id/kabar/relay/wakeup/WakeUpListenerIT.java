@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What wakes a relay, and how seldom it polls otherwise. */
+@Tag("slow")
 class WakeUpListenerIT {
 
   private final GivenOutbox outbox = GivenOutbox.fresh();
@@ -117,7 +118,6 @@ class WakeUpListenerIT {
 
   /** A lower bound on the time, so a slow machine cannot fail it. */
   @Test
-  @Tag("slow")
   void idleRelayBacksOffToItsMaximumPollInterval() {
     try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.max-interval=250ms").start()) {
       outbox.append("a");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import picocli.CommandLine;
 
 /** Scripts that call a released version's commands go on working. */
+@Tag("slow")
 class ReleasedCommandsTest {
 
   private static final CommandLine KABAR = Kabar.commandLine(Map.of());

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.ContentDisposition;
 
 /** The manual's example, built as a jar and loaded from the plugin folder. */
+@Tag("slow")
 class MailgunExampleTest extends ProviderContract {
 
   @TempDir static Path plugins;
