@@ -64,6 +64,10 @@ class DataLossIT {
         .start();
     kabar = new Kabar(stack);
     emails = new Emails(kabar);
+    // An instance that started before the topics existed soon reads them again from the beginning,
+    // which would recover the events of the first test without reconciliation.
+    emails.awaitSent(emails.buy(1));
+    kabar.stop(NOTIFICATION);
   }
 
   @AfterAll
@@ -73,7 +77,7 @@ class DataLossIT {
   }
 
   @Test
-  @Order(1) // the stack starts with these settings, which saves a restart
+  @Order(1) // before the first email without a key
   void laggingStandbyIsPromotedWithIdempotencyKeys() throws IOException {
     List<Purchase> waiting = recoverFromLaggingStandby(WITH_KEYS);
 
