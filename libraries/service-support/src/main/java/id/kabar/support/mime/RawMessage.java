@@ -1,0 +1,227 @@
+package id.kabar.support.mime;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeUtility;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UnsupportedEncodingException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable email in the format of RFC 5322. Every header that is not edited keeps its bytes and
+ * its place, which Jakarta Mail's own classes do not guarantee. Edited copies share the body.
+ */
+public final class RawMessage {
+
+  /** Names the envelope recipient of the request in a stored email. No recipient sees it. */
+  public static final String ENVELOPE_TO = "X-Kabar-Envelope-To";
+
+  private static final Pattern NAME = Pattern.compile("([!-9;-~]+)[ \\t]*:");
+  private static final String CRLF = "\r\n";
+
+  /**
+   * One header.
+   *
+   * @param lines with the name and the line ends; one character per byte
+   */
+  private record Header(String name, String lines) {
+
+    String value() {
+      String unfolded = lines.substring(lines.indexOf(':') + 1).replace(CRLF, "");
+      return new String(unfolded.getBytes(ISO_8859_1), UTF_8).strip();
+    }
+  }
+
+  private final List<Header> headers;
+  private final byte[] source;
+  private final int bodyStart;
+
+  private RawMessage(List<Header> headers, byte[] source, int bodyStart) {
+    this.headers = headers;
+    this.source = source;
+    this.bodyStart = bodyStart;
+  }
+
+  /**
+   * Reads an email, and ends each of its lines with CRLF. The caller must not modify the array.
+   *
+   * @throws IllegalArgumentException with the cause, which does not quote the email
+   */
+  public static RawMessage parse(byte[] email, int maxHeaderBytes) {
+    byte[] bytes = withCrlf(email);
+    List<Header> headers = new ArrayList<>();
+    int start = 0;
+    while (start < bytes.length && bytes[start] != '\r') {
+      int end = endOfHeader(bytes, start);
+      if (end > maxHeaderBytes) {
+        throw new IllegalArgumentException(
+            "no empty line ends its headers within " + maxHeaderBytes + " bytes");
+      }
+      String lines = new String(bytes, start, end - start, ISO_8859_1);
+      Matcher name = NAME.matcher(lines);
+      if (!name.lookingAt()) {
+        throw new IllegalArgumentException(
+            "header "
+                + (headers.size() + 1)
+                + " is not of the form Name: value; an empty line must precede the body");
+      }
+      headers.add(new Header(name.group(1), lines));
+      start = end;
+    }
+    return new RawMessage(headers, bytes, Math.min(bytes.length, start + CRLF.length()));
+  }
+
+  /** Reads an email whose headers have been checked before. */
+  public static RawMessage parse(byte[] email) {
+    return parse(email, Integer.MAX_VALUE);
+  }
+
+  private static int endOfHeader(byte[] bytes, int start) {
+    int end = start + 1;
+    while (end < bytes.length
+        && (bytes[end - 1] != '\n' || bytes[end] == ' ' || bytes[end] == '\t')) {
+      end++;
+    }
+    return end;
+  }
+
+  /** A lone CR also ends a line, as it does in transit, so that it cannot hide a header. */
+  private static byte[] withCrlf(byte[] bytes) {
+    boolean open = bytes.length > 0 && !isLineEnd(bytes[bytes.length - 1]);
+    int missing = open ? 2 : 0;
+    for (int i = 0; i < bytes.length; i++) {
+      missing += isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i) ? 1 : 0;
+    }
+    if (missing == 0) {
+      return bytes;
+    }
+    byte[] result = new byte[bytes.length + missing];
+    byte[] crlf = CRLF.getBytes(ISO_8859_1);
+    ByteBuffer out = ByteBuffer.wrap(result);
+    for (int i = 0; i < bytes.length; i++) {
+      if (isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i)) {
+        out.put(crlf);
+      } else {
+        out.put(bytes[i]);
+      }
+    }
+    out.put(crlf, 0, out.remaining());
+    return result;
+  }
+
+  private static boolean isLineEnd(byte value) {
+    return value == '\r' || value == '\n';
+  }
+
+  private static boolean isPartOfCrlf(byte[] bytes, int i) {
+    return bytes[i] == '\r'
+        ? i + 1 < bytes.length && bytes[i + 1] == '\n'
+        : i > 0 && bytes[i - 1] == '\r';
+  }
+
+  /** The name of each header, as it was written. All other methods ignore the case of a name. */
+  public List<String> names() {
+    return headers.stream().map(Header::name).toList();
+  }
+
+  /** The unfolded values of a header, still with their encoded words. */
+  public List<String> values(String name) {
+    return headers.stream()
+        .filter(it -> it.name.equalsIgnoreCase(name))
+        .map(Header::value)
+        .toList();
+  }
+
+  /** The first of {@link #values} that is not empty. */
+  public @Nullable String value(String name) {
+    return values(name).stream().filter(it -> !it.isEmpty()).findFirst().orElse(null);
+  }
+
+  /** A header as its reader sees it, on one line; empty if it is absent. */
+  public String text(String name) {
+    return decoded(value(name));
+  }
+
+  /** Decodes encoded words, and replaces the characters that a line cannot have. */
+  public static String decoded(@Nullable String value) {
+    String text;
+    try {
+      text = value == null ? "" : MimeUtility.decodeText(value);
+    } catch (UnsupportedEncodingException unknownCharset) {
+      text = String.valueOf(value);
+    }
+    return text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+", " ").strip();
+  }
+
+  /**
+   * The addresses of a header, with the members in place of a group. They are not validated, and a
+   * header that cannot be parsed has none.
+   */
+  public List<InternetAddress> addresses(String name) {
+    List<InternetAddress> found = new ArrayList<>();
+    try {
+      for (var each : InternetAddress.parseHeader(String.join(",", values(name)), false)) {
+        found.addAll(each.isGroup() ? List.of(each.getGroup(false)) : List.of(each));
+      }
+      return found;
+    } catch (AddressException malformed) {
+      return List.of();
+    }
+  }
+
+  /** The Message-ID, unless it is missing or is not one word of printable ASCII. */
+  public @Nullable String messageId() {
+    String id = value("Message-ID");
+    return id != null && id.matches("[!-~]{1,980}") ? id : null;
+  }
+
+  /** Replaces every header of this name by one, at the place of the first or else at the end. */
+  public RawMessage with(String name, String value) {
+    String folded = MimeUtility.fold(name.length() + 2, value.replaceAll("\\p{Cc}+", " "));
+    String lines = new String((name + ": " + folded + CRLF).getBytes(UTF_8), ISO_8859_1);
+    long place = headers.stream().takeWhile(it -> !it.name.equalsIgnoreCase(name)).count();
+    List<Header> edited = new ArrayList<>(without(name).headers);
+    edited.add((int) place, new Header(name, lines));
+    return new RawMessage(edited, source, bodyStart);
+  }
+
+  public RawMessage without(String name) {
+    return without(name::equalsIgnoreCase);
+  }
+
+  /** Removes the headers whose names, as they were written, match. */
+  public RawMessage without(Predicate<String> name) {
+    return new RawMessage(
+        headers.stream().filter(it -> !name.test(it.name)).toList(), source, bodyStart);
+  }
+
+  public int size() {
+    return headerBytes().length + source.length - bodyStart;
+  }
+
+  public void writeTo(OutputStream out) throws IOException {
+    out.write(headerBytes());
+    out.write(source, bodyStart, source.length - bodyStart);
+  }
+
+  public byte[] toBytes() {
+    byte[] bytes = new byte[size()];
+    ByteBuffer.wrap(bytes).put(headerBytes()).put(source, bodyStart, source.length - bodyStart);
+    return bytes;
+  }
+
+  private byte[] headerBytes() {
+    return headers.stream().map(Header::lines).collect(joining("", "", CRLF)).getBytes(ISO_8859_1);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Reads and edits the headers of a finished email without changing its other bytes. A service that
+ * uses this package provides Jakarta Mail.
+ */
+@NullMarked
+package id.kabar.support.mime;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package id.kabar.support.mime;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import jakarta.mail.internet.InternetAddress;
+import org.junit.jupiter.api.Test;
+
+class RawMessageTest {
+
+  @Test
+  void keepsEveryByteThatIsNotEdited() {
+    String email = "subject:caf\u00e9 \r\n\t x\r\nTO : a@b.example\r\nX-A: 1\r\n\r\n\u00ff\r\n\r\n";
+
+    assertThat(text(parse(email))).isEqualTo(email);
+    assertThat(text(parse(email).with("To", "c@d.example")))
+        .isEqualTo(email.replace("TO : a@b", "To: c@d"));
+  }
+
+  @Test
+  void endsEveryLineWithCrlf() {
+    assertThat(text(parse("A: 1\nB: 2\r\rone\r\ntwo")))
+        .isEqualTo("A: 1\r\nB: 2\r\n\r\none\r\ntwo\r\n");
+    assertThat(text(parse("A: 1"))).isEqualTo("A: 1\r\n\r\n");
+  }
+
+  @Test
+  void removesEverySpellingOfAHeader() {
+    var email = parse("A: 1\rbcc: a@b.example,\n c@d.example\nBCC\t: e@f.example\n\nBcc: body\n");
+
+    assertThat(text(email.without("Bcc"))).isEqualTo("A: 1\r\n\r\nBcc: body\r\n");
+  }
+
+  @Test
+  void valueCannotAddAHeader() {
+    byte[] edited = parse("A: 1\n\n").with("B", "x\r\nBcc: a@b.example").toBytes();
+
+    assertThat(RawMessage.parse(edited).names()).containsExactly("A", "B");
+  }
+
+  @Test
+  void decodesTextOntoOneLine() {
+    var email = parse("A: =?utf-8?q?caf=C3=A9=0A?=\n =?utf-8?q?x?=\nB: =?nope?q?x?=\n\n");
+
+    assertThat(email.text("a")).isEqualTo("café x");
+    assertThat(email.text("b")).isEqualTo("=?nope?q?x?=");
+    assertThat(email.text("c")).isEmpty();
+  }
+
+  @Test
+  void listsTheAddressesOfGroupsAndRepeatedHeaders() {
+    var email = parse("To: \"A, B\" <a.@b.example>, team: c@d.example;\nTo: none:;\nTo: e@f\n\n");
+
+    assertThat(email.addresses("To"))
+        .extracting(InternetAddress::getAddress)
+        .containsExactly("a.@b.example", "c@d.example", "e@f");
+  }
+
+  @Test
+  void namesWhatIsMalformed() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parse("A: 1\nDear Ani"))
+        .withMessageStartingWith("header 2 is not");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parse("A: 1\n".repeat(200)))
+        .withMessageContaining("within 1000 bytes");
+  }
+
+  private static RawMessage parse(String email) {
+    return RawMessage.parse(email.getBytes(ISO_8859_1), 1000);
+  }
+
+  private static String text(RawMessage email) {
+    return new String(email.toBytes(), ISO_8859_1);
+  }
+}
