@@ -1,8 +1,10 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.event.Visibility;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
@@ -56,7 +58,7 @@ public class EmailComposer {
    */
   public boolean hasOwnSender(Envelope envelope, Email email) {
     return hasBrandSender(email)
-        && !(StoredEvent.of(envelope.data()).isMessage()
+        && !(StoredEvent.of(envelope.data()).content() instanceof Content.Message
             && Mailbox.parse(email.from())
                 .address()
                 .equals(Mailbox.parse(templates.branding(null).from()).address()));
@@ -100,22 +102,22 @@ public class EmailComposer {
       return Optional.empty();
     }
     var stored = new StoredEvent(json);
-    boolean confidential = stored.isConfidential();
+    boolean confidential = stored.visibility().isConfidential();
     // An older version may have queued a copy.
-    if (stored.isSecret()
+    if (stored.visibility() == Visibility.SECRET
         ? !original.equals(envelope.eventId())
-        : stored.isPrivate() && event.has(EmailKinds.COPY_OF)) {
+        : confidential && event.has(EmailKinds.COPY_OF)) {
       throw new UnreadableRecord(
           "a secret email has no copy and no resend, and a private message no copy; discard this one");
     }
-    if (stored.isSecret()) {
+    if (stored.visibility() == Visibility.SECRET) {
       json.setAll(
-          stored.isMessage()
+          stored.content() instanceof Content.Message
               ? orders.personalFields(envelope, original)
               : orders.secretFields(original));
     } else {
       updatePersonalFields(json, envelope, original);
-      if (requested && stored.isDataExpired() && !isErased(event)) {
+      if (requested && stored.content().expired() && !isErased(event)) {
         throw new UnreadableRecord(
             "the data of this email has expired; request the email again with a new key");
       }
@@ -124,7 +126,7 @@ public class EmailComposer {
       return Optional.empty();
     }
     Optional<Email> email =
-        stored.isMessage()
+        stored.content() instanceof Content.Message
             ? messages.compose(event, original)
             : Optional.of(renderer.render(kind, event));
     return confidential ? email.map(it -> asConfidential(it, envelope.eventId())) : email;

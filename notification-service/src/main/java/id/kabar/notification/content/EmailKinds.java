@@ -212,7 +212,7 @@ public class EmailKinds {
   private static Optional<Envelope> shopCopy(
       Envelope original, CopyRecipients.Recipient recipient) {
     ObjectNode event = EventJson.parse(original.data());
-    if (event.has(COPY_OF) || new StoredEvent(event).isConfidential()) {
+    if (event.has(COPY_OF) || new StoredEvent(event).visibility().isConfidential()) {
       return Optional.empty();
     }
     event.put(COPY_OF, original.eventId().toString()).put(COPY_TO, recipient.address());

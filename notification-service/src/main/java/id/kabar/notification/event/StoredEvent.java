@@ -68,31 +68,32 @@ public record StoredEvent(JsonNode json) {
     return json.path("otherRecipient").booleanValue(false);
   }
 
-  /** Whether this is a requested email whose content only its recipient may see. */
-  public boolean isSecret() {
-    return isStandalone() && json.path("secret").booleanValue(false);
+  public Visibility visibility() {
+    if (isStandalone() && json.path("secret").booleanValue(false)) {
+      return Visibility.SECRET;
+    }
+    return isMarkedPrivate() ? Visibility.PRIVATE : Visibility.ORDINARY;
   }
 
-  /** Whether this is a requested email whose content the shop has written. */
-  public boolean isMessage() {
-    return uuid("emailId") != null && json.has("messageBytes");
-  }
-
-  /** Whether this is a message that may hold a secret, because the shop has tied it to no order. */
-  public boolean isPrivate() {
+  /** The API's field {@code private}, which a secret message without a reference also has. */
+  public boolean isMarkedPrivate() {
     return isStandalone() && json.path("private").booleanValue(false);
   }
 
-  /** Whether its content must reach nobody but its recipient. */
-  public boolean isConfidential() {
-    return isSecret() || isPrivate();
+  /** A message always has {@code dataExpired}, so that version 0.4.0 renders no template for it. */
+  public Content content() {
+    if (uuid("emailId") == null || !json.has("messageBytes")) {
+      return new Content.Template(json.path("dataExpired").booleanValue(false));
+    }
+    long bytes = json.path("messageBytes").longValue(0);
+    return json.path("mime").booleanValue(false)
+        ? new Content.Mime(bytes, text("messageId"))
+        : new Content.Fields(bytes);
   }
 
-  /** Whether its content is gone. A message always has dataExpired, for older versions. */
-  public boolean isDataExpired() {
-    return isMessage()
-        ? json.path("messageBytes").longValue(0) == 0
-        : json.path("dataExpired").booleanValue(false);
+  /** Whether this is a message to a list of subscribers. */
+  public boolean isBulk() {
+    return content() instanceof Content.Message && json.path("bulk").booleanValue(false);
   }
 
   /** The number of files that came with its request. */

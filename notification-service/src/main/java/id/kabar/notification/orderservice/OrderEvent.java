@@ -2,6 +2,7 @@ package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.Visibility;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public record OrderEvent(
   }
 
   public boolean isDataExpired() {
-    return stored().isDataExpired();
+    return stored().content().expired();
   }
 
   public int attachmentCount() {
@@ -73,7 +74,7 @@ public record OrderEvent(
   }
 
   public boolean isSecret() {
-    return new StoredEvent(data).isSecret();
+    return stored().visibility() == Visibility.SECRET;
   }
 
   /** Null unless it is a requested email that expires. */

@@ -170,7 +170,7 @@ public class OrderService {
   public List<AttachmentSummary> attachments(OrderEvent event) {
     if (event.eventId() == null
         || event.attachmentCount() == 0
-        || event.stored().isConfidential()) {
+        || event.stored().visibility().isConfidential()) {
       return List.of();
     }
     return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event.eventId())

@@ -4,6 +4,7 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.content.Templates;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetterQueries.AwaitingTemplates;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.settings.NotificationSettings;
 import java.util.HashMap;
@@ -87,7 +88,8 @@ class TemplateRedrives {
 
   private Needs needsOf(AwaitingTemplates email) {
     StoredEvent event = StoredEvent.of(queries.content(email.id()).payload());
-    return new Needs(kinds.brandOf(email.type(), event), event.isMessage());
+    return new Needs(
+        kinds.brandOf(email.type(), event), event.content() instanceof Content.Message);
   }
 
   private Predicate<String> usableKinds(Needs email) {

@@ -276,7 +276,7 @@ class EmailSender {
     log.error(
         "Unexpected error while sending event {}",
         email.eventId(),
-        StoredEvent.of(email.envelope().data()).isConfidential()
+        StoredEvent.of(email.envelope().data()).visibility().isConfidential()
             ? StackTraces.withoutMessage(e)
             : e);
     String detail =

@@ -118,7 +118,7 @@ public record EmailFacts(
   }
 
   public boolean isPrivate() {
-    return event != null && event.stored().isPrivate();
+    return event != null && event.stored().isMarkedPrivate();
   }
 
   public @Nullable Instant expiresAt() {

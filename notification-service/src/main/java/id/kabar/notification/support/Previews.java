@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.event.Visibility;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -44,7 +46,7 @@ class Previews {
     if (event.isSecret()) {
       throw SupportProblems.of(Obstacle.SECRET);
     }
-    if (event.stored().isPrivate()) {
+    if (event.stored().visibility() == Visibility.PRIVATE) {
       throw SupportProblems.of(Obstacle.PRIVATE);
     }
     if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
@@ -64,7 +66,7 @@ class Previews {
         email.text(),
         email.html(),
         Stream.concat(fixed, orders.attachments(event).stream()).toList(),
-        event.stored().isMessage());
+        event.stored().content() instanceof Content.Message);
   }
 
   private Email render(Envelope event) {

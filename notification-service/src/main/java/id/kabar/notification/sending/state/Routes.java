@@ -1,6 +1,7 @@
 package id.kabar.notification.sending.state;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.EmailProviders;
@@ -124,7 +125,7 @@ public class Routes {
       return primary;
     }
     if (!fallback.provider().supportsAllMessages()
-        && StoredEvent.of(email.envelope().data()).isMessage()) {
+        && StoredEvent.of(email.envelope().data()).content() instanceof Content.Message) {
       return primary;
     }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.
