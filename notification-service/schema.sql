@@ -86,6 +86,15 @@ CREATE FUNCTION public.cancel_replays(events uuid[]) RETURNS bigint[]
 $$;
 
 CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint)
+    LANGUAGE sql
+    AS $$
+    select event, unknown_since, unknown_provider, unknown_attempts
+    from claim_emails(events, claim, lifetime, sending_through, older_version => true)
+$$;
+
+COMMENT ON FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text) IS 'Only versions up to 0.5.0 call this function.';
+
+CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint, configured_sender boolean, former_bodies boolean)
     LANGUAGE plpgsql
     AS $$
 #variable_conflict use_column
@@ -99,10 +108,10 @@ begin
     with claimed as (
         insert into processed_event as e
             (event_id, order_id, state, owner, claim_expires_at, attempts, unsent_claim, unknown_since, unknown_provider,
-             type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at)
+             type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at, former_bodies)
         select event_id, order_id, 'SENDING', claim, now() + lifetime, 1, case when sending_through is null then claim end,
                case when sending_through is not null then now() end, sending_through,
-               type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
+               type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at, older_version
         from inbox
         where event_id = any(events) and (event_id <> all(known) or event_id = any(taken_over))
         on conflict (event_id) do update
@@ -113,6 +122,9 @@ begin
             unsent_claim = excluded.unsent_claim,
             unknown_since = coalesce(e.unknown_since, excluded.unknown_since),
             unknown_provider = case when e.unknown_since is null then excluded.unknown_provider else e.unknown_provider end,
+            former_bodies = case when e.unknown_since is null then older_version
+                                 else e.former_bodies or (older_version and e.attempts = 0) -- a restore left no attempt
+                            end,
             order_id = excluded.order_id, -- changes if order-service lost the order and it was reported again
             type = coalesce(e.type, excluded.type),
             sequence = coalesce(e.sequence, excluded.sequence),
@@ -123,7 +135,7 @@ begin
             origin_offset = excluded.origin_offset,
             origin_at = excluded.origin_at
         where e.event_id = any(taken_over) -- not a row that another transaction has just inserted
-        returning event_id
+        returning event_id, configured_sender, former_bodies
     ), held as (
         update inbox
         set due_at = now() + lifetime, job_id = null
@@ -132,7 +144,8 @@ begin
     select c.event_id, p.unknown_since, p.unknown_provider,
            case when p.unknown_since is not null then (
                select count(*) from attempt where event_id = c.event_id and outcome_unknown and at >= p.unknown_since)
-           end
+           end,
+           c.configured_sender, c.former_bodies
     from claimed c
     left join unnest(earlier) p using (event_id);
 end $$;
@@ -431,6 +444,8 @@ CREATE TABLE public.processed_event (
     overridden_unknown_since timestamp with time zone,
     confirmed_by text,
     warnings text,
+    configured_sender boolean DEFAULT false NOT NULL,
+    former_bodies boolean DEFAULT false NOT NULL,
     CONSTRAINT processed_event_claimed CHECK (((state = 'SENDING'::text) = ((owner IS NOT NULL) AND (claim_expires_at IS NOT NULL)))),
     CONSTRAINT processed_event_sent CHECK (((state = 'SENT'::text) = ((provider_message_id IS NOT NULL) AND (sent_at IS NOT NULL))))
 );

@@ -1,6 +1,7 @@
 package id.kabar.notification.inbox;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.RequestForm;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ public record ClaimedEmail(
     boolean shopCopy,
     Lane lane,
     @Nullable Long attachmentBytes,
-    long claimedAt) {
+    long claimedAt,
+    RequestForm form) {
 
   public UUID eventId() {
     return envelope.eventId();

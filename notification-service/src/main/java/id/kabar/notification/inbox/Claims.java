@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
@@ -282,7 +283,8 @@ public class Claims {
         row.getObject("copy_of") != null,
         lane,
         row.getObject("attachment_bytes", Long.class),
-        now);
+        now,
+        new RequestForm(row.getBoolean("configured_sender"), row.getBoolean("former_bodies")));
   }
 
   /** A dead letter taken from the topic may carry another event, which would then be sent twice. */

@@ -42,6 +42,7 @@ public class Results {
       @Nullable OffsetDateTime unknownBefore,
       int failures,
       @Nullable Duration delay,
+      boolean configuredSender,
       @JsonUnwrapped @Nullable FailedAttempt attempt) {}
 
   private final QueueStatements statements;
@@ -101,13 +102,21 @@ public class Results {
   public void retryLater(List<Retry> results) {
     release(
         results.stream()
-            .map(each -> row(each.email(), each.failures(), each.delay(), each.attempt()))
+            .map(
+                each ->
+                    row(
+                        each.email(),
+                        each.failures(),
+                        each.delay(),
+                        each.configuredSender(),
+                        each.attempt()))
             .toList());
   }
 
   /** Releases the claims, and moves the emails from the inbox to the dead letters. */
   public void deadLetter(List<Failed> results) {
-    release(results.stream().map(each -> row(each.email(), 0, null, each.attempt())).toList());
+    release(
+        results.stream().map(each -> row(each.email(), 0, null, false, each.attempt())).toList());
   }
 
   private void release(List<ReleaseRow> rows) {
@@ -121,13 +130,18 @@ public class Results {
   }
 
   private static ReleaseRow row(
-      ClaimedEmail email, int failures, @Nullable Duration delay, @Nullable FailedAttempt attempt) {
+      ClaimedEmail email,
+      int failures,
+      @Nullable Duration delay,
+      boolean configuredSender,
+      @Nullable FailedAttempt attempt) {
     return new ReleaseRow(
         email.eventId(),
         email.claim(),
         email.unknown() == null ? null : email.unknown().since(),
         failures,
         delay,
+        configuredSender,
         attempt == null
             ? null
             : new FailedAttempt(

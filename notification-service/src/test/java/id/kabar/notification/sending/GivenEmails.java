@@ -5,6 +5,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.UnknownAttempts;
@@ -34,7 +35,8 @@ public final class GivenEmails {
         false,
         Lane.SMALL,
         null,
-        System.nanoTime());
+        System.nanoTime(),
+        RequestForm.FIRST);
   }
 
   /** An email whose event announces one file. */
@@ -42,7 +44,17 @@ public final class GivenEmails {
     byte[] data = ("{\"attachmentCount\":1,\"attachmentBytes\":" + bytes + "}").getBytes(UTF_8);
     var envelope = new Envelope(UUID.randomUUID(), UUID.randomUUID(), "any", data);
     return new ClaimedEmail(
-        envelope, "claim", Map.of(), 0, unknown, false, false, lane, bytes, System.nanoTime());
+        envelope,
+        "claim",
+        Map.of(),
+        0,
+        unknown,
+        false,
+        false,
+        lane,
+        bytes,
+        System.nanoTime(),
+        RequestForm.FIRST);
   }
 
   public static ClaimedEmail secret() {
@@ -66,7 +78,8 @@ public final class GivenEmails {
         false,
         Lane.SMALL,
         null,
-        System.nanoTime());
+        System.nanoTime(),
+        RequestForm.FIRST);
   }
 
   public static UnknownAttempts unknown(

@@ -11,11 +11,15 @@ public final class DerivedBodies {
 
   private DerivedBodies() {}
 
+  public static String textOf(String html) {
+    return textOf(html, false);
+  }
+
   /**
    * The visible text and the links; empty if there are none. One document at a time, because its
    * tree takes many times its size.
    */
-  public static synchronized String textOf(String html) {
+  public static synchronized String textOf(String html, boolean former) {
     try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
       if (parser.stream().limit(MAX_ELEMENTS).count() == MAX_ELEMENTS) {
         RenderWarnings.add("its derived text ends after " + MAX_ELEMENTS + " HTML elements");
@@ -24,8 +28,12 @@ public final class DerivedBodies {
     }
   }
 
-  /** The text with its line breaks, and with its URLs as links. */
   public static String htmlOf(String text) {
+    return htmlOf(text, false);
+  }
+
+  /** The text with its line breaks, and with its URLs as links. */
+  public static String htmlOf(String text, boolean former) {
     return "<div dir=\"auto\">" + TextInLayout.html(text) + "</div>";
   }
 }
