@@ -80,6 +80,7 @@
 		<jackson-bom.version>3.1.10</jackson-bom.version>
 		<jackson-2-bom.version>2.21.10</jackson-2-bom.version>
 		<jackson-yaml.version>3.1.9</jackson-yaml.version> <!-- the newest available; only json-schema-validator uses it, in tests -->
+		<oldest-spring-boot.version>3.5.16</oldest-spring-boot.version> <!-- the starter is also tested on it -->
 		<selenium.version>4.52.0</selenium.version>
 		<springdoc.version>3.1.1</springdoc.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
@@ -604,6 +605,7 @@
 				</property>
 			</activation>
 			<modules> <!-- all their tests are tagged slow -->
+				<module>integrations/spring</module>
 				<module>tests/model</module>
 				<module>tests/container-tests</module>
 				<module>tools/outgrow</module>
@@ -639,6 +641,7 @@
 			     commit are equal if their umask is, as jars keep the modes of files -->
 			<id>release</id>
 			<modules>
+				<module>integrations/spring</module>
 				<module>release</module>
 			</modules>
 			<properties>
@@ -702,6 +705,7 @@
 			<!-- ./mvnw -Pall,lint: Error Prone, NullAway and Spotless. They need Maven itself on Java 25, with the options of .mvn/jvm.config -->
 			<id>lint</id>
 			<modules>
+				<module>integrations/spring</module>
 				<module>release</module>
 			</modules>
 			<build>

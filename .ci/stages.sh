@@ -58,7 +58,7 @@ verify() {
   if [ "$code" = 0 ] && ! grep -q '^FAILED' "$scratch/latest" && grep '^RETRY' "$scratch/latest" >"$retry"; then
     cat "$retry" >>"$retried"
     awk -F'\t' 'NR == FNR { again[$3]; next } !($3 in again)' "$retry" "$scratch/latest" >>"$results"
-    maven_verify "$(cut -f2 "$retry" | sort -u | sed 's/^release$/kabar-release/; s/^/:/' | paste -sd,)" "$(cut -f3 "$retry" | sort -u | paste -sd,)" "$@"
+    maven_verify "$(cut -f2 "$retry" | sort -u | sed 's/^release$/kabar-release/; s/^spring$/kabar-spring-boot-starter/; s/^/:/' | paste -sd,)" "$(cut -f3 "$retry" | sort -u | paste -sd,)" "$@"
     code=$?
     # A test that did not run again keeps its failure.
     awk -F'\t' 'FILENAME == ARGV[1] { if ($1 != "SKIPPED") ran[$3]; next } !($3 in ran) { sub(/^RETRY/, "FAILED"); print }' \

@@ -54,6 +54,12 @@
 			<scope>provided</scope>
 		</dependency>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>kabar-spring-boot-starter</artifactId>
+			<version>${project.version}</version>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.junit.jupiter</groupId>
 			<artifactId>junit-jupiter</artifactId>
 			<scope>test</scope>
@@ -140,7 +146,7 @@
 						<configuration>
 							<target>
 								<sync todir="${project.build.directory}/files" overwrite="true">
-									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
+									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,integrations/**/README.md,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
 										excludes="**/node_modules/**,**/target/**"/>
 								</sync>
 								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar, except for prove and bench, which need a checkout -->

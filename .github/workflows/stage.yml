@@ -50,6 +50,7 @@ jobs:
           name: reports-${{ env.ARTIFACT }}
           path: |
             */target/*-reports
+            integrations/*/target/*-reports
             libraries/*/target/*-reports
             tests/*/target/*-reports
             tools/*/target/*-reports

@@ -25,6 +25,11 @@
 			<destName>README.txt</destName>
 			<fileMode>0644</fileMode>
 		</file>
+		<file>
+			<source>../integrations/spring/target/kabar-spring-boot-starter-${project.version}.jar</source>
+			<outputDirectory>integrations/spring</outputDirectory>
+			<fileMode>0644</fileMode>
+		</file>
 	</files>
 
 	<!-- Where they are in a checkout: they name each other -->

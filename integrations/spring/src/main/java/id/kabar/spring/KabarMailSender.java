@@ -1,0 +1,136 @@
+package id.kabar.spring;
+
+import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
+import static org.springframework.util.StringUtils.hasText;
+
+import jakarta.mail.Address;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.BeanUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.mail.MailSendException;
+import org.springframework.mail.SimpleMailMessage;
+import org.springframework.mail.javamail.JavaMailSenderImpl;
+
+/**
+ * Writes emails to the outbox. It keeps the settings of the sender that it replaces, whose mail
+ * server is the fallback for an email that is too large. It is not final, so that Spring can proxy
+ * it.
+ */
+class KabarMailSender extends JavaMailSenderImpl {
+
+  private interface Conversion<T> {
+    OutgoingEmail apply(T message) throws MessagingException;
+  }
+
+  private static final Log log = LogFactory.getLog(KabarMailSender.class);
+  private static final int MAX_BYTES = 7 * 1024 * 1024;
+  private static final String TOO_LARGE = "Kabar cannot take this email: it exceeds 7 MiB.";
+
+  private final Supplier<Payloads> payloads;
+  private final Supplier<Outbox> outbox;
+
+  KabarMailSender(
+      JavaMailSenderImpl replaced, Supplier<Payloads> payloads, Supplier<Outbox> outbox) {
+    this.payloads = payloads;
+    this.outbox = outbox;
+    BeanUtils.copyProperties(replaced, this, "session");
+    setSession(replaced.getSession()); // last, because setting the properties discards the session
+  }
+
+  @Override
+  public void send(SimpleMailMessage... messages) {
+    sendEach(messages, simple -> OutgoingEmail.of(simple, createMimeMessage()));
+  }
+
+  @Override
+  public void send(MimeMessage... messages) {
+    sendEach(messages, OutgoingEmail::of);
+  }
+
+  private <T> void sendEach(T[] messages, Conversion<T> conversion) {
+    Map<Object, Exception> failures = new LinkedHashMap<>();
+    for (T message : messages) {
+      try {
+        sendOne(conversion.apply(message));
+      } catch (MessagingException | IOException | SQLException | RuntimeException failure) {
+        // An @Async method's future may never be read.
+        log.warn("Failed to send an email: " + failure);
+        failures.put(message, failure);
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new MailSendException(failures);
+    }
+  }
+
+  private void sendOne(OutgoingEmail email) throws MessagingException, IOException, SQLException {
+    if (email.recipients().isEmpty()) {
+      throw new MessagingException("The email has no recipient.");
+    }
+    byte[] mime = email.toBytes();
+    if (fits(mime)) {
+      outbox.get().add(payloads.get().of(email, mime));
+      return;
+    }
+    if (!hasMailServer()) {
+      throw new MessagingException(TOO_LARGE + " Set spring.mail.host as a fallback.");
+    }
+    log.warn(TOO_LARGE + " Using the fallback mail server.");
+    if (outbox.get().isCommitPending()) {
+      registerSynchronization(new DeferredSend(() -> sendDirectly(mime, email.recipients())));
+    } else {
+      sendDirectly(mime, email.recipients());
+    }
+  }
+
+  /** Counts each line end as CRLF, as Kabar stores it. */
+  private static boolean fits(byte[] mime) {
+    return mime.length <= MAX_BYTES;
+  }
+
+  private boolean hasMailServer() {
+    return hasText(getHost())
+        || Stream.of("mail.host", "mail.smtp.host", "mail.smtps.host")
+            .anyMatch(name -> hasText(getSession().getProperty(name)));
+  }
+
+  private void sendDirectly(byte[] mime, List<String> recipients) throws MessagingException {
+    Set<Address> envelope = new LinkedHashSet<>();
+    for (String recipient : recipients) {
+      if (OutgoingEmail.isWellFormed(recipient)) {
+        envelope.add(new InternetAddress(recipient));
+      } else {
+        log.warn("The fallback omits a recipient whose address is malformed.");
+      }
+    }
+    try (Transport transport = connectTransport()) {
+      transport.sendMessage(
+          createMimeMessage(new ByteArrayInputStream(mime)), envelope.toArray(Address[]::new));
+    }
+  }
+
+  /** Checks the table instead of the mail server, for Actuator and spring.mail.test-connection. */
+  @Override
+  public void testConnection() throws MessagingException {
+    try {
+      outbox.get().checkTable();
+    } catch (DataAccessException failure) {
+      throw new MessagingException("Failed to read the table kabar_outbox", failure);
+    }
+  }
+}

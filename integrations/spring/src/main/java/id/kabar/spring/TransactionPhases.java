@@ -1,0 +1,99 @@
+package id.kabar.spring;
+
+import static org.springframework.transaction.support.TransactionSynchronizationManager.getResource;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+
+/**
+ * Records whether each connection's transaction is still open. Spring reports a transaction as
+ * active during its after-commit callbacks too, when nothing would commit another insert.
+ */
+final class TransactionPhases
+    implements BeanPostProcessor, TransactionExecutionListener, PriorityOrdered {
+
+  enum Phase {
+    OPEN,
+    /** Committed or rolled back, but the thread still holds the connection. */
+    ENDED,
+    /** No writable transaction of a transaction manager bean, or its outcome is unknown. */
+    NONE
+  }
+
+  // Weak, because Spring has no callback after it has unbound a connection.
+  private final Map<Object, Phase> phases = Collections.synchronizedMap(new WeakHashMap<>());
+
+  Phase current(DataSource dataSource) {
+    Object holder = getResource(dataSource);
+    return holder == null ? Phase.NONE : phases.getOrDefault(holder, Phase.NONE);
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (bean instanceof ConfigurableTransactionManager manager
+        && !manager.getTransactionExecutionListeners().contains(this)) {
+      var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+      listeners.add(this);
+      manager.setTransactionExecutionListeners(listeners);
+    }
+    return bean;
+  }
+
+  @Override
+  public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+    if (failure == null
+        && transaction instanceof DefaultTransactionStatus status
+        && status.isNewTransaction()
+        && status.isNewSynchronization()
+        && !status.isReadOnly()
+        && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+        && jdbc.hasConnectionHolder()) {
+      phases.put(jdbc.getConnectionHolder(), Phase.OPEN);
+      registerSynchronization(new EndRecorder(jdbc.getConnectionHolder()));
+    }
+  }
+
+  @Override
+  public int getOrder() {
+    return LOWEST_PRECEDENCE;
+  }
+
+  /** Runs before the application's own callbacks. */
+  private final class EndRecorder implements TransactionSynchronization, PriorityOrdered {
+
+    private final ConnectionHolder holder;
+
+    EndRecorder(ConnectionHolder holder) {
+      this.holder = holder;
+    }
+
+    @Override
+    public void afterCommit() {
+      phases.put(holder, Phase.ENDED);
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      phases.put(holder, status == STATUS_UNKNOWN ? Phase.NONE : Phase.ENDED);
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+  }
+}
