@@ -28,12 +28,13 @@ import org.subethamail.smtp.server.SMTPServer;
 
 /**
  * The same inbox and the same faults for emails that come over SMTP, with STARTTLS and any log-in.
- * As a mail server does, it delivers each email that comes; its key is what its Message-ID begins
- * with.
+ * As a mail server does, it delivers each email that comes; its key is its X-Kabar-Event-Id, or
+ * else what its Message-ID begins with.
  */
 final class SmtpEndpoint implements AutoCloseable {
 
   private static final List<Integer> TEMPORARY = List.of(408, 425, 429);
+  private static final int MAX_DEPTH = 20;
 
   private final SMTPServer server;
   private final Inbox inbox;
@@ -78,19 +79,9 @@ final class SmtpEndpoint implements AutoCloseable {
       MimeMessage message =
           new MimeMessage(
               Session.getInstance(new Properties()), new SharedByteArrayInputStream(data));
-      List<Part> parts = leaves(message);
-      Email email =
-          new Email(
-              message.getHeader("From", null),
-              to,
-              message.getSubject(),
-              text(parts, "text/plain"),
-              text(parts, "text/html"),
-              attachments(parts),
-              null);
       Duration processing = fault.map(Fault::processing).orElse(Duration.ZERO);
-      inbox.deliver(key(message), email, Sha256.of(data), processing);
-    } catch (MessagingException | IOException e) {
+      inbox.deliver(key(message), read(message, to), Sha256.of(data), processing);
+    } catch (MessagingException e) {
       throw new RejectException(554, "Malformed message");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -98,6 +89,26 @@ final class SmtpEndpoint implements AutoCloseable {
     }
     if (fault.isPresent() && !fault.get().mode().isOnlySlow()) {
       reject(fault.get());
+    }
+  }
+
+  /** A mail server also delivers a body that it cannot decode. */
+  private Email read(MimeMessage message, String to) throws MessagingException {
+    String from = message.getHeader("From", null);
+    String subject = message.getSubject();
+    try {
+      List<Part> parts = leaves(message, MAX_DEPTH);
+      return new Email(
+          from,
+          to,
+          subject,
+          text(parts, "text/plain"),
+          text(parts, "text/html"),
+          attachments(parts),
+          null);
+    } catch (MessagingException | IOException e) {
+      return new Email(
+          from, to, subject, "(the stub cannot decode this body)", null, List.of(), null);
     }
   }
 
@@ -112,19 +123,25 @@ final class SmtpEndpoint implements AutoCloseable {
   }
 
   private static @Nullable String key(MimeMessage message) throws MessagingException {
+    String event = message.getHeader("X-Kabar-Event-Id", null);
+    if (event != null && !event.isBlank()) {
+      return event.strip();
+    }
     String id = message.getMessageID();
     return id == null ? null : id.replaceFirst("^<", "").replaceFirst("@.*$", "");
   }
 
   /** The parts that have content of their own, in order. */
-  private static List<Part> leaves(Part part) throws MessagingException, IOException {
-    if (isAttachment(part) || !part.isMimeType("multipart/*")) {
+  private static List<Part> leaves(Part part, int depth) throws MessagingException, IOException {
+    if (depth == 0
+        || isAttachment(part)
+        || !part.isMimeType("multipart/*")
+        || !(part.getContent() instanceof Multipart parts)) {
       return List.of(part);
     }
     List<Part> leaves = new ArrayList<>();
-    Multipart parts = (Multipart) part.getContent();
     for (int i = 0; i < parts.getCount(); i++) {
-      leaves.addAll(leaves(parts.getBodyPart(i)));
+      leaves.addAll(leaves(parts.getBodyPart(i), depth - 1));
     }
     return leaves;
   }

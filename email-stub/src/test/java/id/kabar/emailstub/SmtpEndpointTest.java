@@ -1,5 +1,6 @@
 package id.kabar.emailstub;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,11 +11,13 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
@@ -82,14 +85,41 @@ class SmtpEndpointTest {
     }
   }
 
-  private static void send(int port, MimeBodyPart... files) throws MessagingException {
+  @Test
+  void countsAnyMessageByItsEventIdAndEnvelopeRecipient() throws Exception {
+    int port = free();
+    List<String> types =
+        List.of(
+            "application/pkcs7-mime",
+            "multipart/mixed; boundary=absent",
+            "text/plain; charset=unknown");
+    try (Caller caller =
+        Caller.ofNewStub(InstantSource.system(), "--smtp-port", Integer.toString(port))) {
+      for (int i = 0; i < types.size(); i++) {
+        String email =
+            "To: budi@example.com\nMessage-ID: <shared@shop.example>\nX-Kabar-Event-Id: event-%s\nContent-Type: %s\n\na\n"
+                .formatted(i, types.get(i));
+
+        transmit(port, new MimeMessage(session(), new ByteArrayInputStream(email.getBytes(UTF_8))));
+
+        var inbox = caller.inbox("?key=event-" + i);
+        assertThat(inbox.get("messages")).hasSize(1);
+        assertThat(inbox.at("/messages/0/to").asText()).isEqualTo("sari@example.com");
+      }
+    }
+  }
+
+  private static Session session() {
     Properties properties = new Properties();
     properties.setProperty("mail.smtp.starttls.required", "true");
     properties.setProperty("mail.smtp.ssl.trust", "localhost");
     properties.setProperty("mail.smtp.auth", "true");
-    Session session = Session.getInstance(properties);
+    return Session.getInstance(properties);
+  }
+
+  private static void send(int port, MimeBodyPart... files) throws MessagingException {
     MimeMessage message =
-        new MimeMessage(session) {
+        new MimeMessage(session()) {
           @Override
           protected void updateMessageID() throws MessagingException {
             setHeader("Message-ID", "<event-1@kabar.example>");
@@ -107,7 +137,11 @@ class SmtpEndpointTest {
       message.removeHeader("Content-Type");
     }
     message.saveChanges();
-    try (Transport transport = session.getTransport("smtp")) {
+    transmit(port, message);
+  }
+
+  private static void transmit(int port, MimeMessage message) throws MessagingException {
+    try (Transport transport = session().getTransport("smtp")) {
       transport.connect("localhost", port, "anybody", "anything");
       transport.sendMessage(message, InternetAddress.parse("sari@example.com"));
     }
