@@ -603,7 +603,8 @@ CREATE TABLE public.attachment (
     sha256 text,
     content bytea,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
-    content_id text
+    content_id text,
+    bulk boolean DEFAULT false NOT NULL
 );
 ALTER TABLE ONLY public.attachment ALTER COLUMN content SET STORAGE EXTERNAL;
 

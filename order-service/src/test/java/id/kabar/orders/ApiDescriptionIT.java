@@ -93,6 +93,18 @@ class ApiDescriptionIT {
   }
 
   @Test
+  void messageIsDescribedInBothForms() {
+    JsonNode schemas = description().at("/components/schemas");
+
+    assertThat(schemas.at("/NewMessage/oneOf").findValuesAsString("$ref"))
+        .containsExactly("#/components/schemas/Message", "#/components/schemas/MimeMessage");
+    assertThat(schemas.at("/MimeMessage/properties/mime/type"))
+        .as("%s", schemas.get("MimeMessage"))
+        .hasToString("\"string\"");
+    assertThat(schemas.at("/Message/required")).hasToString("[\"subject\"]");
+  }
+
+  @Test
   void aPageShowsItToPeople() {
     Response page = shop.get("/swagger-ui/index.html", "Accept", "text/html");
 

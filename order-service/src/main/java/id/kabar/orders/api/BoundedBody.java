@@ -41,7 +41,8 @@ final class BoundedBody {
   /** Also matches the usual misspellings. */
   static final Pattern LIKE_FIELD = Pattern.compile("(?i)attachments?");
 
-  private static final Pattern QUOTED_FIELD = Pattern.compile("\"" + LIKE_FIELD.pattern() + "\"");
+  private static final Pattern QUOTED_FIELD =
+      Pattern.compile("\"" + LIKE_FIELD.pattern() + "\"|\"message\"\\s*+:\\s*+\\{\\s*+\"mime\"");
 
   private static final int LONG_STRING = 256;
   private static final int DIGEST_CHARS = 8192;
@@ -61,7 +62,9 @@ final class BoundedBody {
     if (body.length > limit + MAX_ENCODED_BYTES) {
       throw tooLargeEvenForFiles(limit);
     }
-    return body.length <= limit ? new BoundedBody(body, Map.of()) : split(body, limit, mapper);
+    return body.length <= limit
+        ? new BoundedBody(body, new HashMap<>())
+        : split(body, limit, mapper);
   }
 
   /** One body at a time, because it briefly needs three times its size. */
@@ -121,11 +124,15 @@ final class BoundedBody {
     return json;
   }
 
-  /** Puts the long strings back into the tree that was parsed from {@link #json()}. */
+  /**
+   * Moves the long strings back into the tree that was parsed from {@link #json()}. Call it once:
+   * it releases them, so that they leave the heap when they are decoded.
+   */
   JsonNode withFiles(JsonNode tree) {
     tree.path(FIELD).forEach(this::restore);
     restore(tree.path(MESSAGE));
     restore(tree.path(MESSAGE).path("headers"));
+    stringsByDigest.clear();
     return tree;
   }
 
@@ -156,7 +163,7 @@ final class BoundedBody {
     return Problem.BODY_TOO_LARGE.exception(
         "The body is too large. Attachments may have "
             + AttachmentAccess.MAX_FILE_BYTES
-            + " bytes (5 MiB) per email before Base64, a message 1 MiB, and the rest "
+            + " bytes (5 MiB) per email before Base64, a message 1 MiB, a MIME message 7 MiB, and the rest "
             + limit
             + " bytes (orders.api.max-body). Send smaller files, or a link to them.");
   }

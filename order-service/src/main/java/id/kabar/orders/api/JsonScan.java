@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,6 +18,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Searches unvalidated JSON of any size in bounded memory. A tree can take 30 times that size. */
 public final class JsonScan {
@@ -72,6 +74,39 @@ public final class JsonScan {
     String text = parser.getString();
     parser.skipChildren();
     return new Field(token, text, from, (int) parser.currentLocation().getByteOffset());
+  }
+
+  /** The start of a string in a top-level object, also if the JSON breaks off in it; else empty. */
+  public static String startOfString(byte[] json, String object, String name, int maxLength) {
+    var start =
+        new StringWriter() {
+          @Override
+          public void write(char[] text, int offset, int length) {
+            super.write(
+                text, offset, Math.clamp((long) maxLength - getBuffer().length(), 0, length));
+          }
+        };
+    try (JsonParser parser = JsonMapper.shared().createParser(json)) {
+      if (advanceTo(object, parser)
+          && advanceTo(name, parser)
+          && parser.nextToken() == JsonToken.VALUE_STRING) {
+        parser.readString(start);
+      }
+      return start.toString();
+    } catch (JacksonException malformed) {
+      return start.toString();
+    }
+  }
+
+  /** Enters the next value, and returns whether it is an object with this field. */
+  private static boolean advanceTo(String field, JsonParser parser) {
+    String name = parser.nextToken() == JsonToken.START_OBJECT ? parser.nextName() : null;
+    while (name != null && !name.equals(field)) {
+      parser.nextToken();
+      parser.skipChildren();
+      name = parser.nextName();
+    }
+    return name != null;
   }
 
   /** Passes on the whole text, well-formed or not, in pieces that can be searched separately. */

@@ -31,6 +31,9 @@ class AttachmentController {
 
   record AttachmentList(List<AttachmentView> attachments) {}
 
+  /** A larger MIME message has files, and takes turns with them. */
+  private static final int SMALL_MESSAGE = 1024 * 1024;
+
   private final Permits downloads = new Permits(4, "downloads");
 
   /** Separate, so that no password reset waits for large files. */
@@ -67,7 +70,13 @@ class AttachmentController {
       @Parameter(description = "The position in the list, from 0") @PathVariable int index,
       HttpServletResponse response)
       throws IOException {
-    serve(eventId, index, () -> find(eventId, index), MediaType.APPLICATION_OCTET_STREAM, response);
+    serve(
+        eventId,
+        index,
+        () -> find(eventId, index),
+        MediaType.APPLICATION_OCTET_STREAM_VALUE,
+        downloads,
+        response);
   }
 
   @Operation(
@@ -80,29 +89,63 @@ class AttachmentController {
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(ref = "#/components/schemas/Message")))
-  @ApiResponse(responseCode = "404", description = "The event has no message")
+  @ApiResponse(
+      responseCode = "404",
+      description = "The event has no message, or has a MIME message")
   @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
   @GetMapping("/message")
   void getMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
+    serveMessage(eventId, MessageForm.FIELDS, messages, response);
+  }
+
+  @Operation(
+      summary = "Get a MIME message",
+      description = "A private or secret one requires the scope emails:secrets.")
+  @ApiResponse(
+      responseCode = "200",
+      description = "The email of the request, without Bcc and with X-Kabar-Envelope-To",
+      content =
+          @Content(
+              mediaType = "message/rfc822",
+              schema = @Schema(type = "string", format = "binary")))
+  @ApiResponse(responseCode = "404", description = "The event has no MIME message")
+  @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
+  @GetMapping("/mime")
+  void getMimeMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
+    boolean small = findMessage(eventId, MessageForm.MIME).size() <= SMALL_MESSAGE;
+    serveMessage(eventId, MessageForm.MIME, small ? messages : downloads, response);
+  }
+
+  private void serveMessage(
+      UUID eventId, MessageForm form, Permits permits, HttpServletResponse response)
+      throws IOException {
     serve(
         eventId,
-        AttachmentSql.MESSAGE,
-        () ->
-            ifPermitted(eventId, attachments.messageOf(eventId))
-                .orElseThrow(
-                    () -> Problem.NOT_FOUND.exception("Event " + eventId + " has no message.")),
-        MediaType.APPLICATION_JSON,
+        form.position,
+        () -> findMessage(eventId, form),
+        form.contentType,
+        permits,
         response);
+  }
+
+  private AttachmentView findMessage(UUID eventId, MessageForm form) {
+    return ifPermitted(eventId, attachments.rowOf(eventId, form))
+        .orElseThrow(
+            () ->
+                Problem.NOT_FOUND.exception(
+                    "Event "
+                        + eventId
+                        + " has no message in this form. Use /mime if the event has the field mime, and otherwise /message."));
   }
 
   private void serve(
       UUID eventId,
       int position,
       Supplier<AttachmentView> file,
-      MediaType type,
+      String type,
+      Permits permits,
       HttpServletResponse response)
       throws IOException {
-    Permits permits = position == AttachmentSql.MESSAGE ? messages : downloads;
     permits.acquire();
     try {
       // Complete before the response starts, so that a failure cannot look like part of the file.
@@ -110,7 +153,7 @@ class AttachmentController {
           attachments
               .content(eventId, position, file.get().size())
               .orElseThrow(() -> gone(file.get()));
-      response.setContentType(type.toString());
+      response.setContentType(type);
       response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
       response.setContentLength(content.length);
       response.getOutputStream().write(content);

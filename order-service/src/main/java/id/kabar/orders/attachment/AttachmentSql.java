@@ -3,16 +3,13 @@ package id.kabar.orders.attachment;
 /** The statements of {@link Attachments}. */
 public final class AttachmentSql {
 
-  /**
-   * The position of a message's content. It lies beyond those of files, so version 0.4.0 cannot
-   * serve it as one.
-   */
+  /** The first position of a {@link MessageForm}. Those of files are lower. */
   public static final int MESSAGE = 100;
 
   static final String STORE =
       """
-      insert into attachment (event_id, position, aggregate_id, name, content_type, size, sha256, content, content_id)
-      values (:eventId, :position, :aggregateId::uuid, :name, :contentType, :size, :sha256, :content, :contentId)
+      insert into attachment (event_id, position, aggregate_id, name, content_type, size, sha256, content, content_id, bulk)
+      values (:eventId, :position, :aggregateId::uuid, :name, :contentType, :size, :sha256, :content, :contentId, :bulk)
       """;
 
   static final String OF_EVENT =
@@ -25,9 +22,12 @@ public final class AttachmentSql {
 
   static final String SUMMARY =
       """
-      select count(*) filter (where position <> :message) as count,
-             coalesce(sum(size) filter (where position <> :message), 0) as bytes,
-             max(case when content is null then 0 else size end) filter (where position = :message) as message_bytes
+      select count(*) filter (where position < :message) as count,
+             coalesce(sum(size) filter (where position < :message), 0) as bytes,
+             max(case when content is null then 0 else size end) filter (where position >= :message) as message_bytes,
+             bool_or(position = :mime) is true as mime,
+             max(content_id) filter (where position = :mime) as message_id,
+             bool_or(bulk) is true as bulk
       from attachment
       where event_id = :eventId
       """;

@@ -32,7 +32,16 @@ public class Attachments {
   private static final int PART_BYTES = 512 * 1024;
 
   /** {@code messageBytes} is null without a message, and 0 once it has expired or was erased. */
-  private record Summary(int count, int bytes, @Nullable Integer messageBytes) {}
+  private record Summary(
+      int count,
+      int bytes,
+      @Nullable Integer messageBytes,
+      boolean mime,
+      @Nullable String messageId,
+      boolean bulk) {}
+
+  /** {@code available} is false once the message has expired or was erased. */
+  public record StoredMessage(MessageForm form, boolean available) {}
 
   private final JdbcClient jdbc;
   private final AttachmentSettings settings;
@@ -53,16 +62,16 @@ public class Attachments {
     }
     int position = 0;
     for (NewAttachment file : attachments.files()) {
-      store(event, position++, file);
+      store(event, position++, file, false);
     }
-    NewAttachment message = attachments.message();
+    NewAttachments.Message message = attachments.message();
     if (message != null) {
-      store(event, AttachmentSql.MESSAGE, message);
+      store(event, message.form().position, message.asFile(), message.bulk());
     }
     return withSummary(event);
   }
 
-  private void store(Outbox.Event event, int position, NewAttachment file) {
+  private void store(Outbox.Event event, int position, NewAttachment file, boolean bulk) {
     int size = file.content().length;
     jdbc.sql(AttachmentSql.STORE)
         .param("eventId", event.id())
@@ -71,6 +80,7 @@ public class Attachments {
         .param("aggregateId", event.aggregateId())
         .param("name", file.name())
         .param("contentType", file.contentType())
+        .param("bulk", bulk)
         .param("size", size)
         .param("sha256", file.sha256())
         // As a stream, because the driver copies an array.
@@ -83,7 +93,7 @@ public class Attachments {
 
   /**
    * Adds attachmentCount and attachmentBytes if the event has files, even expired ones, and
-   * messageBytes if it has a message.
+   * messageBytes, mime, messageId and bulk as they apply to its message.
    */
   public Outbox.Event withSummary(Outbox.Event event) {
     JsonNode summary = withSummary(event.id(), JsonNodeFactory.instance.objectNode());
@@ -103,18 +113,29 @@ public class Attachments {
 
   /** The same for a payload, which is changed and returned. */
   public JsonNode withSummary(UUID eventId, ObjectNode payload) {
-    Summary stored =
-        jdbc.sql(AttachmentSql.SUMMARY)
-            .param("eventId", eventId)
-            .param("message", AttachmentSql.MESSAGE)
-            .query(Summary.class)
-            .single();
+    Summary stored = summary(eventId);
     if (stored.count() > 0) {
       payload.put("attachmentCount", stored.count()).put("attachmentBytes", stored.bytes());
     }
-    return stored.messageBytes() == null
-        ? payload
-        : payload.put("messageBytes", stored.messageBytes());
+    if (stored.messageBytes() != null) {
+      payload.put("messageBytes", stored.messageBytes());
+    }
+    if (stored.mime()) {
+      payload.put("mime", true);
+    }
+    if (stored.messageId() != null) {
+      payload.put("messageId", stored.messageId());
+    }
+    return stored.bulk() ? payload.put("bulk", true) : payload;
+  }
+
+  private Summary summary(UUID eventId) {
+    return jdbc.sql(AttachmentSql.SUMMARY)
+        .param("eventId", eventId)
+        .param("message", AttachmentSql.MESSAGE)
+        .param("mime", MessageForm.MIME.position)
+        .query(Summary.class)
+        .single();
   }
 
   /** The files of an event, in the order of its request. */
@@ -123,8 +144,15 @@ public class Attachments {
   }
 
   /** What is recorded about the content of a message. */
-  public Optional<AttachmentView> messageOf(UUID eventId) {
-    return between(eventId, AttachmentSql.MESSAGE, AttachmentSql.MESSAGE).stream().findAny();
+  public Optional<StoredMessage> messageOf(UUID eventId) {
+    Summary stored = summary(eventId);
+    MessageForm form = stored.mime() ? MessageForm.MIME : MessageForm.FIELDS;
+    return Optional.ofNullable(stored.messageBytes())
+        .map(bytes -> new StoredMessage(form, bytes > 0));
+  }
+
+  Optional<AttachmentView> rowOf(UUID eventId, MessageForm form) {
+    return between(eventId, form.position, form.position).stream().findAny();
   }
 
   private List<AttachmentView> between(UUID eventId, int first, int last) {

@@ -93,7 +93,7 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
     Consumer<String> warnOfName = warning -> fields.warn(givenName.path(), warning);
     String name = givenName.read(fields, text -> FileName.of(text, warnOfName));
     Given givenContent = parts.getOrDefault(Part.CONTENT, new Given(prefix + "content", ""));
-    Base64Text content = givenContent.read(fields, Base64Text::new);
+    Base64Text content = givenContent.read(fields, text -> Base64Text.of(text, "file"));
     if (content != null && content.size() > room) {
       throw Problem.BODY_TOO_LARGE.exception(
           "The attachments exceed the limit of "
@@ -164,7 +164,8 @@ class AttachmentsReader implements FieldReader<NewAttachments>, AttachmentAccess
       case "content", "contentbase64", "base64content", "base64", "data" -> Part.CONTENT;
       case "contentid", "cid" -> Part.CONTENT_ID;
       case "url", "uri", "href", "path" ->
-          throw new InvalidValue("is not supported: " + Base64Text.NEVER_FETCHED);
+          throw new InvalidValue(
+              "is not supported: Kabar never fetches a URL or reads a path, so send the file itself as Base64 in content");
       case "encoding" -> only("base64", value);
       case "disposition", "contentdisposition" ->
           value.asString("").equalsIgnoreCase("inline") ? null : only("attachment", value);

@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The JDK's decoders either reject line breaks or skip every invalid character, which would turn
  * any text into a corrupt file.
  */
-final class Base64Text {
-
-  static final String NEVER_FETCHED =
-      "Kabar never fetches a URL or reads a path, so send the file itself as Base64 in content";
+public final class Base64Text {
 
   private static final Pattern DATA_URI = Pattern.compile("(?i)data:([^,]{0,255});base64,");
   private static final Pattern LOCATION = Pattern.compile("(?i)[a-z][a-z0-9]{0,9}:[/\\\\]|\\.*/");
@@ -23,30 +20,42 @@ final class Base64Text {
   private final String text;
   private final int start;
   private final @Nullable String mediaType;
-  private final int size;
+  private final int symbols;
 
-  /**
-   * @throws InvalidValue if the text is not Base64, or is empty
-   */
-  Base64Text(String text) {
+  private Base64Text(String text, String advice) {
     Matcher uri = DATA_URI.matcher(text);
     boolean isUri = uri.lookingAt();
     this.text = text;
     this.start = isUri ? uri.end() : 0;
     this.mediaType = isUri && uri.group(1).contains("/") ? uri.group(1) : null;
-    int symbols = countSymbols();
-    if (symbols == 0) {
-      throw new InvalidValue("is empty; send the file as Base64, or omit the attachment");
+    this.symbols = countSymbols(advice);
+  }
+
+  /**
+   * Checks a whole text.
+   *
+   * @param thing what it should encode, such as "file"
+   * @throws InvalidValue if the text is not Base64, or is empty
+   */
+  public static Base64Text of(String text, String thing) {
+    Base64Text whole = ofStart(text, thing);
+    if (whole.symbols == 0) {
+      throw new InvalidValue("is empty; send the " + thing + " as Base64");
     }
-    if (symbols % 4 == 1) {
+    if (whole.symbols % 4 == 1) {
       throw new InvalidValue("is not complete Base64; it may have been truncated");
     }
-    this.size = (int) (symbols * 3L / 4);
+    return whole;
+  }
+
+  /** The same for a text that may end anywhere. */
+  public static Base64Text ofStart(String text, String thing) {
+    return new Base64Text(text, "encode the whole " + thing + " as Base64");
   }
 
   /** The number of decoded bytes. */
-  int size() {
-    return size;
+  public int size() {
+    return (int) (symbols * 3L / 4);
   }
 
   /** The type that a data URI names. */
@@ -54,11 +63,11 @@ final class Base64Text {
     return mediaType;
   }
 
-  byte[] decode() {
-    byte[] bytes = new byte[size];
+  public byte[] decode() {
+    byte[] bytes = new byte[size()];
     int bits = 0;
     int available = 0;
-    for (int i = start, written = 0; written < size; i++) {
+    for (int i = start, written = 0; written < bytes.length; i++) {
       int value = valueOf(text.charAt(i));
       if (value >= 0) {
         bits = bits << 6 | value;
@@ -73,15 +82,15 @@ final class Base64Text {
   }
 
   /** A space within a line is rejected: it means plain text, or a plus sign that was lost. */
-  private int countSymbols() {
-    int symbols = 0;
+  private int countSymbols(String advice) {
+    int count = 0;
     boolean padded = false;
     boolean inLine = false;
     boolean afterSpace = false;
     for (int i = start; i < text.length(); i++) {
       char c = text.charAt(i);
       if (valueOf(c) >= 0 && !padded && !afterSpace) {
-        symbols++;
+        count++;
         inLine = true;
       } else if (c == '=') {
         padded = true;
@@ -93,11 +102,11 @@ final class Base64Text {
       } else {
         throw new InvalidValue(
             LOCATION.matcher(text).lookingAt() && text.length() < 2000
-                ? "is not Base64; " + NEVER_FETCHED
-                : "is not Base64 at character " + (i + 1) + "; encode the whole file as Base64");
+                ? "is not Base64; Kabar never fetches a URL or reads a path, so " + advice
+                : "is not Base64 at character " + (i + 1) + "; " + advice);
       }
     }
-    return symbols;
+    return count;
   }
 
   private static int valueOf(char c) {

@@ -22,7 +22,9 @@ public final class PersonalFields {
           "reason",
           "carrier",
           "trackingNumber",
-          "trackingUrl");
+          "trackingUrl",
+          // Only erased. Attachments adds it to every event, because an unknown outcome shows it.
+          "messageId");
 
   private PersonalFields() {}
 }

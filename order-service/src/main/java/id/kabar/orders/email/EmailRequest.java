@@ -64,16 +64,16 @@ class EmailRequest implements Persistable<UUID> {
   @ColumnTransformer(write = "cast(? as json)")
   private @Nullable JsonNode secretData;
 
-  boolean message;
+  private boolean message;
 
   @Column(name = "private")
-  boolean isPrivate;
+  private boolean isPrivate;
 
   @Nullable String reference;
   @Nullable String concerns; // the customer whom an email to staff is about
-  boolean secret;
+  private boolean secret;
   @Nullable Instant expiresAt;
-  boolean dataExpired;
+  private boolean dataExpired;
   private boolean orderPaid; // not derived from times, because the clocks of instances differ
   private int sequence = 1;
   private @Nullable UUID previousEventId;
@@ -104,8 +104,8 @@ class EmailRequest implements Persistable<UUID> {
     this.isPrivate = request.isPrivate();
     this.reference = request.reference();
     // An order names its customer itself, and is erased with its emails.
-    this.concerns =
-        (order != null || request.customerEmail() == null) ? null : request.customerEmail().value();
+    EmailAddress customer = order == null ? request.concerns() : null;
+    this.concerns = customer == null ? null : customer.value();
     this.data = message ? null : request.data();
     this.dataExpired = message; // so that version 0.4.0 does not render a template of this kind
     this.expiresAt = request.expiresAt();
@@ -124,6 +124,22 @@ class EmailRequest implements Persistable<UUID> {
             : requireNonNullElse(data, JsonNodeFactory.instance.objectNode());
     data = null;
     dataExpired = true; // so that version 0.3.0 does not send the email without its data
+  }
+
+  /** The column {@code data_expired} is set for every message and secret, for older releases. */
+  Content content() {
+    return message
+        ? new Content.Message()
+        : new Content.Template(dataExpired && secretData == null);
+  }
+
+  Visibility visibility() {
+    return Visibility.of(secret, isPrivate);
+  }
+
+  /** The API's field {@code private}, which a secret message without a reference also has. */
+  boolean isMarkedPrivate() {
+    return isPrivate;
   }
 
   boolean isExpired(Instant now) {

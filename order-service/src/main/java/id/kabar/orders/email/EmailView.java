@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.attachment.AttachmentView;
+import id.kabar.orders.attachment.MessageForm;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.Order;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -33,9 +34,14 @@ record EmailView(
     Instant createdAt,
     @Nullable Instant expiresAt,
     @Schema(description = "If true, data and attachments are not shown") boolean secret,
-    @Schema(description = "Present if GET /events/{eventId}/message returns its content")
+    @Schema(
+            description =
+                "Present if the shop has written the content. Without mime, GET /events/{eventId}/message returns it")
         @JsonInclude(Include.NON_DEFAULT)
         boolean message,
+    @Schema(description = "Present if GET /events/{eventId}/mime returns its content")
+        @JsonInclude(Include.NON_NULL)
+        @Nullable Boolean mime,
     @Schema(description = "Present if the message and its attachments are not shown")
         @JsonProperty("private")
         @JsonInclude(Include.NON_DEFAULT)
@@ -46,7 +52,11 @@ record EmailView(
         @Nullable String customerEmail) {
 
   static EmailView of(
-      EmailRequest email, @Nullable Order order, List<AttachmentView> files, boolean dataExpired) {
+      EmailRequest email,
+      @Nullable Order order,
+      List<AttachmentView> files,
+      @Nullable MessageForm form,
+      boolean dataExpired) {
     return new EmailView(
         email.id,
         email.eventId,
@@ -59,12 +69,13 @@ record EmailView(
         email.locale,
         email.data,
         dataExpired,
-        (email.secret || email.isPrivate) ? List.of() : files,
+        email.visibility().isConfidential() ? List.of() : files,
         email.createdAt,
         email.expiresAt,
-        email.secret,
-        email.message,
-        email.isPrivate,
+        email.visibility() == Visibility.SECRET,
+        email.content() instanceof Content.Message,
+        form == MessageForm.MIME ? true : null,
+        email.isMarkedPrivate(),
         email.reference,
         email.concerns);
   }

@@ -27,19 +27,22 @@ import tools.jackson.databind.JsonNode;
 @Component
 class MessageReader implements FieldReader<NewMessage> {
 
+  static final String NO_SUBJECT = "(no subject)";
   static final int MAX_SUBJECT = 500;
   static final int MAX_NAME = 100;
   private static final int MAX_BYTES = 1024 * 1024;
 
   private static final List<String> FIELDS =
-      List.of("subject", "text", "html", "fromName", "replyTo", "headers");
+      List.of("subject", "text", "html", "fromName", "replyTo", "headers", "mime");
 
   private static final List<String> HEADERS =
-      List.of("List-Unsubscribe", "List-Unsubscribe-Post", "In-Reply-To", "References");
+      List.of(
+          "List-Unsubscribe", "List-Unsubscribe-Post", "Precedence", "In-Reply-To", "References");
 
   /** Amazon SES has the lowest limit. */
-  private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]{1,870}");
+  private static final int MAX_HEADER = 870;
 
+  private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]{1," + MAX_HEADER + "}");
   private static final Pattern WHITESPACE = Pattern.compile("\\s+");
   private static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+");
   private static final Pattern NOT_IN_A_NAME = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}<>]+");
@@ -53,10 +56,29 @@ class MessageReader implements FieldReader<NewMessage> {
   }
 
   @Override
-  public NewMessage read(JsonNode value, String path, Fields fields) {
+  public @Nullable NewMessage read(JsonNode value, String path, Fields fields) {
     if (!value.isObject()) {
-      throw new InvalidValue("must be an object with subject, and text or html; MIME is not read");
+      throw new InvalidValue(
+          "must be an object with subject, and text or html; or with mime, the whole email in Base64");
     }
+    return value.hasNonNull("mime")
+        ? readMime(value, path, fields)
+        : readFields(value, path, fields);
+  }
+
+  private static @Nullable MimeMessage readMime(JsonNode value, String path, Fields fields) {
+    value.propertyNames().stream()
+        .filter(name -> !name.equals("mime") && !isAbsent(value.get(name)))
+        .limit(FIELDS.size())
+        .forEach(
+            name ->
+                fields.reject(
+                    path + "." + name, "must be omitted, because mime is the whole email"));
+    return fields.read(
+        path + ".mime", new Given(value, path, fields).string("mime"), MimeReader::read);
+  }
+
+  private static FieldsMessage readFields(JsonNode value, String path, Fields fields) {
     value.propertyNames().stream()
         .filter(name -> !FIELDS.contains(name))
         .limit(FIELDS.size())
@@ -66,10 +88,10 @@ class MessageReader implements FieldReader<NewMessage> {
     requireRoomFor(message.string("subject"), message.string("text"), message.string("html"));
     String subject = message.line("subject", NOT_IN_A_LINE, MAX_SUBJECT);
     if (subject == null) {
-      message.warn("subject", "is missing, so the email shows (no subject)");
+      message.warn("subject", "is missing, so the email shows " + NO_SUBJECT);
     }
-    return new NewMessage(
-        Objects.requireNonNullElse(subject, "(no subject)"),
+    return new FieldsMessage(
+        Objects.requireNonNullElse(subject, NO_SUBJECT),
         message.body("text"),
         message.body("html"),
         message.line("fromName", NOT_IN_A_NAME, MAX_NAME),
@@ -130,6 +152,9 @@ class MessageReader implements FieldReader<NewMessage> {
       String name =
           HEADERS.stream().filter(header.getKey()::equalsIgnoreCase).findAny().orElse(null);
       String value = WHITESPACE.matcher(header.getValue().stringValue("")).replaceAll(" ").strip();
+      if ("References".equals(name)) {
+        value = withoutMiddle(value);
+      }
       if (name == null) {
         warn.accept("were dropped, except for " + String.join(", ", HEADERS));
       } else if (HEADER_VALUE.matcher(value).matches()) {
@@ -139,6 +164,16 @@ class MessageReader implements FieldReader<NewMessage> {
       }
     }
     return kept;
+  }
+
+  /** Mail clients find a thread by its first id and its latest ones. */
+  private static String withoutMiddle(String references) {
+    if (references.length() <= MAX_HEADER) {
+      return references;
+    }
+    String first = references.substring(0, references.indexOf('>') + 1);
+    int latest = references.indexOf('<', references.length() - (MAX_HEADER - first.length() - 1));
+    return latest < 0 ? first : first + " " + references.substring(latest);
   }
 
   /** PHP encodes an empty map as an array. */
@@ -158,8 +193,22 @@ class MessageReader implements FieldReader<NewMessage> {
     }
 
     @Nullable String body(String name) {
-      String body = without(NOT_IN_A_BODY, name, "\uFFFD");
+      String body =
+          isSendable(string(name)) ? string(name) : without(NOT_IN_A_BODY, name, "\uFFFD");
       return body.isBlank() ? null : body;
+    }
+
+    /** Spares nearly every body the much slower search for {@link #NOT_IN_A_BODY}. */
+    private static boolean isSendable(String body) {
+      int i = 0;
+      while (i < body.length()) {
+        int c = body.codePointAt(i);
+        if (c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+          return false;
+        }
+        i += Character.charCount(c);
+      }
+      return true;
     }
 
     @Nullable String line(String name, Pattern forbidden, int max) {

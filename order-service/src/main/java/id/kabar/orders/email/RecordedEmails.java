@@ -2,8 +2,8 @@ package id.kabar.orders.email;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.attachment.AttachmentView;
 import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.attachment.MessageForm;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.order.Order;
@@ -53,7 +53,7 @@ public class RecordedEmails {
     caller.requireSecrets();
     return emails
         .findByIdOrEventId(id)
-        .filter(email -> email.secret)
+        .filter(email -> email.visibility() == Visibility.SECRET)
         .map(email -> email.reveal(clock.instant()));
   }
 
@@ -85,13 +85,20 @@ public class RecordedEmails {
   }
 
   private EmailView view(EmailRequest email) {
+    return switch (email.content()) {
+      case Content.Template data -> view(email, null, data.expired());
+      case Content.Message _ ->
+          attachments
+              .messageOf(email.eventId)
+              .map(stored -> view(email, stored.form(), !stored.available()))
+              .orElseGet(() -> view(email, null, true));
+    };
+  }
+
+  private EmailView view(EmailRequest email, @Nullable MessageForm form, boolean removed) {
     boolean expired =
-        email.secret
-            ? email.isExpired(clock.instant())
-            : email.message
-                ? attachments.messageOf(email.eventId).filter(AttachmentView::available).isEmpty()
-                : email.dataExpired;
-    return EmailView.of(email, orderOf(email), attachments.of(email.eventId), expired);
+        email.visibility() == Visibility.SECRET ? email.isExpired(clock.instant()) : removed;
+    return EmailView.of(email, orderOf(email), attachments.of(email.eventId), form, expired);
   }
 
   private @Nullable Order orderOf(EmailRequest email) {

@@ -136,7 +136,7 @@ class RequestedEmails {
     if (order != null
         && order.status() != OrderStatus.PAID
         && email.kind.equals("receipt")
-        && !email.message) {
+        && email.content() instanceof Content.Template) {
       warnings.add(UNPAID);
     }
     boolean expired = email.isExpired(email.createdAt);
@@ -147,7 +147,7 @@ class RequestedEmails {
     publisher.append(
         email.toEvent(order),
         origin,
-        (email.isErased(order) || (email.secret && expired)) ? null : request.content());
+        (email.isErased(order) || (request.isSecret() && expired)) ? null : request.content());
     return AcceptedEmail.of(email, order, warnings);
   }
 
@@ -168,12 +168,14 @@ class RequestedEmails {
     } else if (email.isRedirected(request, order)) {
       warnings.add(REDIRECTED);
     }
+    boolean message = email.content() instanceof Content.Message;
+    boolean secret = email.visibility() == Visibility.SECRET;
     // A mailer writes each message again, with other times and links, so that is no mistake.
-    if (email.isErased(order) || (email.message && request.message() != null)) {
+    if (email.isErased(order) || (message && request.message() != null)) {
       return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
     }
-    if (email.secret || email.message) { // a comparison would confirm a guessed code
-      warnings.add(email.secret ? SECRET_REPEATED : new InvalidField("message", UNCHANGED));
+    if (secret || message) { // a comparison would confirm a guessed code
+      warnings.add(secret ? SECRET_REPEATED : new InvalidField("message", UNCHANGED));
       return new Recorded<>(AcceptedEmail.of(email, order, warnings), false);
     }
     email
@@ -194,7 +196,7 @@ class RequestedEmails {
     if (email == null) {
       return false;
     }
-    if (email.secret || email.isPrivate) {
+    if (email.visibility().isConfidential()) {
       throw new InvalidRequest(
           "This email is secret or private, and never goes to another address.");
     }

@@ -6,6 +6,7 @@ import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.MayBeFuture;
 import id.kabar.orders.api.PlainText;
+import id.kabar.orders.attachment.MessageForm;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.customer.CustomerLocale;
 import id.kabar.orders.customer.EmailAddress;
@@ -79,7 +80,7 @@ record SendEmail(
     @Schema(
             type = "string",
             description =
-                "The customer whom an email to staff is about. Erasing the customer erases the email",
+                "The customer whom an email to staff is about. Erasing the customer erases the email. For a Cc or Bcc copy of message.mime, the first address of its To header by default",
             maxLength = 254)
         @Cosmetic
         @Nullable EmailAddress customerEmail)
@@ -87,18 +88,7 @@ record SendEmail(
 
   @Override
   public void crossCheck(Fields fields) {
-    if (message == null) {
-      if (kind == null && fields.areValid("message")) {
-        fields.reject("kind", "is required unless message has the subject, and text or html");
-      }
-    } else {
-      if (message.text() == null && message.html() == null && attachments == null) {
-        fields.reject("message.text", "is required unless there is html or an attachment");
-      }
-      if (data != null) {
-        fields.warn("data", "was dropped: a message is sent as it is, without a template");
-      }
-    }
+    checkContent(fields);
     fields.read("to", to, EmailAddress::asRecipient);
     if (isSecret() && to == null) {
       fields.reject("to", "is required for a secret email");
@@ -116,6 +106,36 @@ record SendEmail(
     }
   }
 
+  private void checkContent(Fields fields) {
+    switch (message) {
+      case null -> {
+        if (kind == null && fields.areValid("message", "message.mime")) {
+          fields.reject(
+              "kind", "is required unless message has mime, or the subject and text or html");
+        }
+      }
+      case FieldsMessage given -> {
+        if (given.text() == null && given.html() == null && attachments == null) {
+          fields.reject("message.text", "is required unless there is html or an attachment");
+        }
+        if (given.lacksImage(attachments)) {
+          fields.warn(
+              "message.html",
+              "has a cid: URL without its file, so that image is missing; add an attachment with this contentId");
+        }
+      }
+      case MimeMessage _ -> {
+        if (attachments != null) {
+          fields.reject(
+              "attachments", "must be omitted with message.mime; put the files into that email");
+        }
+      }
+    }
+    if (message != null && data != null) {
+      fields.warn("data", "was dropped: a message is sent as it is, without a template");
+    }
+  }
+
   String kindName() {
     return kind == null ? "message" : kind.value();
   }
@@ -125,9 +145,30 @@ record SendEmail(
     return message != null && reference == null && orderNumber == null;
   }
 
+  /** The customer whom an email to another recipient is about. */
+  @Nullable EmailAddress concerns() {
+    return customerEmail == null && message instanceof MimeMessage mime
+        ? mime.customerOfCopyTo(to).orElse(null)
+        : customerEmail;
+  }
+
   /** What is stored beside the event. */
   @Nullable NewAttachments content() {
-    return message == null ? attachments : NewAttachments.ofMessage(message.json(), attachments);
+    return message == null ? attachments : NewAttachments.of(stored(message), attachments);
+  }
+
+  NewAttachments.Message stored(NewMessage given) {
+    Visibility visibility = Visibility.of(isSecret(), isPrivate());
+    String subject = visibility.isConfidential() ? null : given.subject();
+    // Some applications add List-Unsubscribe to every email, also to receipts and secrets.
+    boolean bulk = visibility == Visibility.PRIVATE && given.hasBulkHeader();
+    return switch (given) {
+      case FieldsMessage it ->
+          new NewAttachments.Message(MessageForm.FIELDS, it.json(), subject, null, bulk);
+      case MimeMessage it ->
+          new NewAttachments.Message(
+              MessageForm.MIME, it.bytesFor(to), subject, it.mime().messageId(), bulk);
+    };
   }
 
   boolean isSecret() {

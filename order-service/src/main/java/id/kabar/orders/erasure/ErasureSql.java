@@ -97,7 +97,7 @@ final class ErasureSql {
       select count(*)
       from attachment
       where (aggregate_id = any(:orders::uuid[]) or event_id = any(:events::uuid[])) and sha256 is not null
-        and position <>
+        and position <
       """
           + AttachmentSql.MESSAGE;
 

@@ -1,11 +1,13 @@
 package id.kabar.orders.email;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import id.kabar.orders.api.Requests;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +21,7 @@ class MessageReaderTest {
     String fields =
         "'subject': '注文 \\u2066#1042\\u2069', 'text': '  {{a}}\\r\\n.\\n', 'html': ' <p>😀</p>\\n'";
 
-    NewMessage message = read(fields);
+    FieldsMessage message = read(fields);
 
     assertThat(message.subject()).isEqualTo("注文 \u2066#1042\u2069");
     assertThat(message.text()).isEqualTo("  {{a}}\r\n.\n");
@@ -33,7 +35,7 @@ class MessageReaderTest {
         "'subject': 'a\\r\\nBcc: x', 'text': 'a\\u0000\\ud800', 'fromName': 'Tea <x>%s'"
             .formatted("e".repeat(100));
 
-    NewMessage message = read(fields);
+    FieldsMessage message = read(fields);
 
     assertThat(message.subject()).isEqualTo("a Bcc: x");
     assertThat(message.text()).isEqualTo("a\uFFFD\uFFFD");
@@ -82,7 +84,7 @@ class MessageReaderTest {
   }
 
   @Test
-  void keepsOnlyFourHeadersAndUnfoldsThem() {
+  void keepsOnlyKnownHeadersAndUnfoldsThem() {
     String fields =
         """
         'subject': 'a', 'text': 'a', 'headers': {
@@ -98,6 +100,39 @@ class MessageReaderTest {
     assertThat(warnings(fields).get("message.headers"))
         .contains("except for", "lost In-Reply-To")
         .doesNotContain("Bcc");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" ", ""})
+  void longReferencesKeepTheFirstIdAndTheLatest(String separator) {
+    String ids =
+        IntStream.range(100, 200)
+            .mapToObj(i -> "<" + i + "@shop.example>")
+            .collect(joining(separator));
+
+    assertThat(read("'text': 'a', 'headers': {'References': '" + ids + "'}").header("References"))
+        .startsWith("<100@shop.example> <15")
+        .endsWith("<198@shop.example>" + separator + "<199@shop.example>")
+        .hasSizeBetween(850, 870);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <img src=\\"cid:logo@shop\\">                | false
+          <img src=cid:logo%40shop> acid:x cid:y     | false
+          <img src=cid:logo@shop><img src=CID:other> | true
+          <p style=background:url(cid:100%)>         | true
+          """)
+  void warnsOfAnImageWithoutItsFile(String html, boolean warned) {
+    String message = "'subject': 'a', 'html': '" + html + "'";
+    String logo = "'attachments': [{'name': 'a.txt', 'content': 'YQ==', 'cid': 'logo@shop'}]";
+
+    assertThat(Requests.warnings(request("'message': {" + message + "}, " + logo), SendEmail.class))
+        .hasSize(warned ? 1 : 0);
+    assertThat(warnings(message).get("message.html")).contains("cid:", "contentId");
   }
 
   @Test
@@ -120,7 +155,7 @@ class MessageReaderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          'message': 'Subject: a'                        | message      | MIME is not read
+          'message': 'Subject: a'                        | message      | or with mime
           'message': {'subject': 'a'}                    | message.text | is required unless
           'message': {'subject': 'a', 'html': ' '}       | message.text | is required unless
           'message': {'text': 'a', 'html': ['<p>']}      | message.html | must be a string
@@ -147,8 +182,9 @@ class MessageReaderTest {
         .hasMessageContainingAll("413", "1 MiB");
   }
 
-  private static NewMessage read(String fields) {
-    return Requests.read(request("'message': {" + fields + "}"), SendEmail.class).message();
+  private static FieldsMessage read(String fields) {
+    return (FieldsMessage)
+        Requests.read(request("'message': {" + fields + "}"), SendEmail.class).message();
   }
 
   private static Map<String, String> warnings(String fields) {

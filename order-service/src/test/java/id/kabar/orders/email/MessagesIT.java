@@ -1,5 +1,6 @@
 package id.kabar.orders.email;
 
+import static id.kabar.orders.email.GivenMessages.mime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -201,6 +202,72 @@ class MessagesIT {
 
     assertThat(send("'message': {'text': 'a', 'html': " + nested + "}").fieldsAtFault())
         .containsExactly("message.html");
+  }
+
+  @Test
+  void mimeMessageHasItsOwnRouteAndMarksItsEvent() throws IOException {
+    String headers = "Subject: z0ne\r\nMessage-ID: <1@shop>\r\nPrecedence: bulk\r\n";
+    Response email = send(mime(headers + "\r\né\r\n"));
+
+    assertThat(send(RESET).body()).as("repeated in the other form").isEqualTo(email.body());
+    assertThat(mimeOf(email).body())
+        .isEqualTo(headers + "X-Kabar-Envelope-To: " + customer + "\r\n\r\né\r\n");
+    assertThat(mimeOf(email).header("Content-Type")).contains("message/rfc822");
+    assertThat(message(email).status()).isEqualTo(404);
+    assertThat(shop.payloadOf(email.text("id")))
+        .contains("\"dataExpired\":true", "\"mime\":true,\"messageId\":\"<1@shop>\",\"bulk\":true")
+        .doesNotContain("attachmentCount");
+    assertRebuiltAsPublished(email);
+    assertThat(shop.get("/emails/" + email.text("id")).body())
+        .contains("\"mime\":true", "\"dataExpired\":false");
+    assertThat(stored()).as("a private subject").doesNotContain("z0ne");
+  }
+
+  @Test
+  void bccCopyIsErasedWithTheCustomerInItsToHeader() {
+    Response email =
+        shop.report(
+            "/emails",
+            "{'key': '%s', 'to': 'archive@shop.example', 'reference': 7, %s}",
+            key,
+            mime("To: Ani <" + customer + ">\nSubject: For z0ne\nMessage-ID: <z0ne@shop>\n\na"));
+    assertThat(stored()).contains("For z0ne");
+
+    assertThat(erase(customer).text("attachments")).isEqualTo("0");
+
+    assertThat(mimeOf(email).type()).isEqualTo("customer-erased");
+    assertThat(stored() + shop.payloadOf(email.text("id")))
+        .doesNotContain(customer, "z0ne", "7a306e65");
+  }
+
+  @Test
+  void largestMimeMessageFitsInARequestAndARow() {
+    String largest =
+        ("Subject: a\n\n" + ("x".repeat(75) + "?\n").repeat(100_000))
+            .substring(0, MimeReader.MAX_BYTES);
+    String body = "{%s, \"key\": \"%s\", \"to\": \"%s\"}";
+
+    assertThat(send(mime(largest + "x")).text("detail")).contains("7 MiB");
+    assertThat(shop.get("/rejected-reports").body()).contains("message/" + key);
+    Response email =
+        shop.post("/emails", body.formatted(mime(largest), key, customer), "Idempotency-Key", key);
+    byte[] row =
+        body.formatted(mime(largest), "row-" + key, customer).getBytes(StandardCharsets.UTF_8);
+
+    assertThat(email.status()).as(email.body()).isEqualTo(201);
+    assertThat(mimeOf(email).body().lines().skip(2).toList())
+        .isEqualTo(largest.lines().skip(1).toList());
+    assertThat(
+            reports.apply(
+                "email",
+                row,
+                GivenRows.withKey("1@" + GivenRows.unusedTime()),
+                Duration.ofHours(1)))
+        .isInstanceOf(Outcome.Accepted.class);
+  }
+
+  private Response mimeOf(Response email) {
+    return shop.get("/events/" + email.text("eventId") + "/mime");
   }
 
   private Response send(String fields) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.attachment.GivenAttachments;
+import id.kabar.orders.email.GivenMessages;
 import id.kabar.orders.report.GivenRows;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
@@ -311,8 +312,12 @@ class ApiAccessIT {
               """
                   .formatted(fields.length(), fields);
           String event = shop.post("/emails", body, ofShop).text("eventId");
-          for (String part : List.of("/message", "/attachments", "/attachments/0")) {
-            String path = "/events/" + event + part;
+          String mime =
+              "{\"key\": \"mime-%s\", \"to\": \"ani@secret.example\", %s %s}"
+                  .formatted(fields.length(), fields, GivenMessages.mime("Subject: z0ne"));
+          String mimeEvent = shop.post("/emails", mime, ofShop).text("eventId");
+          for (String part : List.of("/message", "/attachments", "/attachments/0", "/mime")) {
+            String path = "/events/" + (part.equals("/mime") ? mimeEvent : event) + part;
             assertThat(shop.get(path).status()).isEqualTo(401);
             assertThat(shop.get(path, ofShop).status()).as(fields + part).isEqualTo(status);
             assertThat(shop.get(path, ofService).body()).contains("z0ne");

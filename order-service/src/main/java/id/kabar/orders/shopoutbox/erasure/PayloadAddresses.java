@@ -10,6 +10,8 @@ import id.kabar.orders.api.JsonScan;
 import id.kabar.orders.api.JsonScan.Field;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.email.MimeMessage;
+import id.kabar.orders.email.MimeReader;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Payload;
 import java.io.ByteArrayInputStream;
@@ -49,19 +51,28 @@ final class PayloadAddresses {
   private final Map<String, Field> fields;
   private final String recipientField;
 
+  /** Present if its To header decides on the customer, because no other field names one. */
+  private final Optional<MimeMessage> mime;
+
   PayloadAddresses(Payload payload) {
     this.payload = payload;
     fields = JsonScan.fields(payload.open(), IDENTIFYING).orElse(Map.of());
     recipientField = fields.containsKey("to") ? "to" : "customerEmail";
+    mime =
+        hasValue("orderNumber") || addressIn("customerEmail").isPresent()
+            ? Optional.empty()
+            : MimeReader.headersIn(payload.start());
   }
 
   Optional<EmailAddress> recipient() {
     return addressIn(recipientField);
   }
 
-  /** The recipient, and the customer whom an email to staff is about. */
+  /** The recipient, and the customer whom an email to staff or a copy is about. */
   Stream<EmailAddress> persons() {
-    return PERSONS.stream().flatMap(name -> addressIn(name).stream());
+    return Stream.concat(
+        PERSONS.stream().flatMap(name -> addressIn(name).stream()),
+        mime.flatMap(it -> it.customerOfCopyTo(recipient().orElse(null))).stream());
   }
 
   /** Whether it is well-formed, and leaves the recipient to its order. */
@@ -140,6 +151,12 @@ final class PayloadAddresses {
     PERSONS.stream()
         .filter(name -> addressIn(name).filter(former::isSameMailbox).isPresent())
         .forEach(name -> values.put(name, quoted(current.value())));
+    // The former address stays in the To header, and must not become the customer of this row.
+    if (mime.flatMap(it -> it.customerOfCopyTo(current))
+        .filter(former::isSameMailbox)
+        .isPresent()) {
+      set(values, "customerEmail", quoted(current.value()));
+    }
     if (recipient().filter(former::isSameMailbox).isPresent()
         && fields.containsKey("orderNumber")
         && !fields.containsKey("to")) {
@@ -149,11 +166,16 @@ final class PayloadAddresses {
           (earlier.startsWith("[\"") ? earlier.substring(0, earlier.length() - 1) + "," : "[")
               + quoted(erased.stored())
               + "]";
-      if (values.replace(name, digests) == null) {
-        values.merge(recipientField, "," + quoted(name) + ":" + digests, String::concat);
-      }
+      set(values, name, digests);
     }
     return values;
+  }
+
+  /** A field that the payload lacks follows the recipient. */
+  private void set(Map<String, String> values, String name, String json) {
+    if (values.replace(name, json) == null) {
+      values.merge(recipientField, "," + quoted(name) + ":" + json, String::concat);
+    }
   }
 
   private ByteArrayInputStream bytes(int from, int to) {

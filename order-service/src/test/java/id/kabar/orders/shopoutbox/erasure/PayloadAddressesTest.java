@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.erasure;
 
+import static id.kabar.orders.email.GivenMessages.mime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,6 +71,32 @@ class PayloadAddressesTest {
     String json = "{\"to\": \"stock@example.com\", \"customerEmail\": \"ani@example.com\"}";
 
     assertThat(replace(json, ANI, BUDI)).contains(json.replace("ani@", "budi@"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, LIMIT / 2, LIMIT})
+  void copyOfAnySizeIsAboutTheCustomerInItsToHeaderUnlessAFieldNamesOne(int size) {
+    String json =
+        "{\"data\": {\"mime\": 1}, "
+            + mime("To: Ani <ani@example.com>\n\n" + "?".repeat(size))
+            + ", \"to\": \"budi@example.com\"%s}";
+
+    assertThat(addresses(json.formatted(""), LIMIT).persons()).containsExactly(BUDI, ANI);
+    assertThat(addresses(json.formatted(", malformed"), LIMIT).persons()).containsExactly(ANI);
+    assertThat(addresses(json.formatted(", \"orderNumber\": 1"), LIMIT).persons())
+        .containsExactly(BUDI);
+    assertThat(
+            addresses(json.formatted(", \"customerEmail\": \"citra@example.com\""), LIMIT)
+                .persons())
+        .containsExactly(BUDI, CITRA);
+  }
+
+  @Test
+  void readdressedMessageDoesNotBecomeACopyAboutItsFormerRecipient() {
+    String json = "{\"to\": \"ani@example.com\", " + mime("To: ani@example.com") + "}";
+
+    assertThat(addresses(replace(json, ANI, BUDI).orElseThrow(), LIMIT).persons())
+        .containsOnly(BUDI);
   }
 
   @Test

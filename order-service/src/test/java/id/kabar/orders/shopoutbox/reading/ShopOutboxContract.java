@@ -13,6 +13,7 @@ import id.kabar.orders.WholeService;
 import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.email.GivenMessages;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
@@ -1763,11 +1764,13 @@ public abstract class ShopOutboxContract {
     insert("email", "A", STANDALONE_EMAIL.replace("}", about));
     insert("email", "B", STANDALONE_EMAIL.replace("}", files + about));
     insert("email", "C", STANDALONE_EMAIL.replace("}", quote));
+    String copy = ", " + GivenMessages.mime("To: " + prefix + "x@example.com") + "}";
+    insert("email", "D", STANDALONE_EMAIL.replace("}", copy));
 
     erase(kabar, false);
 
     await().until(this::erasuresAreFinished);
-    assertThat(column("left(payload, 1)")).containsExactly(null, null, "{");
+    assertThat(column("left(payload, 1)")).containsExactly(null, null, "{", null);
   }
 
   private boolean erasuresAreFinished() {

@@ -1,0 +1,58 @@
+package id.kabar.orders.email;
+
+import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.TextRepair;
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.support.mime.RawMessage;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A whole email, as the shop's mail library has written it. */
+@Schema(description = "A whole email, which excludes attachments")
+public record MimeMessage(
+    @Schema(
+            implementation = String.class,
+            format = "byte",
+            description = "The headers and the body in Base64; at most 7 MiB before encoding")
+        RawMessage mime)
+    implements NewMessage {
+
+  private static final Pattern NOT_STORED = Pattern.compile("(?i)(Resent-)?Bcc|X-Kabar-.*");
+
+  @Override
+  public String subject() {
+    String subject = mime.text("Subject");
+    return subject.isEmpty()
+        ? MessageReader.NO_SUBJECT
+        : TextRepair.shortened(subject, MessageReader.MAX_SUBJECT, _ -> {});
+  }
+
+  @Override
+  public @Nullable String header(String name) {
+    return mime.value(name);
+  }
+
+  /** Whom a Cc or Bcc copy is about: the first valid address of To, unless To has the recipient. */
+  public Optional<EmailAddress> customerOfCopyTo(@Nullable EmailAddress recipient) {
+    List<EmailAddress> named =
+        mime.addresses("To").stream().flatMap(it -> ifValid(it.getAddress())).toList();
+    return recipient != null && named.stream().anyMatch(recipient::isSameMailbox)
+        ? Optional.empty()
+        : named.stream().findFirst();
+  }
+
+  private static Stream<EmailAddress> ifValid(String address) {
+    return Stream.ofNullable(new Fields().read("To", address, EmailAddress::readStored));
+  }
+
+  /** The stored bytes. By their recipient, notification-service detects a change of address. */
+  byte[] bytesFor(@Nullable EmailAddress to) {
+    RawMessage kept = mime.without(NOT_STORED.asMatchPredicate());
+    return (to == null ? kept : kept.with(RawMessage.ENVELOPE_TO, to.forMailServers().value()))
+        .toBytes();
+  }
+}

@@ -1,0 +1,98 @@
+package id.kabar.orders.email;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.JsonScan;
+import id.kabar.orders.api.Problem;
+import id.kabar.orders.attachment.Base64Text;
+import id.kabar.support.mime.RawMessage;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads {@code message.mime}. It checks only the headers, and no error quotes the email. */
+public final class MimeReader {
+
+  static final int MAX_BYTES = 7 * 1024 * 1024;
+  static final int MAX_HEADER_BYTES = 256 * 1024;
+
+  /** CRLF in place of LF could double the size. */
+  private static final int MAX_BYTES_WITH_CRLF = 8 * 1024 * 1024;
+
+  /** A file may start with a byte order mark, and with the separator line of an mbox. */
+  private static final Pattern PREAMBLE =
+      Pattern.compile("(\\xEF\\xBB\\xBF)?(From (?![ \\t]*:)[^\\r\\n]*\\r?\\n)?");
+
+  /** Any line with a colon looks like a header, so an email must have one of these. */
+  private static final Pattern USUAL_HEADER =
+      Pattern.compile("(?i)From|To|Cc|Bcc|Subject|Date|Message-ID|MIME-Version|Content-Type");
+
+  private static final Pattern BASE64 = Pattern.compile("[\\w+/-]{16}[\\w+/=\\r\\n-]*");
+
+  private MimeReader() {}
+
+  /** One email at a time, because it briefly needs three times its size. */
+  static synchronized MimeMessage read(String base64) {
+    Base64Text text = Base64Text.of(base64, "email");
+    requireAtMost(MAX_BYTES, text.size(), "(7 MiB) before Base64");
+    MimeMessage message = parse(text.decode());
+    requireAtMost(MAX_BYTES_WITH_CRLF, message.mime().size(), "(8 MiB) with CRLF line ends");
+    return message;
+  }
+
+  /** The headers of the email in a request that may be invalid or incomplete. */
+  public static Optional<MimeMessage> headersIn(byte[] request) {
+    String start = JsonScan.startOfString(request, "message", "mime", 2 * MAX_HEADER_BYTES);
+    try {
+      return start.isEmpty()
+          ? Optional.empty()
+          : Optional.of(parse(Base64Text.ofStart(start, "email").decode()));
+    } catch (InvalidValue notAnEmail) {
+      return Optional.empty();
+    }
+  }
+
+  private static void requireAtMost(int limit, int size, String measured) {
+    if (size > limit) {
+      throw Problem.BODY_TOO_LARGE.exception(
+          "The MIME message exceeds the limit of %s bytes %s. Send smaller files, or a link to them."
+              .formatted(limit, measured));
+    }
+  }
+
+  private static MimeMessage parse(byte[] bytes) {
+    String start = new String(bytes, 0, Math.min(bytes.length, 1024), ISO_8859_1);
+    Matcher preamble = PREAMBLE.matcher(start);
+    int skipped = preamble.lookingAt() ? preamble.end() : 0;
+    String fault = "it does not start with headers such as From, To or Subject";
+    try {
+      RawMessage email =
+          RawMessage.parse(
+              skipped == 0 ? bytes : Arrays.copyOfRange(bytes, skipped, bytes.length),
+              MAX_HEADER_BYTES);
+      if (email.names().stream().anyMatch(USUAL_HEADER.asMatchPredicate())) {
+        return new MimeMessage(email);
+      }
+    } catch (IllegalArgumentException malformed) {
+      fault = String.valueOf(malformed.getMessage());
+    }
+    throw new InvalidValue("is not an email: " + cause(start.substring(skipped).strip(), fault));
+  }
+
+  private static String cause(String start, String otherwise) {
+    if (start.startsWith("%PDF")) {
+      return "it is a PDF; attach it with your mail library, and encode the whole email";
+    }
+    if (start.startsWith("<")) {
+      return "it is HTML without headers; send it as message.html, or encode the whole email";
+    }
+    if (start.startsWith("{") || start.startsWith("[")) {
+      return "it is JSON; encode the headers and body that your mail library writes";
+    }
+    return BASE64.matcher(start).matches()
+        ? "it was probably encoded twice; apply Base64 only once"
+        : otherwise;
+  }
+}
