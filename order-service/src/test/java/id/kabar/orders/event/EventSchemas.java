@@ -64,7 +64,10 @@ public final class EventSchemas {
   /** The fields that an event's own class has: all except the summary of its attachments. */
   public static List<String> fieldsOf(String type) throws IOException {
     return JsonMapper.shared().readTree(schemaOf(type)).get("properties").propertyNames().stream()
-        .filter(name -> !name.startsWith("attachment") && !name.equals("messageBytes"))
+        .filter(
+            name ->
+                !name.startsWith("attachment")
+                    && !name.equals("messageBytes", "mime", "messageId", "bulk"))
         .toList();
   }
 
