@@ -67,7 +67,7 @@ public final class EventSchemas {
         .filter(
             name ->
                 !name.startsWith("attachment")
-                    && !name.equals("messageBytes", "mime", "messageId", "bulk"))
+                    && !List.of("messageBytes", "mime", "messageId", "bulk").contains(name))
         .toList();
   }
 
