@@ -782,7 +782,9 @@ CREATE TABLE public.rejected_report (
     first_at timestamp with time zone DEFAULT now() NOT NULL,
     last_at timestamp with time zone DEFAULT now() NOT NULL,
     problem json NOT NULL,
-    disputed_address text
+    disputed_address text,
+    email_reference text COLLATE pg_catalog."C",
+    address_digests bytea[]
 );
 
 ALTER TABLE public.rejected_report ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (

@@ -47,6 +47,7 @@ public record ShopOutbox(
       long id,
       String type,
       @Nullable String orderNumber,
+      @Nullable String reference,
       String status,
       Instant createdAt,
       @Nullable String error) {}

@@ -139,6 +139,7 @@ class Erasures implements ChangeType {
     jdbc.sql(ErasureSql.REASONS)
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
+    rejected.eraseFromSearch(customer);
     if (!request.formerOnly()) { // a corrected order keeps the same digest
       rejected.erase(customer);
     }

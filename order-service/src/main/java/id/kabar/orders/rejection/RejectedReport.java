@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     the shop's outbox also order, correction or unknown
  * @param orderId set if the request's path had one
  * @param reference of a refund or shipment; KIND/KEY of an email
+ * @param emailReference the reference in the request of an email
  */
 public record RejectedReport(
     long id,
@@ -20,6 +21,7 @@ public record RejectedReport(
     @Nullable UUID orderId,
     @Nullable String orderNumber,
     @Nullable String reference,
+    @Nullable String emailReference,
     int attempts,
     Instant firstAt,
     Instant lastAt,

@@ -41,6 +41,20 @@ final class RejectedReportSql {
       """
           + ("select id, " + IS_DISPUTE + " as dispute from report, given");
 
+  /** Salted with the report's id, so that the digests of one address cannot be linked. */
+  private static final String DIGEST = "sha256(convert_to(id || ' ' || mailbox, 'UTF8'))";
+
+  private static final String HAS_MAILBOX =
+      "(select " + DIGEST + " = any(address_digests) from cast(:mailbox as text) mailbox)";
+
+  static final String LABEL =
+      "update rejected_report set email_reference = :reference, address_digests = array(select "
+          + DIGEST
+          + " from unnest(cast(:mailboxes as text[])) mailbox) where id = :id";
+
+  static final String ERASE_DIGESTS =
+      "update rejected_report set address_digests = null where " + HAS_MAILBOX;
+
   /**
    * A report that was rejected without a valid reference is resolved by any reference. One that
    * named another customer is not resolved by a repeated report, which may be the other store's,
@@ -131,20 +145,20 @@ final class RejectedReportSql {
       """;
 
   /** The table is small enough to scan. The texts are in lower case and have no leading #. */
-  static final String BEGINNING_WITH =
+  static final String SEARCH =
       """
       select r.*
       from rejected_report r
       cross join lateral (
         select bool_or(name = text) as exact
-        from unnest(array[order_number, case kind when 'email' then substring(reference from '/(.*)') else reference end]) stored,
+        from unnest(array[order_number, email_reference, case kind when 'email' then substring(reference from '/(.*)') else reference end]) stored,
              lower(ltrim(stored, '# ')) name,
              unnest(cast(:texts as text[])) text
         where starts_with(name, text)) found
-      where exact is not null or cast(order_id as text) = any(:texts)
-      order by exact desc, last_at desc
-      limit :limit
-      """;
+      where exact is not null or cast(order_id as text) = any(:texts) or
+      """
+          + HAS_MAILBOX
+          + " order by exact desc, last_at desc limit :limit";
 
   static final String NEWEST =
       """
@@ -164,6 +178,15 @@ final class RejectedReportSql {
       from rejected_row
       join rejected_report r on r.id = report_id
       where r.id = :id and (r.order_number is not null or (r.kind = 'email' and r.reference ~ '/.'))
+      """;
+
+  /** Rows without a key share a report, whose reference is only that of the latest. */
+  static final String REFERENCES_OF_ROWS =
+      """
+      select row_key, email_reference
+      from rejected_row
+      join rejected_report r on r.id = report_id
+      where row_key = any(:rows) and email_reference is not null and r.reference ~ '/.'
       """;
 
   static final String HAS_ROW = "select exists (select from rejected_row where row_key = :row)";

@@ -1,5 +1,7 @@
 package id.kabar.orders.rejection;
 
+import static java.util.stream.Collectors.toMap;
+
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +78,11 @@ public class RejectedReports {
                     new Added(
                         row.getLong("id"), rejection.describeFully(), row.getBoolean("dispute")))
             .single();
+    jdbc.sql(RejectedReportSql.LABEL)
+        .param("id", added.id())
+        .param("reference", report.emailReference())
+        .param("mailboxes", report.mailboxes())
+        .update();
     if (rowKey != null) {
       release(rowKey, added.id()); // its previous attempt may belong to another report
     }
@@ -124,6 +132,11 @@ public class RejectedReports {
         .list();
   }
 
+  /** After this, the address finds no report. */
+  public void eraseFromSearch(EmailAddress address) {
+    jdbc.sql(RejectedReportSql.ERASE_DIGESTS).param("mailbox", address.mailbox()).update();
+  }
+
   /** The disputes stay. */
   public void erase(EmailAddress address) {
     record Dispute(long id, String orderNumber, String disputedAddress) {}
@@ -150,6 +163,17 @@ public class RejectedReports {
 
   public boolean hasRow(String rowKey) {
     return jdbc.sql(RejectedReportSql.HAS_ROW).param("row", rowKey).query(Boolean.class).single();
+  }
+
+  /** The references of the emails that these failed rows request, by row key. */
+  public Map<String, String> referencesOf(List<String> rowKeys) {
+    return jdbc
+        .sql(RejectedReportSql.REFERENCES_OF_ROWS)
+        .param("rows", rowKeys.toArray(String[]::new))
+        .query((row, _) -> Map.entry(row.getString(1), row.getString(2)))
+        .list()
+        .stream()
+        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
   }
 
   List<String> rowsOf(long id) {
@@ -179,9 +203,13 @@ public class RejectedReports {
         .list();
   }
 
-  /** Searches order numbers, references, keys and order ids; exact matches come first. */
-  public List<RejectedReport> beginningWith(List<String> texts) {
-    return jdbc.sql(RejectedReportSql.BEGINNING_WITH)
+  /**
+   * Searches by an address, an order id, or the beginning of a number, reference or key; exact
+   * matches come first.
+   */
+  public List<RejectedReport> search(String typed, List<String> texts) {
+    return jdbc.sql(RejectedReportSql.SEARCH)
+        .param("mailbox", Report.mailboxOf(typed))
         .param("texts", texts.toArray(String[]::new))
         .param("limit", MAX_LISTED)
         .query(RejectedReports::read)
@@ -235,6 +263,7 @@ public class RejectedReports {
         row.getObject("order_id", UUID.class),
         row.getString("order_number"),
         row.getString("reference"),
+        row.getString("email_reference"),
         row.getInt("attempts"),
         row.getObject("first_at", OffsetDateTime.class).toInstant(),
         row.getObject("last_at", OffsetDateTime.class).toInstant(),

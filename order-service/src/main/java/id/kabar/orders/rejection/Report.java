@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -25,13 +27,16 @@ import tools.jackson.databind.json.JsonMapper;
  * What identifies a report. Of a rejected one, it has what a possibly malformed body reveals.
  *
  * @param customer as the shop typed it, so it may be invalid
+ * @param to the recipient of an email, also as typed
  */
 public record Report(
     String kind,
     @Nullable UUID orderId,
     @Nullable String orderNumber,
     @Nullable String reference,
-    @Nullable EmailAddress customer) {
+    @Nullable EmailAddress customer,
+    @Nullable EmailAddress to,
+    @Nullable String emailReference) {
 
   public static final String CONFIRMATION = "confirmation";
   public static final String PAYMENT = "payment";
@@ -41,7 +46,7 @@ public record Report(
   public static final String EMAIL = "email";
 
   private static final Set<String> FIELDS =
-      Set.of("orderNumber", "reference", "payLater", "kind", "key", "customerEmail");
+      Set.of("orderNumber", "reference", "payLater", "kind", "key", "customerEmail", "to");
 
   /** The identifiers that the API accepts; any other text may be personal, or unfit for a log. */
   private static final Pattern IDENTIFIER =
@@ -49,16 +54,23 @@ public record Report(
 
   private static final Map<String, Pattern> OTHER_IDENTIFIERS =
       Map.of(
-          "kind", Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}"), // also with wrong separators
-          "key", Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"),
-          "customerEmail", Pattern.compile(".{1,400}"));
+          "kind",
+          Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}"), // also with wrong separators
+          "key",
+          Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,200}"),
+          "customerEmail",
+          Pattern.compile(".{1,400}"),
+          "to",
+          Pattern.compile(".{1,400}"));
+
+  private static final Pattern BETWEEN_ADDRESSES = Pattern.compile("[\\p{Z}\\p{C}<>,;]+");
 
   public Report(
       String kind,
       @Nullable UUID orderId,
       @Nullable String orderNumber,
       @Nullable String reference) {
-    this(kind, orderId, orderNumber, reference, null);
+    this(kind, orderId, orderNumber, reference, null, null, null);
   }
 
   /** The body of a request by id need not have the order's number. */
@@ -92,9 +104,42 @@ public record Report(
   }
 
   private static Report of(String kind, Map<String, String> fields) {
-    String typed = fields.get("customerEmail");
-    EmailAddress customer = typed == null ? null : new EmailAddress(typed);
-    return new Report(kind, null, fields.get("orderNumber"), referenceOf(kind, fields), customer);
+    return new Report(
+        kind,
+        null,
+        fields.get("orderNumber"),
+        referenceOf(kind, fields),
+        asTyped(fields.get("customerEmail")),
+        asTyped(fields.get("to")),
+        kind.equals(EMAIL) ? fields.get("reference") : null);
+  }
+
+  private static @Nullable EmailAddress asTyped(@Nullable String text) {
+    return text == null ? null : new EmailAddress(text);
+  }
+
+  /** Its addresses, and those within an invalid one such as {@code Ani <ani@example.com>}. */
+  String[] mailboxes() {
+    return Stream.of(customer, to)
+        .filter(Objects::nonNull)
+        .map(EmailAddress::value)
+        .flatMap(
+            typed ->
+                Stream.concat(
+                    Stream.of(typed),
+                    BETWEEN_ADDRESSES.splitAsStream(typed).filter(it -> it.contains("@"))))
+        .map(Report::mailboxOf)
+        .distinct()
+        .toArray(String[]::new);
+  }
+
+  /** The form that all spellings of an address share, even of an invalid one. */
+  static String mailboxOf(String typed) {
+    try {
+      return EmailAddress.readStored(typed).mailbox();
+    } catch (InvalidValue invalid) {
+      return typed.replaceAll("\\p{C}", "").toLowerCase(Locale.ROOT);
+    }
   }
 
   /** What a rejected report may keep of its address; null if that is invalid. */

@@ -55,7 +55,7 @@ class Search {
     found.forEach(match -> distinct.putIfAbsent(match.id(), match));
     return new Result(
         distinct.values().stream().limit(MAX_MATCHES).toList(),
-        rejected.beginningWith(text.forms()),
+        rejected.search(text.text(), text.forms()),
         distinct.size() > MAX_MATCHES);
   }
 

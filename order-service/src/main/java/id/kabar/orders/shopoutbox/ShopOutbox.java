@@ -68,7 +68,12 @@ public class ShopOutbox implements FailedRows {
       @Nullable String orderNumber,
       String status,
       Instant createdAt,
-      @Nullable String error) {}
+      @Nullable String error) {
+
+    public String key() {
+      return Row.key(id, createdAt.toEpochMilli());
+    }
+  }
 
   /** The message names the cause and the fix. */
   public static final class Unavailable extends RuntimeException {

@@ -117,6 +117,38 @@ class SearchIT {
   }
 
   @Test
+  void findsARejectedEmailByItsInvalidAddressAndByItsReference() {
+    shop.report(
+        "/emails",
+        "{'kind': 'note', 'key': 'k%s', 'reference': '#%s', 'to': '%s@gmail'}",
+        lower,
+        upper,
+        lower);
+
+    assertThat(List.of(lower, upper + "@GMAIL"))
+        .allSatisfy(
+            text ->
+                assertThat(search(text).get("rejectedReports").findValuesAsString("emailReference"))
+                    .containsExactly("#" + upper));
+    assertThat(search(lower + "@gmail.example").get("rejectedReports")).isEmpty();
+  }
+
+  @Test
+  void findsRejectedReportsByAnAddressInThemUntilItIsErased() {
+    request("k" + lower, "Ani <" + address + ">\\u0000");
+    shop.report("/payments", "{'orderNumber': 'n%s', 'customerEmail': '%s'}", lower, address);
+
+    assertThat(search(address).get("rejectedReports").findValuesAsString("kind"))
+        .containsExactly("payment", "email");
+    assertThat(shop.sql().queryForList("select r::text from rejected_report r", String.class))
+        .noneMatch(row -> row.contains(address));
+
+    shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
+
+    assertThat(search(address).get("rejectedReports")).isEmpty();
+  }
+
+  @Test
   void namesFormerAddressesUntilTheCustomerIsErased() {
     String order = pay(upper);
     String email = request(upper, address).text("eventId");

@@ -38,6 +38,7 @@ record BacklogView(
       long id,
       String type,
       @Nullable String orderNumber,
+      @Schema(description = "Of a failed email") @Nullable String reference,
       @Schema(allowableValues = {"waiting", "failed"}) String status,
       Instant createdAt,
       @Schema(description = "Why it failed, or what it waits for") @Nullable String error) {
@@ -45,12 +46,13 @@ record BacklogView(
     /** Any other text may be personal, as when the shop has swapped type and payload. */
     private static final Pattern TYPE = Pattern.compile("[A-Za-z_. -]{1,30}");
 
-    static Row of(ShopOutbox.Entry row) {
+    static Row of(ShopOutbox.Entry row, @Nullable String reference) {
       String type = requireNonNullElse(row.type(), "").strip();
       return new Row(
           row.id(),
           TYPE.matcher(type).matches() ? type : "(invalid)",
           row.orderNumber(),
+          reference,
           row.status(),
           row.createdAt(),
           row.error());
@@ -62,7 +64,7 @@ record BacklogView(
       boolean keepsChanges,
       ChangeRows.Recovered recovered,
       ShopOutbox.Backlog backlog,
-      List<ShopOutbox.Entry> rows,
+      List<Row> rows,
       @Nullable UncheckedPeriod unchecked,
       boolean keepsOutcomes) {
     return new BacklogView(
@@ -75,7 +77,7 @@ record BacklogView(
         backlog.late(),
         backlog.failed(),
         seconds(backlog.oldestFailed()),
-        rows.stream().map(Row::of).toList(),
+        rows,
         unchecked,
         keepsOutcomes && backlog.problem() == null);
   }

@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.web;
 
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import io.swagger.v3.oas.annotations.Operation;
@@ -37,11 +38,14 @@ class ShopOutboxController {
   private final ShopOutbox outbox;
   private final RecoveryState recovery;
   private final ChangeRows changes;
+  private final RejectedReports rejected;
 
-  ShopOutboxController(ShopOutbox outbox, RecoveryState recovery, ChangeRows changes) {
+  ShopOutboxController(
+      ShopOutbox outbox, RecoveryState recovery, ChangeRows changes, RejectedReports rejected) {
     this.outbox = outbox;
     this.recovery = recovery;
     this.changes = changes;
+    this.rejected = rejected;
   }
 
   @Tag(name = "orders")
@@ -58,9 +62,15 @@ class ShopOutboxController {
         recovery.keepsChanges(),
         changes.recovered(),
         backlog,
-        empty ? List.of() : outbox.oldest(MAX_LISTED),
+        empty ? List.of() : oldestRows(),
         recovery.unchecked().orElse(null),
         outbox.keepsOutcomes());
+  }
+
+  private List<BacklogView.Row> oldestRows() {
+    List<ShopOutbox.Entry> rows = outbox.oldest(MAX_LISTED);
+    var references = rejected.referencesOf(rows.stream().map(ShopOutbox.Entry::key).toList());
+    return rows.stream().map(row -> BacklogView.Row.of(row, references.get(row.key()))).toList();
   }
 
   @Tag(name = "operators")

@@ -58,6 +58,18 @@ class ShopOutboxOperatorsIT {
   }
 
   @Test
+  void failedEmailIsListedWithItsReference() {
+    String row =
+        failedRow(
+            "email",
+            "{\"kind\": \"note\", \"key\": \"k#\", \"reference\": \"#\", \"to\": \"ani@gmail\"}"
+                .replace("#", number));
+
+    assertThat(backlog().at("/rows/0/reference").asString()).isEqualTo(number);
+    assertThat(act(row + "/dismiss", "").status()).isEqualTo(200);
+  }
+
+  @Test
   void failedRowIsListedAndRetriedWithACorrectedPayload() {
     String row = failedRow("payment", payment(-1));
     assertThat(backlog().toString())

@@ -72,7 +72,7 @@ public record ShopBacklog(JsonNode json) {
           row.path("id"),
           Table.text(row, "status"),
           Table.text(row, "type"),
-          Table.text(row, "orderNumber"),
+          Table.text(row, row.hasNonNull("orderNumber") ? "orderNumber" : "reference"),
           Order.time(row, "createdAt"),
           Table.text(row, "error"));
     }

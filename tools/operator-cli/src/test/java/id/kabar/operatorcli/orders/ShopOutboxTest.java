@@ -25,17 +25,19 @@ class ShopOutboxTest {
   void listsTheRowsWithTheirErrors() throws IOException {
     String report =
         """
-        {"shopOutbox":{"enabled":true,"waiting":2,"oldestWaitingSeconds":3,"failed":1,"oldestFailedSeconds":7300,
+        {"shopOutbox":{"enabled":true,"waiting":2,"oldestWaitingSeconds":3,"failed":2,"oldestFailedSeconds":7300,
          "rows":[{"id":17,"type":"payment","orderNumber":"100%s","status":"failed",
-                  "createdAt":"2026-12-01T00:00:00Z","error":"totalAmount is required"}]}}
+                  "createdAt":"2026-12-01T00:00:00Z","error":"totalAmount is required"},
+                 {"id":18,"type":"email","reference":"1042","status":"failed","createdAt":"2026-12-01T00:00:00Z"}]}}
         """;
     try (var deployment = new FakeDeployment(report)) {
       var result = deployment.kabar("shop-outbox");
 
       assertThat(result.code()).isOne();
       assertThat(result.output())
-          .containsSubsequence("2  waiting", "3 s", "1  failed", "2 h")
-          .containsSubsequence("17", "payment", "100%s", "totalAmount is required", "2 newer rows");
+          .containsSubsequence("2  waiting", "3 s", "2  failed", "2 h")
+          .containsSubsequence("17", "payment", "100%s", "totalAmount is required", "2 newer rows")
+          .containsPattern("email +1042");
     }
   }
 
