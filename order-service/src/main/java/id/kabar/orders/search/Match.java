@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "SearchMatch")
 record Match(
     UUID id,
+    @Schema(description = "Of an email") @Nullable UUID eventId,
+    @Schema(description = "Of an email that has an order") @Nullable UUID orderId,
     @Nullable String orderNumber,
     @Nullable String kind,
     @Nullable String key,

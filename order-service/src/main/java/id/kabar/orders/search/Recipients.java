@@ -1,5 +1,7 @@
 package id.kabar.orders.search;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.ErasedAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.ResultSet;
@@ -12,8 +14,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The numbers, keys and addresses of many orders and requested emails, for one page of a list. */
+/**
+ * The numbers, keys, addresses and subjects of many orders and requested emails, for one page of a
+ * list.
+ */
 @Component
 class Recipients {
 
@@ -37,8 +44,11 @@ class Recipients {
       String key,
       @Nullable String reference,
       @Schema(description = "Whether it goes to the address of its order") boolean toCustomer,
-      @Schema(description = "Its own address, unless that was erased")
-          @Nullable String recipient) {}
+      @Schema(description = "Its own address, unless that was erased") @Nullable String recipient,
+      @Schema(description = "Whether the shop has written it") boolean message,
+      @JsonProperty("private") boolean isPrivate,
+      @Schema(description = "Of a message, unless it is private, secret, expired or erased")
+          @Nullable String subject) {}
 
   private final JdbcClient jdbc;
 
@@ -50,7 +60,32 @@ class Recipients {
   Found of(UUID[] ids) {
     return new Found(
         jdbc.sql(SearchSql.ORDERS).param("ids", ids).query(Recipients::order).list(),
-        jdbc.sql(SearchSql.EMAILS).param("ids", ids).query(OfEmail.class).list());
+        jdbc.sql(SearchSql.EMAILS)
+            .param("ids", ids)
+            .param("message", AttachmentSql.MESSAGE)
+            .query(Recipients::email)
+            .list());
+  }
+
+  private static OfEmail email(ResultSet row, int number) throws SQLException {
+    byte[] start = row.getBytes("start");
+    return new OfEmail(
+        row.getObject("event_id", UUID.class),
+        row.getString("kind"),
+        row.getString("key"),
+        row.getString("reference"),
+        row.getBoolean("to_customer"),
+        row.getString("recipient"),
+        row.getBoolean("message"),
+        row.getBoolean("private"),
+        start == null ? row.getString("subject") : subjectIn(start));
+  }
+
+  private static @Nullable String subjectIn(byte[] startOfJson) {
+    try (JsonParser parser = JsonMapper.shared().createParser(startOfJson)) {
+      parser.nextToken();
+      return "subject".equals(parser.nextName()) ? parser.nextStringValue() : null;
+    }
   }
 
   private static OfOrder order(ResultSet row, int number) throws SQLException {

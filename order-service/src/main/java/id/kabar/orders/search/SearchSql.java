@@ -8,7 +8,7 @@ final class SearchSql {
   /** Follows a query {@code found} of ids of orders or of emails. */
   private static final String DESCRIBE_FOUND =
       """
-      select found.id, o.order_number, e.kind, e.key, e.reference, found.matched_by, found.exact,
+      select found.id, e.event_id, e.order_id, o.order_number, e.kind, e.key, e.reference, found.matched_by, found.exact,
              nullif(coalesce(e.recipient, o.customer_email), 'erased@kabar.invalid') as recipient,
              coalesce(e.created_at, o.created_at) as created_at
       from found
@@ -97,11 +97,22 @@ final class SearchSql {
       where id = any(:ids)
       """;
 
+  /**
+   * The name of a message's row is its subject. Version 0.5.0 stored that only as the first field
+   * of the content, in at most 6,000 bytes.
+   */
   static final String EMAILS =
       """
       select event_id, kind, key, reference, recipient is null as to_customer,
-             nullif(recipient, 'erased@kabar.invalid') as recipient
-      from email_request
+             nullif(recipient, 'erased@kabar.invalid') as recipient,
+             message or private as message, private, m.name as subject, m.start
+      from email_request e
+      left join lateral (
+        select nullif(name, 'message.json') as name,
+               case when name = 'message.json' and content_type = 'application/json' then substring(content for 6100) end as start
+        from attachment
+        where event_id = e.event_id and position >= :message and not e.private and not e.secret
+        limit 1) m on true
       where event_id = any(:ids)
       """;
 

@@ -169,6 +169,38 @@ class SearchIT {
   }
 
   @Test
+  void listsTheSubjectOfAMessageUntilItIsErased() {
+    String event = message("'reference': '" + upper + "'", "Pesanan №7 <b>");
+
+    assertThat(search(upper).at("/matches/0/eventId").asString()).isEqualTo(event);
+    assertThat(listed(event).get("subject").asString()).isEqualTo("Pesanan №7 <b>");
+
+    shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
+
+    assertThat(listed(event).get("subject").isNull()).isTrue();
+  }
+
+  @Test
+  void readsTheLongestSubjectFromAMessageOfVersion050() {
+    String subject = "🎁".repeat(500);
+    String event = message("'reference': '7'", subject);
+    shop.sql()
+        .update("update attachment set name = 'message.json' where event_id = ?::uuid", event);
+
+    assertThat(listed(event).get("subject").asString()).isEqualTo(subject);
+  }
+
+  @Test
+  void listsNoSubjectOfAPrivateOrSecretMessage() {
+    String hidden = message("'kind': 'reset'", "Code z0ne");
+    String secret = message("'reference': '7', 'secret': true", "Code z0ne");
+
+    assertThat(listed(hidden).get("private").asBoolean()).isTrue();
+    assertThat(List.of(listed(hidden), listed(secret), search(address)))
+        .allSatisfy(shown -> assertThat(shown.toString()).contains(address).doesNotContain("z0ne"));
+  }
+
+  @Test
   void rejectsWhatCannotBeSearchedFor() {
     assertThat(List.of("", "%23%20", "a%00b", "a".repeat(301)))
         .allSatisfy(q -> assertThat(shop.get("/search?q=" + q).fieldsAtFault()).containsOnly("q"));
@@ -200,5 +232,22 @@ class SearchIT {
         .valueStream()
         .map(match -> match.get("id").asString() + " " + match.get("matchedBy").asString())
         .toList();
+  }
+
+  /** Returns its event id. */
+  private String message(String fields, String subject) {
+    return shop.report(
+            "/emails",
+            "{'key': '%s', 'to': '%s', %s, 'message': {'html': '%s', 'subject': '%s'}}",
+            UUID.randomUUID(),
+            address,
+            fields,
+            "é".repeat(7000),
+            subject)
+        .text("eventId");
+  }
+
+  private JsonNode listed(String event) {
+    return shop.get("/search/recipients?ids=" + event).json().at("/emails/0");
   }
 }
