@@ -3,6 +3,7 @@ package id.kabar.support.mime;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
@@ -13,14 +14,18 @@ import java.io.UnsupportedEncodingException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable email in the format of RFC 5322. Every header that is not edited keeps its bytes and
- * its place, which Jakarta Mail's own classes do not guarantee. Edited copies share the body.
+ * its place, which Jakarta Mail's own classes do not guarantee. Edited copies share the body. An
+ * edit removes each DKIM signature that it breaks.
  */
 public final class RawMessage {
 
@@ -28,6 +33,7 @@ public final class RawMessage {
   public static final String ENVELOPE_TO = "X-Kabar-Envelope-To";
 
   private static final Pattern NAME = Pattern.compile("([!-9;-~]+)[ \\t]*:");
+  private static final Pattern SIGNED_HEADERS = Pattern.compile("(?:^|;)h=([^;]*)");
   private static final String CRLF = "\r\n";
 
   /**
@@ -40,6 +46,15 @@ public final class RawMessage {
     String value() {
       String unfolded = lines.substring(lines.indexOf(':') + 1).replace(CRLF, "");
       return new String(unfolded.getBytes(ISO_8859_1), UTF_8).strip();
+    }
+
+    boolean signsAnyOf(Set<String> lowerCaseNames) {
+      if (!name.equalsIgnoreCase("DKIM-Signature")) {
+        return false;
+      }
+      Matcher signed = SIGNED_HEADERS.matcher(lowerCase(value()).replaceAll("\\s", ""));
+      return signed.find()
+          && Stream.of(signed.group(1).split(":", -1)).anyMatch(lowerCaseNames::contains);
     }
   }
 
@@ -191,9 +206,10 @@ public final class RawMessage {
     String folded = MimeUtility.fold(name.length() + 2, value.replaceAll("\\p{Cc}+", " "));
     String lines = new String((name + ": " + folded + CRLF).getBytes(UTF_8), ISO_8859_1);
     long place = headers.stream().takeWhile(it -> !it.name.equalsIgnoreCase(name)).count();
-    List<Header> edited = new ArrayList<>(without(name).headers);
+    List<Header> edited = new ArrayList<>(headers);
+    edited.removeIf(it -> it.name.equalsIgnoreCase(name));
     edited.add((int) place, new Header(name, lines));
-    return new RawMessage(edited, source, bodyStart);
+    return edited(edited.stream(), Stream.of(name));
   }
 
   public RawMessage without(String name) {
@@ -202,8 +218,25 @@ public final class RawMessage {
 
   /** Removes the headers whose names, as they were written, match. */
   public RawMessage without(Predicate<String> name) {
-    return new RawMessage(
-        headers.stream().filter(it -> !name.test(it.name)).toList(), source, bodyStart);
+    return edited(
+        headers.stream().filter(it -> !name.test(it.name)), names().stream().filter(name));
+  }
+
+  private RawMessage edited(Stream<Header> result, Stream<String> changedNames) {
+    Set<String> changed = changedNames.map(RawMessage::lowerCase).collect(toSet());
+    return new RawMessage(result.filter(it -> !it.signsAnyOf(changed)).toList(), source, bodyStart);
+  }
+
+  private static String lowerCase(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+
+  public boolean hasAsciiBody() {
+    int i = bodyStart;
+    while (i < source.length && source[i] >= 0) {
+      i++;
+    }
+    return i == source.length;
   }
 
   public int size() {

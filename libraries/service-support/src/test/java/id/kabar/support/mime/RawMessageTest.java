@@ -33,6 +33,17 @@ class RawMessageTest {
   }
 
   @Test
+  void editRemovesOnlyASignatureThatItBreaks() {
+    var email = parse("DKIM-Signature: bh=cc; h = From :\n To:Sender; b=x\nTo: a\nCc: b\n\n");
+
+    assertThat(email.without("Cc").without("Sender").with("X-A", "1").names())
+        .contains("DKIM-Signature");
+    assertThat(email.with("To", "c").names()).containsExactly("To", "Cc");
+    assertThat(email.without("to").names()).containsExactly("Cc");
+    assertThat(email.with("Sender", "c").names()).doesNotContain("DKIM-Signature");
+  }
+
+  @Test
   void valueCannotAddAHeader() {
     byte[] edited = parse("A: 1\n\n").with("B", "x\r\nBcc: a@b.example").toBytes();
 
