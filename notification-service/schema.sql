@@ -94,7 +94,7 @@ $$;
 
 COMMENT ON FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text) IS 'Only versions up to 0.5.0 call this function.';
 
-CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint, configured_sender boolean, former_bodies boolean)
+CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint, sender_form text, former_bodies boolean)
     LANGUAGE plpgsql
     AS $$
 #variable_conflict use_column
@@ -135,7 +135,7 @@ begin
             origin_offset = excluded.origin_offset,
             origin_at = excluded.origin_at
         where e.event_id = any(taken_over) -- not a row that another transaction has just inserted
-        returning event_id, configured_sender, former_bodies
+        returning event_id, sender_form, former_bodies
     ), held as (
         update inbox
         set due_at = now() + lifetime, job_id = null
@@ -145,7 +145,7 @@ begin
            case when p.unknown_since is not null then (
                select count(*) from attempt where event_id = c.event_id and outcome_unknown and at >= p.unknown_since)
            end,
-           c.configured_sender, c.former_bodies
+           c.sender_form, c.former_bodies
     from claimed c
     left join unnest(earlier) p using (event_id);
 end $$;
@@ -444,7 +444,7 @@ CREATE TABLE public.processed_event (
     overridden_unknown_since timestamp with time zone,
     confirmed_by text,
     warnings text,
-    configured_sender boolean DEFAULT false NOT NULL,
+    sender_form text DEFAULT 'OWN'::text NOT NULL,
     former_bodies boolean DEFAULT false NOT NULL,
     CONSTRAINT processed_event_claimed CHECK (((state = 'SENDING'::text) = ((owner IS NOT NULL) AND (claim_expires_at IS NOT NULL)))),
     CONSTRAINT processed_event_sent CHECK (((state = 'SENT'::text) = ((provider_message_id IS NOT NULL) AND (sent_at IS NOT NULL))))

@@ -1,16 +1,16 @@
 -- A request that is repeated under an idempotency key must be identical, so the ledger keeps what decides its form.
--- configured_sender: the provider has rejected the message's own sender or reply address.
+-- sender_form: how much of a message's own sender is left after the provider's rejections; a name of SenderForm.
 -- former_bodies: version 0.5.0 or older made the first attempt of the unknown outcome. The first default marks the
 -- existing rows without rewriting them.
 alter table processed_event
-    add column configured_sender boolean not null default false,
+    add column sender_form text not null default 'OWN',
     add column former_bodies boolean not null default true;
 alter table processed_event alter column former_bodies set default false;
 
 -- Claims waiting emails that the caller has locked. Returns each with its earlier unknown outcomes and its request's form.
 create function claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean)
     returns table (event uuid, unknown_since timestamptz, unknown_provider text, unknown_attempts bigint,
-                   configured_sender boolean, former_bodies boolean)
+                   sender_form text, former_bodies boolean)
     language plpgsql as $$
 #variable_conflict use_column
 declare
@@ -50,7 +50,7 @@ begin
             origin_offset = excluded.origin_offset,
             origin_at = excluded.origin_at
         where e.event_id = any(taken_over) -- not a row that another transaction has just inserted
-        returning event_id, configured_sender, former_bodies
+        returning event_id, sender_form, former_bodies
     ), held as (
         update inbox
         set due_at = now() + lifetime, job_id = null
@@ -60,7 +60,7 @@ begin
            case when p.unknown_since is not null then (
                select count(*) from attempt where event_id = c.event_id and outcome_unknown and at >= p.unknown_since)
            end,
-           c.configured_sender, c.former_bodies
+           c.sender_form, c.former_bodies
     from claimed c
     left join unnest(earlier) p using (event_id);
 end $$;

@@ -75,6 +75,13 @@ public final class GivenRequestedEmail {
     return email;
   }
 
+  /** A MIME message with a reference. {@link GivenOrders#files} serves its content. */
+  public static GivenRequestedEmail mime(String to) {
+    var email = message(UUID.randomUUID().toString(), "");
+    email.event.put("mime", true).put("customerEmail", to);
+    return email;
+  }
+
   public static GivenRequestedEmail ofOrder(UUID order, String kind, String key, String to) {
     var email = new GivenRequestedEmail(order, kind, key, to);
     email.event.putObject("details").putObject("data").put("product", "Sarong " + key);

@@ -8,6 +8,7 @@ import id.kabar.notification.attachment.Download.CustomerErased;
 import id.kabar.notification.attachment.Download.Impossible;
 import id.kabar.notification.attachment.Download.Lost;
 import id.kabar.notification.attachment.Download.Unavailable;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -16,6 +17,7 @@ import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Deadline;
 import id.kabar.support.digest.Sha256;
+import id.kabar.support.mime.RawMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -120,12 +122,11 @@ public class Downloads {
    * @throws OrderLookupFailed if order-service is unavailable, or has lost the email
    * @throws UnreadableRecord if the message has expired
    */
-  public Optional<Message> message(UUID event, long bytes) {
-    Duration timeout = bytes > MAX_SMALL_BYTES ? LARGE_TIMEOUT : SMALL_TIMEOUT;
+  public Optional<Message> message(UUID event, Content.Message announced) {
+    boolean mime = announced instanceof Content.Mime;
+    Duration timeout = announced.bytes() > MAX_SMALL_BYTES ? LARGE_TIMEOUT : SMALL_TIMEOUT;
     try {
-      return Optional.of(
-          unlessPaused(
-              timeout, () -> client.get(Message.class, timeout, "/events/{event}/message", event)));
+      return Optional.of(unlessPaused(timeout, () -> inEitherForm(event, mime, timeout)));
     } catch (OrderServiceException e) {
       if (ERASED.equals(e.problem())) {
         return Optional.empty();
@@ -135,9 +136,37 @@ public class Downloads {
             "the message has expired (orders.attachments.retention); request the email again with a new key");
       }
       throw e.status() == 404
-          ? orders.notFound(event, "messages require order-service 0.5.0; upgrade it")
+          ? orders.notFound(
+              event,
+              mime
+                  ? "MIME messages require order-service 0.6.0; upgrade it"
+                  : "messages require order-service 0.5.0; upgrade it")
           : new OrderLookupFailed("Waiting for the message: " + e.getMessage(), false);
     }
+  }
+
+  /** After a restore of its database, the shop may have repeated the request in the other form. */
+  private Message inEitherForm(UUID event, boolean mime, Duration timeout) {
+    try {
+      return inForm(event, mime, timeout);
+    } catch (OrderServiceException missing) {
+      if (missing.status() != 404) {
+        throw missing;
+      }
+      try {
+        return inForm(event, !mime, timeout);
+      } catch (OrderServiceException e) {
+        throw e.status() == 410 ? e : missing;
+      }
+    }
+  }
+
+  private Message inForm(UUID event, boolean mime, Duration timeout) {
+    return mime
+        ? new Message.Mime(
+            RawMessage.parse(
+                client.download("message/rfc822", timeout, "/events/{event}/mime", event)))
+        : client.get(Message.Fields.class, timeout, "/events/{event}/message", event);
   }
 
   private <T> T unlessPaused(Duration timeout, Supplier<T> requests) {

@@ -1,13 +1,17 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.settings.Mailbox;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -53,15 +58,26 @@ public class EmailComposer {
   }
 
   /**
-   * Whether a rejection of this email's sender may concern only its brand. A message has a name and
-   * a reply address of its own, but shares the sender's address.
+   * Whether a rejection of this email's sender may concern only its brand. For a message, that
+   * depends on the brand's address alone: {@link #senderFallback} covers the rest.
    */
-  public boolean hasOwnSender(Envelope envelope, Email email) {
-    return hasBrandSender(email)
-        && !(StoredEvent.of(envelope.data()).content() instanceof Content.Message
-            && Mailbox.parse(email.from())
-                .address()
-                .equals(Mailbox.parse(templates.branding(null).from()).address()));
+  public boolean hasOwnSender(Envelope envelope, Outgoing email) {
+    var event = StoredEvent.of(envelope.data());
+    return event.content() instanceof Content.Message
+        ? !senderOf(kinds.brandOf(envelope.type(), event)).hasSameAddress(senderOf(null))
+        : templates.hasBrandSender(email);
+  }
+
+  private Mailbox senderOf(@Nullable String brand) {
+    return Mailbox.parse(templates.branding(brand).from());
+  }
+
+  /** The form to try if the provider rejects a message's sender; nothing for any other email. */
+  public Optional<SenderForm> senderFallback(Envelope envelope, Outgoing email) {
+    var event = StoredEvent.of(envelope.data());
+    return event.content() instanceof Content.Message
+        ? messages.senderFallback(email, kinds.brandOf(envelope.type(), event))
+        : Optional.empty();
   }
 
   /** For each stored type with fixed attachments, their largest total size in any language. */
@@ -71,6 +87,11 @@ public class EmailComposer {
         .attachmentBytes()
         .forEach((kind, bytes) -> kinds.typesOf(kind).forEach(type -> byType.put(type, bytes)));
     return byType;
+  }
+
+  /** As {@link #compose(Envelope, RequestForm)}, for a preview. */
+  public Optional<Email> compose(Envelope envelope) {
+    return compose(envelope, RequestForm.FIRST).map(MimeConverter::forStaff);
   }
 
   /**
@@ -83,7 +104,7 @@ public class EmailComposer {
    *     restore
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
-  public Optional<Email> compose(Envelope envelope) {
+  public Optional<Outgoing> compose(Envelope envelope, RequestForm form) {
     corrected.requireCurrent();
     if (corrected.isErased(envelope.orderId(), envelope.eventId())) {
       return Optional.empty();
@@ -125,11 +146,15 @@ public class EmailComposer {
     if (isErased(event)) {
       return Optional.empty();
     }
-    Optional<Email> email =
-        stored.content() instanceof Content.Message
-            ? messages.compose(event, original)
+    Optional<Outgoing> email =
+        stored.content() instanceof Content.Message message
+            ? messages.compose(json, message, original, form)
             : Optional.of(renderer.render(kind, event));
-    return confidential ? email.map(it -> asConfidential(it, envelope.eventId())) : email;
+    return email.map(
+        it ->
+            confidential && it instanceof Email built
+                ? asConfidential(built, envelope.eventId())
+                : it);
   }
 
   /**

@@ -2,12 +2,14 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.operators.StoredAddress;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,8 @@ public class EmailKinds {
 
   /** Field of a resent email: the id of the original event. */
   static final String RESEND_OF = "resendOf";
+
+  static final String RESENT_AT = "resentAt";
 
   /** Field of a resent email whose recipient is not the order's customer. */
   static final String OTHER_RECIPIENT = "otherRecipient";
@@ -228,8 +232,11 @@ public class EmailKinds {
    * @param to a different recipient, or null for the original one; with a different recipient, the
    *     original must be complete, because no personal fields are fetched later
    */
-  public Envelope forResend(Envelope original, UUID newEventId, @Nullable String to) {
+  public Envelope forResend(Envelope original, UUID newEventId, @Nullable String to, Instant now) {
     ObjectNode event = EventJson.parse(original.data());
+    if (new StoredEvent(event).content() instanceof Content.Mime) {
+      event.put(RESENT_AT, now.toString()); // its Date, which every attempt must repeat
+    }
     if (!event.has(RESEND_OF)) {
       event.put(RESEND_OF, original.eventId().toString());
     }

@@ -4,33 +4,44 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
+import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.mime.MimeHeaders;
+import id.kabar.notification.content.mime.MimeSender;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.Content;
+import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.mime.AddressHeader;
+import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.mime.RawMessage;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Turns a message that the shop has written into its email. It adds the brand's address and a
- * missing body, and uses no template.
- */
+/** Turns a message that the shop has written into its email. It uses no template. */
 @Component
 class MessageEmails {
 
-  private static final Pattern ENCODED_WORD = Pattern.compile("=\\?(?=[^?]*\\?[bqBQ]\\?)");
-
   private final Downloads downloads;
   private final Templates templates;
+  private final EmailSettings settings;
 
-  MessageEmails(Downloads downloads, Templates templates) {
+  MessageEmails(Downloads downloads, Templates templates, EmailSettings settings) {
     this.downloads = downloads;
     this.templates = templates;
+    this.settings = settings;
   }
 
   /**
@@ -38,44 +49,106 @@ class MessageEmails {
    *
    * @param original the event under which order-service keeps the message
    */
-  Optional<Email> compose(EventData event, UUID original) {
+  Optional<Outgoing> compose(
+      ObjectNode json, Content.Message announced, UUID original, RequestForm form) {
+    var event = new EventData(json);
+    var stored = new StoredEvent(json);
     String brand = EmailKinds.brandOf(new FolderKind(event.kind()), event);
     Branding branding = templates.branding(brand);
+    if (form.sender() != SenderForm.OWN) {
+      RenderWarnings.add(
+          "the provider rejected its own sender or reply address, so the configured one was used");
+    }
     return downloads
-        .message(original, event.raw("messageBytes").longValue(0))
-        .map(message -> email(message, event.address("customerEmail"), branding))
+        .message(original, announced)
+        .<Outgoing>map(
+            message ->
+                switch (message) {
+                  case Message.Fields fields ->
+                      email(
+                          fields, event.address("customerEmail"), branding, form, stored.isBulk());
+                  case Message.Mime(RawMessage mime) ->
+                      rawEmail(mime, event, stored, branding, form.sender());
+                })
         .map(
             email ->
                 event.has(EmailKinds.COPY_OF)
                     ? ShopCopy.of(
-                        email,
+                        MimeConverter.forStaff(email),
                         event.address(EmailKinds.COPY_TO),
                         templates.select(brand, new ReceiptEmail(), null).template().labels())
                     : email);
   }
 
-  private static Email email(Message message, String to, Branding branding) {
-    String subject = withoutEncodedWords(message.subject());
+  /** The first form that would change this email's sender; nothing if it has the configured one. */
+  Optional<SenderForm> senderFallback(Outgoing email, @Nullable String brand) {
+    Branding branding = templates.branding(brand);
+    Mailbox configured = Mailbox.parse(branding.from());
+    Mailbox from = Mailbox.parse(email.from());
+    Mailbox sender =
+        email instanceof RawEmail raw
+            ? new AddressHeader(raw.message(), "Sender").first().orElse(from)
+            : from;
+    if (!from.hasSameAddress(configured) || !sender.hasSameAddress(configured)) {
+      return Optional.of(SenderForm.CONFIGURED_ADDRESS);
+    }
+    String replyTo = email.replyTo();
+    return from.equals(configured) && (replyTo == null || replyTo.equals(branding.replyTo()))
+        ? Optional.empty()
+        : Optional.of(SenderForm.CONFIGURED);
+  }
+
+  private RawEmail rawEmail(
+      RawMessage written, EventData event, StoredEvent stored, Branding branding, SenderForm form) {
+    String to = event.address("customerEmail");
+    UUID eventId = event.id("eventId");
+    Mailbox from = Mailbox.parse(branding.from());
+    RawMessage message =
+        new MimeSender(
+                from, branding.replyTo(), it -> templates.isSender(it) || settings.allowsSender(it))
+            .applyTo(MimeHeaders.addressedTo(to, written), form);
+    if (event.has(EmailKinds.RESEND_OF)) { // a mailbox would hide it as a duplicate
+      message = message.without("Message-ID").without("Date");
+    }
+    Instant date =
+        event.time(event.has(EmailKinds.RESENT_AT) ? EmailKinds.RESENT_AT : "occurredAt");
+    return new RawEmail(
+        MimeHeaders.identified(message, from.messageId(eventId), date)
+            .with("X-Kabar-Event-Id", eventId.toString()),
+        from,
+        to,
+        stored.visibility().isConfidential(),
+        stored.isBulk());
+  }
+
+  private static Email email(
+      Message.Fields message, String to, Branding branding, RequestForm form, boolean bulk) {
+    boolean configured = form.sender() == SenderForm.CONFIGURED;
+    String subject = Mailbox.literal(message.subject());
     String text = message.text();
     if (text == null) {
-      String derived = DerivedBodies.textOf(requireNonNullElse(message.html(), ""));
+      String derived =
+          DerivedBodies.textOf(requireNonNullElse(message.html(), ""), form.formerBodies());
       text = derived.isEmpty() ? subject : derived;
     }
     Map<String, String> headers = new HashMap<>(EmailRenderer.HEADERS);
     headers.putAll(message.headers());
     return new Email(
-        message.fromName() == null
+        configured || message.fromName() == null
             ? branding.from()
             : mailbox(message.fromName(), Mailbox.parse(branding.from()).address()),
         to,
         subject,
         text,
-        message.html() == null ? DerivedBodies.htmlOf(text) : message.html(),
-        replyTo(message, branding),
-        headers);
+        message.html() == null ? DerivedBodies.htmlOf(text, form.formerBodies()) : message.html(),
+        configured ? branding.replyTo() : replyTo(message, branding),
+        headers,
+        List.of(),
+        false,
+        bulk);
   }
 
-  private static @Nullable String replyTo(Message message, Branding branding) {
+  private static @Nullable String replyTo(Message.Fields message, Branding branding) {
     if (message.replyTo() != null) {
       try {
         Mailbox given = Mailbox.parse(message.replyTo());
@@ -88,11 +161,6 @@ class MessageEmails {
   }
 
   private static String mailbox(String name, String address) {
-    return new Mailbox(withoutEncodedWords(name), address).quoted();
-  }
-
-  /** A mail client would decode a customer's text that looks like an RFC 2047 encoded word. */
-  private static String withoutEncodedWords(String text) {
-    return ENCODED_WORD.matcher(text).replaceAll("= ?");
+    return new Mailbox(name, address).withLiteralName().quoted();
   }
 }

@@ -9,8 +9,9 @@ import id.kabar.notification.content.templates.InvalidTemplate;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
 import id.kabar.notification.provider.Attachment;
-import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.settings.EmailSettings;
+import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.FailureReason;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
@@ -233,8 +234,15 @@ public class Templates implements Diagnostic {
     return current.find(brand).map(found -> found.branding().from());
   }
 
+  /** Whether any brand sends from this address. */
+  boolean isSender(Mailbox mailbox) {
+    return current
+        .all()
+        .anyMatch(it -> Mailbox.parse(it.branding().from()).hasSameAddress(mailbox));
+  }
+
   /** Whether an email's sender or reply address differs from the default brand's. */
-  boolean hasBrandSender(Email email) {
+  boolean hasBrandSender(Outgoing email) {
     return !email.from().equals(branding.from())
         || !Objects.equals(email.replyTo(), branding.replyTo());
   }

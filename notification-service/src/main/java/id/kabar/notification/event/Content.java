@@ -29,7 +29,8 @@ public sealed interface Content {
   /**
    * A finished email.
    *
-   * @param messageId its own Message-ID, if it has one
+   * @param messageId the Message-ID that the shop has written; null if Kabar sets one, as for a
+   *     resend or a copy
    */
   record Mime(long bytes, @Nullable String messageId) implements Message {}
 }

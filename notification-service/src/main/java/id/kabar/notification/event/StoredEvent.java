@@ -86,8 +86,9 @@ public record StoredEvent(JsonNode json) {
       return new Content.Template(json.path("dataExpired").booleanValue(false));
     }
     long bytes = json.path("messageBytes").longValue(0);
+    boolean original = !json.has("resendOf") && !json.has("copyOf");
     return json.path("mime").booleanValue(false)
-        ? new Content.Mime(bytes, text("messageId"))
+        ? new Content.Mime(bytes, original ? text("messageId") : null)
         : new Content.Fields(bytes);
   }
 

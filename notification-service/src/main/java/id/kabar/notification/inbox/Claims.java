@@ -6,6 +6,7 @@ import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.Rows;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.ledger.KeyWindows;
@@ -284,7 +285,8 @@ public class Claims {
         lane,
         row.getObject("attachment_bytes", Long.class),
         now,
-        new RequestForm(row.getBoolean("configured_sender"), row.getBoolean("former_bodies")));
+        new RequestForm(
+            SenderForm.valueOf(row.getString("sender_form")), row.getBoolean("former_bodies")));
   }
 
   /** A dead letter taken from the topic may carry another event, which would then be sent twice. */

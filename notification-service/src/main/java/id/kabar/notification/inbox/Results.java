@@ -2,6 +2,7 @@ package id.kabar.notification.inbox;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.event.Rows;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
@@ -42,7 +43,7 @@ public class Results {
       @Nullable OffsetDateTime unknownBefore,
       int failures,
       @Nullable Duration delay,
-      boolean configuredSender,
+      @Nullable SenderForm senderForm,
       @JsonUnwrapped @Nullable FailedAttempt attempt) {}
 
   private final QueueStatements statements;
@@ -104,19 +105,14 @@ public class Results {
         results.stream()
             .map(
                 each ->
-                    row(
-                        each.email(),
-                        each.failures(),
-                        each.delay(),
-                        each.configuredSender(),
-                        each.attempt()))
+                    row(each.email(), each.failures(), each.delay(), each.sender(), each.attempt()))
             .toList());
   }
 
   /** Releases the claims, and moves the emails from the inbox to the dead letters. */
   public void deadLetter(List<Failed> results) {
     release(
-        results.stream().map(each -> row(each.email(), 0, null, false, each.attempt())).toList());
+        results.stream().map(each -> row(each.email(), 0, null, null, each.attempt())).toList());
   }
 
   private void release(List<ReleaseRow> rows) {
@@ -133,7 +129,7 @@ public class Results {
       ClaimedEmail email,
       int failures,
       @Nullable Duration delay,
-      boolean configuredSender,
+      @Nullable SenderForm senderForm,
       @Nullable FailedAttempt attempt) {
     return new ReleaseRow(
         email.eventId(),
@@ -141,7 +137,7 @@ public class Results {
         email.unknown() == null ? null : email.unknown().since(),
         failures,
         delay,
-        configuredSender,
+        senderForm,
         attempt == null
             ? null
             : new FailedAttempt(

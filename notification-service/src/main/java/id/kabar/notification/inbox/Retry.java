@@ -1,5 +1,6 @@
 package id.kabar.notification.inbox;
 
+import id.kabar.notification.event.SenderForm;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -9,23 +10,23 @@ import org.jspecify.annotations.Nullable;
  * @param attempt null if nothing was tried
  * @param failures attempts that count toward the retry limit; {@code email.failures()} spends none
  * @param delay until the next attempt
- * @param configuredSender whether this result changes all later attempts to the configured sender
+ * @param sender of the next attempt; null unless this result changes it
  */
 public record Retry(
     ClaimedEmail email,
     @Nullable FailedAttempt attempt,
     int failures,
     Duration delay,
-    boolean configuredSender)
+    @Nullable SenderForm sender)
     implements Result {
 
   public Retry(ClaimedEmail email, @Nullable FailedAttempt attempt, int failures, Duration delay) {
-    this(email, attempt, failures, delay, false);
+    this(email, attempt, failures, delay, null);
   }
 
   /** Follows a definite rejection of the message's own sender, at once and spending no attempt. */
-  public static Retry withConfiguredSender(ClaimedEmail email, FailedAttempt attempt) {
-    return new Retry(email, attempt, email.failures(), Duration.ZERO, true);
+  public static Retry withSender(ClaimedEmail email, FailedAttempt attempt, SenderForm next) {
+    return new Retry(email, attempt, email.failures(), Duration.ZERO, next);
   }
 
   /** Releases the claim and leaves the email as it was. */

@@ -27,6 +27,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.converter.HttpMessageConversionException;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
@@ -97,12 +98,42 @@ public class OrderServiceClient {
    * @throws OrderServiceException unless the response is 2xx with a body of that type
    */
   public <T> T get(Class<T> type, Duration timeout, String uriTemplate, Object... variables) {
+    return read(response -> response.requiredBody(type), timeout, uriTemplate, variables);
+  }
+
+  /** As {@link #get}, for bytes. The media type distinguishes them from a proxy's own page. */
+  public byte[] download(
+      String mediaType, Duration timeout, String uriTemplate, Object... variables) {
+    return read(
+        response -> {
+          ResponseEntity<byte[]> entity = response.toEntity(byte[].class);
+          byte[] body = entity.getBody();
+          if (body == null
+              || !MediaType.valueOf(mediaType)
+                  .equalsTypeAndSubtype(entity.getHeaders().getContentType())) {
+            throw new OrderServiceException(
+                0,
+                "the response of order-service is not "
+                    + mediaType
+                    + "; check notification.orders.url");
+          }
+          return body;
+        },
+        timeout,
+        uriTemplate,
+        variables);
+  }
+
+  private <T> T read(
+      Function<RestClient.ResponseSpec, T> reader,
+      Duration timeout,
+      String uriTemplate,
+      Object... variables) {
     if (!isConfigured()) {
       throw notConfigured();
     }
     try {
-      T body =
-          request(response -> response.requiredBody(type), null, timeout, uriTemplate, variables);
+      T body = request(reader, null, timeout, uriTemplate, variables);
       recordSuccess();
       return body;
     } catch (OrderServiceException e) {

@@ -21,6 +21,8 @@ import org.springframework.web.util.UriUtils;
  *     supports them}
  * @param confidential whether it may contain a secret link, so the provider must neither track it
  *     nor rewrite its links; not in the JSON, which a released plugin may post as it is
+ * @param bulk whether it goes to a list of subscribers, so the provider must honor unsubscribes;
+ *     not in the JSON either
  */
 public record Email(
     String from,
@@ -31,11 +33,28 @@ public record Email(
     @JsonInclude(Include.NON_EMPTY) @Nullable String replyTo,
     @JsonInclude(Include.NON_EMPTY) Map<String, String> headers,
     @JsonInclude(Include.NON_EMPTY) List<Attachment> attachments,
-    @JsonIgnore boolean confidential) {
+    @JsonIgnore boolean confidential,
+    @JsonIgnore boolean bulk)
+    implements Outgoing {
+
+  static final String ORIGINAL_TO = "X-Kabar-Original-To";
 
   public Email {
     headers = Collections.unmodifiableMap(new TreeMap<>(headers));
     attachments = List.copyOf(attachments);
+  }
+
+  public Email(
+      String from,
+      String to,
+      String subject,
+      String text,
+      String html,
+      @Nullable String replyTo,
+      Map<String, String> headers,
+      List<Attachment> attachments,
+      boolean confidential) {
+    this(from, to, subject, text, html, replyTo, headers, attachments, confidential, false);
   }
 
   public Email(
@@ -67,24 +86,25 @@ public record Email(
 
   /** Returns this email with the given attachments in place of its own. */
   public Email withAttachments(List<Attachment> files) {
-    return new Email(from, to, subject, text, html, replyTo, headers, files, confidential);
+    return new Email(from, to, subject, text, html, replyTo, headers, files, confidential, bulk);
   }
 
   /** Returns this email with another HTML body. */
   public Email withHtml(String other) {
-    return new Email(from, to, subject, text, other, replyTo, headers, attachments, confidential);
+    return new Email(
+        from, to, subject, text, other, replyTo, headers, attachments, confidential, bulk);
   }
 
   /** Returns this email, marked as confidential or not. */
   public Email withConfidential(boolean value) {
-    return new Email(from, to, subject, text, html, replyTo, headers, attachments, value);
+    return new Email(from, to, subject, text, html, replyTo, headers, attachments, value, bulk);
   }
 
   /** Returns this email with one more header, or with another value for it. */
   public Email withHeader(String name, String value) {
     Map<String, String> all = new TreeMap<>(headers);
     all.put(name, value);
-    return new Email(from, to, subject, text, html, replyTo, all, attachments, confidential);
+    return new Email(from, to, subject, text, html, replyTo, all, attachments, confidential, bulk);
   }
 
   /** Whether the HTML shows one of the attachments by its content id. */
@@ -95,8 +115,12 @@ public record Email(
   /** Returns this email for another mailbox, with its recipient in an ASCII header. */
   Email redirectedTo(String mailbox) {
     return new Email(
-            from, mailbox, subject, text, html, replyTo, headers, attachments, confidential)
-        .withHeader("X-Kabar-Original-To", UriUtils.encodePath(to, UTF_8));
+            from, mailbox, subject, text, html, replyTo, headers, attachments, confidential, bulk)
+        .withHeader(ORIGINAL_TO, inAscii(to));
+  }
+
+  static String inAscii(String address) {
+    return UriUtils.encodePath(address, UTF_8);
   }
 
   /** Omits the address and a confidential subject, because this text may be logged. */

@@ -2,6 +2,7 @@ package id.kabar.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.provider.mime.MimeTree;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -77,16 +78,24 @@ public final class SelectedProvider {
    * The time limit for sending this email, which attachments extend by 8 s per MB, and large bodies
    * by up to 4 s.
    */
-  public Duration maxCallTime(Email email) {
+  public Duration maxCallTime(Outgoing email) {
     return maxCallTime(maxCallTime, email);
   }
 
   /** As above, for a provider that has this limit without attachments. */
-  public static Duration maxCallTime(Duration maxCallTime, Email email) {
+  public static Duration maxCallTime(Duration maxCallTime, Outgoing email) {
+    return extend(
+        maxCallTime,
+        switch (email) {
+          case Email built -> bytesToUpload(built);
+          case RawEmail raw -> raw.message().size();
+        });
+  }
+
+  private static long bytesToUpload(Email email) {
     int bodyBytes = email.text().getBytes(UTF_8).length + email.html().getBytes(UTF_8).length;
     int steps = Math.min(MAX_BODY_STEPS, bodyBytes / BODY_STEP_BYTES);
-    return extend(
-        maxCallTime, Attachment.totalBytes(email.attachments()) + steps * UPLOAD_BYTES_PER_SECOND);
+    return Attachment.totalBytes(email.attachments()) + steps * UPLOAD_BYTES_PER_SECOND;
   }
 
   /** The time limit for an email with this many bytes of attachments. */
@@ -103,6 +112,10 @@ public final class SelectedProvider {
   /** Whether every email goes to {@code email.redirect-to}. */
   public boolean redirects() {
     return redirectTo != null;
+  }
+
+  public boolean supportsRawEmails() {
+    return provider instanceof RawEmailProvider;
   }
 
   public boolean supportsAttachments() {
@@ -143,20 +156,38 @@ public final class SelectedProvider {
   }
 
   /** See {@link EmailProvider#send(UUID, Email, Handover)}. */
-  public String send(UUID key, Email email, Handover handover) {
-    Email addressed = redirectTo == null ? email : email.redirectedTo(redirectTo);
+  public String send(UUID key, Outgoing email, Handover handover) {
+    return send(key, email, handover, maxCallTime(email));
+  }
+
+  /** The same with another time limit. A raw email requires {@link #supportsRawEmails}. */
+  public String send(UUID key, Outgoing email, Handover handover, Duration limit) {
     try {
-      return Deadline.within(maxCallTime(email), () -> provider.send(key, addressed, handover));
+      return Deadline.within(limit, () -> submit(key, email, handover));
     } catch (EmailNotSent e) {
-      throw email.attachments().isEmpty() ? e : withoutFileNames(e.report(), email);
+      List<String> files =
+          switch (email) {
+            case Email built -> built.attachments().stream().map(Attachment::name).toList();
+            case RawEmail raw -> MimeTree.fileNames(raw.message());
+          };
+      throw files.isEmpty() ? e : withoutFileNames(e.report(), files);
     }
   }
 
+  private String submit(UUID key, Outgoing email, Handover handover) {
+    return switch (email) {
+      case Email built ->
+          provider.send(key, redirectTo == null ? built : built.redirectedTo(redirectTo), handover);
+      case RawEmail raw ->
+          ((RawEmailProvider) provider)
+              .sendRaw(key, redirectTo == null ? raw : raw.redirectedTo(redirectTo), handover);
+    };
+  }
+
   /** A file name is personal data, and erasure does not reach logs or the text of a failure. */
-  private static EmailNotSent withoutFileNames(FailureReport report, Email email) {
+  private static EmailNotSent withoutFileNames(FailureReport report, List<String> files) {
     String names =
-        email.attachments().stream()
-            .map(Attachment::name)
+        files.stream()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
             .collect(Collectors.joining("|", "(?U)(?<!\\w)(?:", ")(?!\\w)"));

@@ -14,6 +14,7 @@ import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.StoredEmail;
 import id.kabar.operators.StoredAddress;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -32,12 +33,19 @@ class Resends {
   private final NewEmails emails;
   private final ResendQueue queue;
   private final OrderService orders;
+  private final InstantSource clock;
 
-  Resends(EmailKinds kinds, NewEmails emails, ResendQueue queue, OrderService orders) {
+  Resends(
+      EmailKinds kinds,
+      NewEmails emails,
+      ResendQueue queue,
+      OrderService orders,
+      InstantSource clock) {
     this.kinds = kinds;
     this.emails = emails;
     this.queue = queue;
     this.orders = orders;
+    this.clock = clock;
   }
 
   /** Runs in the transaction of {@link LockedEmails}. */
@@ -67,7 +75,7 @@ class Resends {
     }
     queue.resend(
         new Resend(
-            emails.resend(kinds.forResend(source, request.key(), recipient)),
+            emails.resend(kinds.forResend(source, request.key(), recipient, clock.instant())),
             original,
             request.operator(),
             request.reason(),

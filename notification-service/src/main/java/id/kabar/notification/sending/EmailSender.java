@@ -5,7 +5,10 @@ import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.mime.NotConvertible;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -21,6 +24,8 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.RepeatPolicy;
 import id.kabar.notification.sending.failure.RetryPolicy;
@@ -126,13 +131,20 @@ class EmailSender {
     if (withheld.isPresent()) {
       return new Outcome("unknown", withheld.get(), false);
     }
-    Optional<Email> content;
+    Outgoing content;
     try {
-      content = composer.compose(email.envelope());
+      content = composer.compose(email.envelope(), email.form()).orElse(null);
+      if (content instanceof RawEmail raw && !route.provider().supportsRawEmails()) {
+        content = MimeConverter.convert(raw);
+      }
     } catch (RuntimeException e) {
       return notComposed(email, route, e);
     }
-    return content.isEmpty() ? erased(email) : attachAndCall(email, content.get(), route);
+    return switch (content) {
+      case null -> erased(email);
+      case RawEmail raw -> call(email, raw, route);
+      case Email built -> attachAndCall(email, built, route);
+    };
   }
 
   private static Outcome erased(ClaimedEmail email) {
@@ -143,7 +155,7 @@ class EmailSender {
   private Outcome attachAndCall(ClaimedEmail email, Email content, Route route) {
     RequestAttachments requested = RequestAttachments.of(email.envelope());
     if (requested.isEmpty() && content.attachments().isEmpty()) {
-      return call(email, content, route);
+      return callIfSupported(email, content, route);
     }
     if (!route.provider().supportsAttachments()) {
       return withoutAttachments(
@@ -164,7 +176,7 @@ class EmailSender {
     }
     return switch (download) {
       case Download.Complete(List<Attachment> files) ->
-          call(
+          callIfSupported(
               email,
               content.withAttachments(
                   Stream.concat(
@@ -210,6 +222,17 @@ class EmailSender {
       case AddressInDoubt _ ->
           deadLetter(
               "unaddressed", email, Cause.UNEXPECTED, FailureReason.ADDRESS_IN_DOUBT, message);
+      case NotConvertible _ ->
+          deadLetter(
+              "unexpected",
+              email,
+              Cause.UNEXPECTED,
+              null,
+              "The provider "
+                  + route.provider().name()
+                  + " cannot send this message, because "
+                  + message
+                  + "; send through SMTP (email.provider=smtp), then replay");
       case UnreadableRecord e -> deadLetter("unreadable", email, Cause.POISON, null, e.reason());
       case RenderFailed e when e.isPermanent() ->
           deadLetter("unexpected", email, Cause.UNEXPECTED, e.reason(), message);
@@ -222,7 +245,7 @@ class EmailSender {
     };
   }
 
-  private Outcome call(ClaimedEmail email, Email content, Route route) {
+  private Outcome callIfSupported(ClaimedEmail email, Email content, Route route) {
     if (content.hasInlineAttachments() && !route.provider().supportsInlineAttachments()) {
       return withoutAttachments(
           email,
@@ -234,14 +257,35 @@ class EmailSender {
       return deadLetter(
           "unexpected", email, Cause.UNEXPECTED, null, route.provider().withoutBrands());
     }
-    ProviderCalls.Attempt attempt =
-        calls.newAttempt(email, content, composer.hasOwnSender(email.envelope(), content), route);
+    return call(email, content, route);
+  }
+
+  private Outcome call(ClaimedEmail email, Outgoing content, Route route) {
+    Optional<SenderForm> fallback;
+    ProviderCalls.SenderOwner owner;
+    try { // the brand may have been removed since the email was composed
+      fallback =
+          composer
+              .senderFallback(email.envelope(), content)
+              .filter(next -> next.compareTo(email.form().sender()) > 0);
+      owner =
+          new ProviderCalls.SenderOwner(
+              fallback.isPresent(), composer.hasOwnSender(email.envelope(), content));
+    } catch (RenderFailed e) {
+      return notComposed(email, route, e);
+    }
+    ProviderCalls.Attempt attempt = calls.newAttempt(email, content, owner, route);
     if (!attempt.mayCall()) {
       return notCalled(email);
     }
     String messageId;
     try {
       messageId = attempt.send();
+    } catch (ProviderCalls.SenderRejected e) {
+      return new Outcome(
+          "rejected",
+          retries.afterSenderRejected(email, route.provider(), e.failure(), fallback.orElseThrow()),
+          false);
     } catch (ProviderCalls.CallFailed e) {
       return failed(email, route, e.failure());
     } catch (HandoverDenied e) {

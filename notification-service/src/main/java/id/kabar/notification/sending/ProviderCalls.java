@@ -1,14 +1,16 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.provider.Email;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Route;
@@ -18,6 +20,8 @@ import io.github.resilience4j.common.retry.configuration.RetryConfigCustomizer;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryRegistry;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,24 +86,27 @@ class ProviderCalls {
     return enabled && routes.mayCall(route, claimed);
   }
 
-  Attempt newAttempt(ClaimedEmail claimed, Email email, boolean brandSender, Route route) {
-    return new Attempt(claimed, email, brandSender, route);
+  /** Whom a rejection of an email's sender may concern besides the account. */
+  record SenderOwner(boolean message, boolean brand) {}
+
+  Attempt newAttempt(ClaimedEmail claimed, Outgoing email, SenderOwner owner, Route route) {
+    return new Attempt(claimed, email, owner, route);
   }
 
   /** The calls for one claim of an email. */
   final class Attempt implements Handover {
 
     private final ClaimedEmail claimed;
-    private final Email email;
-    private final boolean brandSender;
+    private final Outgoing email;
+    private final SenderOwner owner;
     private final Route route;
     private @Nullable Failure lastFailure;
     private boolean handedOver;
 
-    private Attempt(ClaimedEmail claimed, Email email, boolean brandSender, Route route) {
+    private Attempt(ClaimedEmail claimed, Outgoing email, SenderOwner owner, Route route) {
       this.claimed = claimed;
       this.email = email;
-      this.brandSender = brandSender;
+      this.owner = owner;
       this.route = route;
     }
 
@@ -107,16 +114,27 @@ class ProviderCalls {
     boolean mayCall() {
       Duration needed =
           Duration.ofNanos(System.nanoTime() - claimed.claimedAt())
-              .plus(route.provider().maxCallTime(email))
+              .plus(timeLimit())
               .plus(WRITE_MARGIN);
       return needed.compareTo(Lanes.claimLifetime(claimed.lane(), claimLifetime)) <= 0
           && isOpen(route, claimed);
+    }
+
+    /** The stored size also covers a converted MIME message whose bodies have megabytes. */
+    private Duration timeLimit() {
+      Long stored = claimed.lane() == Lane.LARGE ? claimed.attachmentBytes() : null;
+      return Collections.max(
+          List.of(
+              route.provider().maxCallTime(email),
+              route.provider().maxCallTime(stored == null ? 0 : stored)));
     }
 
     /**
      * Returns the provider's message id. Any other exception than these is an error in the adapter.
      *
      * @throws CallFailed with the failure of the last call
+     * @throws SenderRejected if the provider rejects a message's own sender, which says nothing
+     *     about the provider
      * @throws HandoverDenied if the email must not be sent, and was not
      */
     String send() {
@@ -137,13 +155,17 @@ class ProviderCalls {
           Call.start(
               claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
       try {
-        String messageId = route.provider().send(claimed.eventId(), email, this);
+        String messageId = route.provider().send(claimed.eventId(), email, this, timeLimit());
         route.state().onSuccess(call);
         return messageId;
       } catch (EmailNotSent e) {
         FailureReport report =
             email.confidential() ? SecretFailures.withoutContent(e.report(), email) : e.report();
-        Failure failure = route.state().onFailure(call.failedWith(e.report(), brandSender), report);
+        if (owner.message() && FailureClassifier.rejectsSenderHeaders(e.report())) {
+          throw new SenderRejected(Failure.ofOwnSender(report));
+        }
+        Failure failure =
+            route.state().onFailure(call.failedWith(e.report(), owner.brand()), report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       }
@@ -172,8 +194,14 @@ class ProviderCalls {
     }
   }
 
+  static final class SenderRejected extends CallFailed {
+    private SenderRejected(Failure failure) {
+      super(failure, false);
+    }
+  }
+
   /** Carries a failure through Resilience4j, which calls again if it is retryable. */
-  static final class CallFailed extends RuntimeException {
+  static sealed class CallFailed extends RuntimeException {
 
     private final transient Failure failure;
     private final boolean retryable;

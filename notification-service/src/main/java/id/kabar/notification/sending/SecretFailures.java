@@ -1,11 +1,17 @@
 package id.kabar.notification.sending;
 
+import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.mime.NotConvertible;
+import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.operators.Reasons;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Keeps the content of a confidential email out of the failures that are stored and logged. */
@@ -16,7 +22,7 @@ final class SecretFailures {
   private SecretFailures() {}
 
   /** A spam filter may quote a link or the subject. What the reply means is decided first. */
-  static FailureReport withoutContent(FailureReport report, Email email) {
+  static FailureReport withoutContent(FailureReport report, Outgoing email) {
     return switch (report.stage()) {
       case CONNECT, TLS, LOGIN, SENDER, RECIPIENT -> report;
       case PREPARE, DATA, END_OF_DATA, HTTP_REQUEST ->
@@ -27,14 +33,28 @@ final class SecretFailures {
   }
 
   /** Also masks every word with a digit, because the reply may encode what it quotes. */
-  private static String masked(String reply, Email email) {
-    String content = (email.subject() + email.text() + email.html()).toLowerCase(Locale.ROOT);
+  private static String masked(String reply, Outgoing email) {
+    Predicate<String> inContent = wordsOf(email);
     return WORD.matcher(Reasons.masked(reply))
         .replaceAll(
             word ->
                 (word.group().chars().anyMatch(Character::isDigit)
-                        || content.contains(word.group().toLowerCase(Locale.ROOT)))
+                        || inContent.test(word.group().toLowerCase(Locale.ROOT)))
                     ? "***"
                     : word.group());
+  }
+
+  private static Predicate<String> wordsOf(Outgoing outgoing) {
+    try {
+      Email email =
+          switch (outgoing) {
+            case Email built -> built;
+            case RawEmail raw ->
+                new RenderWarnings().during(() -> MimeConverter.convert(raw)); // discards them
+          };
+      return (email.subject() + email.text() + email.html()).toLowerCase(Locale.ROOT)::contains;
+    } catch (NotConvertible unreadable) {
+      return _ -> true;
+    }
   }
 }

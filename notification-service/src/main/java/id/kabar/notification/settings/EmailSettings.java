@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 /**
@@ -22,6 +23,8 @@ import org.springframework.util.StringUtils;
  *     provider is unavailable or its quota is spent.
  * @param url Base URL of the {@code http} provider.
  * @param from Sender, as {@code address} or {@code Name <address>}.
+ * @param allowedSenders Further senders that a MIME message may keep in its From header: addresses,
+ *     and domains such as {@code @toko.example}. The provider must accept them.
  * @param redirectTo For staging: address that receives every email, also secret ones, in place of
  *     its recipient.
  * @param connectTimeout Maximum time to connect to the provider.
@@ -48,6 +51,7 @@ public record EmailSettings(
     @Nullable String fallbackProvider,
     @DefaultValue("http://localhost:8089") URI url,
     @DefaultValue("no-reply@kabar.id") String from,
+    @DefaultValue List<String> allowedSenders,
     @Nullable String redirectTo,
     @DefaultValue("2s") Duration connectTimeout,
     @DefaultValue("3s") Duration timeout,
@@ -63,6 +67,7 @@ public record EmailSettings(
 
   public EmailSettings {
     from = validSender(from);
+    allowedSenders = items(allowedSenders).map(EmailSettings::validAllowedSender).toList();
     redirectTo = redirectTo == null || redirectTo.isBlank() ? null : validRedirect(redirectTo);
   }
 
@@ -72,10 +77,37 @@ public record EmailSettings(
     return languages.isEmpty()
         ? List.of(Locale.of("id"))
         : Stream.concat(
-                Stream.of(StringUtils.tokenizeToStringArray(String.join(",", languages), ",; \t"))
-                    .map(tag -> Objects.requireNonNull(StringUtils.parseLocale(tag))),
+                items(languages).map(tag -> Objects.requireNonNull(StringUtils.parseLocale(tag))),
                 Stream.of(language))
             .toList();
+  }
+
+  /** Whether {@code email.allowed-senders} lists this address or its domain. */
+  public boolean allowsSender(Mailbox sender) {
+    return allowedSenders.stream()
+        .anyMatch(
+            it ->
+                it.equalsIgnoreCase(sender.address())
+                    || it.equalsIgnoreCase("@" + sender.domain()));
+  }
+
+  private static Stream<String> items(List<String> list) {
+    return Stream.of(StringUtils.tokenizeToStringArray(String.join(",", list), ",; \t"));
+  }
+
+  private static String validAllowedSender(String item) {
+    try {
+      Assert.doesNotContain(item, "*", "Wildcards are not supported.");
+      return item.startsWith("@")
+          ? "@" + Mailbox.ofAddress("any" + item).domain()
+          : Mailbox.ofAddress(item).address();
+    } catch (IllegalArgumentException e) {
+      throw new InvalidConfigurationPropertyValueException(
+          "email.allowed-senders",
+          item,
+          e.getMessage()
+              + " List addresses and domains, such as billing@toko.example,@tea.example.");
+    }
   }
 
   private static String validRedirect(String address) {

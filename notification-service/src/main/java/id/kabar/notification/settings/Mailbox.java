@@ -6,6 +6,7 @@ import java.io.UnsupportedEncodingException;
 import java.net.IDN;
 import java.text.Normalizer;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,7 @@ public record Mailbox(String name, String address) {
       Pattern.compile("([^<>\\p{Cc}]*|\"(?:[^\"\\\\\\p{Cc}]++|\\\\\\P{Cc})*+\" *)<([^<>]+)>");
   private static final Pattern COMMENTED = Pattern.compile("(\\S+) +\\(([^()\\p{Cc}]*)\\)");
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[()<>\\[\\]:;@\\\\,.\"]");
+  private static final Pattern ENCODED_WORD = Pattern.compile("=\\?(?=[^?]*\\?[bqBQ]\\?)");
   private static final int IDNA = IDN.ALLOW_UNASSIGNED | IDN.USE_STD3_ASCII_RULES;
 
   /**
@@ -49,6 +51,26 @@ public record Mailbox(String name, String address) {
 
   public String domain() {
     return address.substring(address.lastIndexOf('@') + 1);
+  }
+
+  /** The Message-ID that Kabar gives to an email of this sender. */
+  public String messageId(UUID eventId) {
+    return "<" + eventId + "@" + domain() + ">";
+  }
+
+  public boolean hasSameAddress(Mailbox other) {
+    return address.equalsIgnoreCase(other.address);
+  }
+
+  public Mailbox withLiteralName() {
+    return new Mailbox(literal(name), address);
+  }
+
+  /**
+   * Keeps a mail client from decoding a customer's text that looks like an RFC 2047 encoded word.
+   */
+  public static String literal(String text) {
+    return ENCODED_WORD.matcher(text).replaceAll("= ?");
   }
 
   public boolean hasAsciiAddress() {

@@ -81,7 +81,7 @@ with due as materialized (
     where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
 )
 (select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, bytes as attachment_bytes, secret,
-        unknown_since, unknown_provider, unknown_attempts, configured_sender, former_bodies,
+        unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready

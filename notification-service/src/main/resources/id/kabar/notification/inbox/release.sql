@@ -1,7 +1,7 @@
 -- Releases the claims that the caller still holds. An email with a delay is retried, one without becomes a dead letter.
 with result as materialized (
     select * from json_to_recordset(cast(:results as json)) as r (
-        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, configured_sender boolean,
+        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, sender_form text,
         cause text, reason text, detail text, provider text, provider_status integer, outcome_unknown boolean)
 ), released as (
     update processed_event e
@@ -11,7 +11,11 @@ with result as materialized (
         unknown_provider = case when r.unknown_before is not null then e.unknown_provider
                                 when r.outcome_unknown then coalesce(e.unknown_provider, r.provider)
                            end,
-        configured_sender = e.configured_sender or r.configured_sender,
+        sender_form = case when r.sender_form is not null then r.sender_form
+                           -- The configured sender did not help, so the message's own may work once the cause is fixed.
+                           when r.cause in ('REJECTED', 'CREDENTIALS_REFUSED') and r.unknown_before is null then 'OWN'
+                           else e.sender_form
+                      end,
         last_failure = coalesce(r.detail, e.last_failure),
         first_failed_at = case when r.cause is null then e.first_failed_at else coalesce(e.first_failed_at, now()) end,
         last_failed_at = case when r.cause is null then e.last_failed_at else now() end

@@ -16,6 +16,7 @@ import id.kabar.notification.attachment.Download.Complete;
 import id.kabar.notification.attachment.Download.CustomerErased;
 import id.kabar.notification.attachment.Download.Impossible;
 import id.kabar.notification.attachment.Download.Unavailable;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.GivenClient;
@@ -133,10 +134,11 @@ class DownloadsTest {
   @Test
   void distinguishesAnErasedExpiredLostAndUnavailableMessage() {
     files.message(event, GivenFiles.problem("customer-erased"));
-    assertThat(downloads.message(event, 9)).isEmpty();
+    assertThat(downloads.message(event, new Content.Fields(9))).isEmpty();
 
     files.message(event, GivenFiles.problem("attachment-expired"));
-    assertThatThrownBy(() -> downloads.message(event, 9)).isInstanceOf(UnreadableRecord.class);
+    assertThatThrownBy(() -> downloads.message(event, new Content.Fields(9)))
+        .isInstanceOf(UnreadableRecord.class);
 
     files.message(event, okJson("{}").withStatus(404));
     SERVER.stubFor(get("/emails/" + event).willReturn(okJson("{}").withStatus(404)));
@@ -155,7 +157,31 @@ class DownloadsTest {
     assertThat(failureOfMessage().isPermanent()).isFalse();
 
     now = now.plusSeconds(5);
-    assertThat(downloads.message(event, 9).orElseThrow().subject()).isEqualTo("a");
+    assertThat(
+            ((Message.Fields) downloads.message(event, new Content.Fields(9)).orElseThrow())
+                .subject())
+        .isEqualTo("a");
+  }
+
+  @Test
+  void takesNoOtherResponseForAMimeMessage() {
+    files.mime(event, okJson("{\"status\": \"maintenance\"}"));
+
+    assertThatThrownBy(() -> downloads.message(event, new Content.Mime(9, null)))
+        .isInstanceOf(OrderLookupFailed.class)
+        .hasMessageContaining("is not message/rfc822");
+  }
+
+  @Test
+  void findsAMessageThatWasRepeatedInTheOtherFormAfterARestore() {
+    files.message(event, okJson("{}").withStatus(404));
+    files.mime(event, "Subject: a\r\n\r\n");
+
+    assertThat(
+            ((Message.Mime) downloads.message(event, new Content.Fields(9)).orElseThrow())
+                .email()
+                .text("Subject"))
+        .isEqualTo("a");
   }
 
   @Test
@@ -166,7 +192,8 @@ class DownloadsTest {
   }
 
   private OrderLookupFailed failureOfMessage() {
-    return catchThrowableOfType(OrderLookupFailed.class, () -> downloads.message(event, 9));
+    return catchThrowableOfType(
+        OrderLookupFailed.class, () -> downloads.message(event, new Content.Fields(9)));
   }
 
   private Download download(int count) {

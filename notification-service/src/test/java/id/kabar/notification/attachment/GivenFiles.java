@@ -52,6 +52,14 @@ public final class GivenFiles {
     server.stubFor(get("/events/" + event + "/message").willReturn(response));
   }
 
+  public void mime(UUID event, String email) {
+    mime(event, okForContentType("message/rfc822", email));
+  }
+
+  void mime(UUID event, ResponseDefinitionBuilder response) {
+    server.stubFor(get("/events/" + event + "/mime").willReturn(response));
+  }
+
   void listing(UUID event, ResponseDefinitionBuilder response) {
     server.stubFor(get("/events/" + event + "/attachments").willReturn(response));
   }

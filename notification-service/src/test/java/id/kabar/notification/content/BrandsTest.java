@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,7 +65,8 @@ class BrandsTest {
     assertThat(
             List.of(
                 content.kinds.shopCopies(receipt).getFirst(),
-                content.kinds.forResend(receipt, UUID.randomUUID(), "new@example.com")))
+                content.kinds.forResend(
+                    receipt, UUID.randomUUID(), "new@example.com", Instant.EPOCH)))
         .allMatch(each -> content.email(each).from().startsWith("Teehaus"));
     assertThat(content.email("receipt", "{'customerLocale': 'de'}").text())
         .endsWith("with Toko.\nPT Toko\nBandung\n");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.provider.Email;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -284,7 +285,9 @@ class EmailRendererTest {
   @Test
   void resendKeepsTheItems() {
     Envelope original = SHOP.event("receipt", "{}");
-    Email resent = SHOP.email(SHOP.kinds.forResend(original, UUID.randomUUID(), "new@example.com"));
+    Email resent =
+        SHOP.email(
+            SHOP.kinds.forResend(original, UUID.randomUUID(), "new@example.com", Instant.EPOCH));
     assertThat(resent.to()).isEqualTo("new@example.com");
     assertThat(resent.html()).isEqualTo(SHOP.email(original).html());
   }

@@ -16,6 +16,7 @@ import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -502,7 +503,7 @@ class FolderKindTest {
 
   private static Envelope resent(GivenContent content, Envelope original) {
     UUID id = UUID.randomUUID();
-    return content.kinds.forResend(original, id, id + "@example.com");
+    return content.kinds.forResend(original, id, id + "@example.com", Instant.EPOCH);
   }
 
   private static String data(String fields) {

@@ -26,6 +26,7 @@ public final class GivenContent {
   public final EmailKinds kinds;
   final Templates templates;
   final EmailRenderer renderer;
+  private final EmailSettings email;
 
   /** Takes names of {@code email} settings and their values in turn. */
   public GivenContent(String... namesAndValues) {
@@ -42,7 +43,7 @@ public final class GivenContent {
       environment.setProperty("email." + namesAndValues[i], namesAndValues[i + 1]);
     }
     ContentSettings content = Binder.get(environment).bindOrCreate("email", ContentSettings.class);
-    EmailSettings email = GivenSettings.email(namesAndValues);
+    email = GivenSettings.email(namesAndValues);
     var branding = new Branding(content, email, environment);
     var copies = new CopyRecipients(environment);
     kinds = new EmailKinds(classes.toList(), copies);
@@ -84,7 +85,7 @@ public final class GivenContent {
   }
 
   EmailComposer composer(OrderService orders, Downloads downloads) {
-    var messages = new MessageEmails(downloads, templates);
+    var messages = new MessageEmails(downloads, templates, email);
     return new EmailComposer(
         kinds, templates, renderer, messages, orders, mock(CorrectedOrders.class));
   }

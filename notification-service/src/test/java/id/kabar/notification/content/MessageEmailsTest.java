@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
@@ -143,6 +145,29 @@ class MessageEmailsTest {
   }
 
   @Test
+  void rejectedNameOrReplyAddressGivesWayToTheConfiguredOnes() {
+    given("'subject': 'a', 'text': 'a', 'fromName': 'Ani', 'replyTo': 'ani.@example.com'");
+
+    var second =
+        composer().compose(event(), new RequestForm(SenderForm.CONFIGURED, false)).orElseThrow();
+
+    assertThat(compose(event()).replyTo()).isEqualTo("\"ani.\"@example.com");
+    assertThat(composer().senderFallback(event(), compose(event())))
+        .contains(SenderForm.CONFIGURED);
+    assertThat(second.from()).isEqualTo("Toko Sari <shop@toko.example>");
+    assertThat(second.replyTo()).isEqualTo("help@toko.example");
+    assertThat(composer().senderFallback(event(), second)).isEmpty();
+  }
+
+  @Test
+  void privateNewsletterStaysBulk() {
+    given("'subject': 'a', 'text': 'a'");
+
+    assertThat(compose(event("'kind': 'message', 'private': true, 'bulk': true")).bulk()).isTrue();
+    assertThat(compose(event()).bulk()).isFalse();
+  }
+
+  @Test
   void brandGivesTheAddressAndAMissingBrandWaits(@TempDir Path folder) throws IOException {
     GivenContent.write(folder.resolve("brands/tea/brand.properties"), "from=post@tea.example");
     content = GivenContent.in(folder);
@@ -180,7 +205,7 @@ class MessageEmailsTest {
 
   @Test
   void erasedMessageYieldsNoEmail() {
-    when(downloads.message(any(), anyLong())).thenReturn(Optional.empty());
+    when(downloads.message(any(), any())).thenReturn(Optional.empty());
 
     assertThat(composer().compose(event())).isEmpty();
   }
@@ -195,8 +220,8 @@ class MessageEmailsTest {
   }
 
   private void given(String fields) {
-    Message message = JsonMapper.shared().readValue(json(fields), Message.class);
-    when(downloads.message(id, 9)).thenReturn(Optional.of(message));
+    Message message = JsonMapper.shared().readValue(json(fields), Message.Fields.class);
+    when(downloads.message(id, new Content.Fields(9))).thenReturn(Optional.of(message));
   }
 
   private Envelope event() {

@@ -22,6 +22,7 @@ import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -79,7 +80,9 @@ class OrderServiceTest {
 
     Email copy = composer.compose(CONTENT.kinds.shopCopies(refund).getFirst()).orElseThrow();
     Email resent =
-        composer.compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null)).orElseThrow();
+        composer
+            .compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null, Instant.EPOCH))
+            .orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@example.com");
     assertThat(resent.text()).contains("Too small");

@@ -13,6 +13,7 @@ import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
@@ -31,6 +32,7 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.GivenPolicies;
@@ -86,7 +88,7 @@ class EmailSenderTest {
 
   @BeforeEach
   void everythingWorks() {
-    when(composer.compose(any()))
+    when(composer.compose(any(), any()))
         .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
     when(claims.markMayBeSent(any(), any()))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
@@ -128,6 +130,53 @@ class EmailSenderTest {
     assertThat(calls).hasValue(0);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "422, Invalid `reply_to` field",
+    "400, Local address ends with dot",
+    "403, The from address does not match a verified Sender Identity"
+  })
+  void rejectedSenderOfAMessageChangesOnlyWithoutAnUnknownOutcome(int status, String text) {
+    when(composer.senderFallback(any(), any())).thenReturn(Optional.of(SenderForm.CONFIGURED));
+    EmailProvider rejecting =
+        (_, _) -> {
+          throw new EmailNotSent(FailureReport.http(status, null, text));
+        };
+    UnknownAttempts earlier = GivenEmails.unknown("ses", 1, Duration.ofMinutes(1), true);
+
+    assertThat((Retry) send(rejecting))
+        .extracting(Retry::sender, Retry::failures)
+        .containsExactly(SenderForm.CONFIGURED, 0);
+    assertThat((Retry) send(rejecting, GivenEmails.claimed(0, earlier)))
+        .extracting(Retry::sender, Retry::failures)
+        .containsExactly(null, 1);
+  }
+
+  @Test
+  void serverErrorThatNamesTheSenderIsNoRejectionOfIt() {
+    when(composer.senderFallback(any(), any())).thenReturn(Optional.of(SenderForm.CONFIGURED));
+
+    Result result =
+        send(
+            (_, _) -> {
+              throw new EmailNotSent(FailureReport.http(500, null, "Invalid sender"));
+            });
+
+    assertThat(((Failed) result).attempt().cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
+  }
+
+  @Test
+  void encryptedMessageForAnApiIsADeadLetterThatNamesSmtp() {
+    when(composer.compose(any(), any()))
+        .thenReturn(
+            Optional.of(
+                GivenMime.email("Content-Type: application/pkcs7-mime; name=smime.p7m\n\nAA")));
+
+    assertThat(((Failed) send(withAttachments)).attempt().detail())
+        .contains("encrypted", "email.provider=smtp");
+    assertThat(received).isEmpty();
+  }
+
   @Test
   void replyIsMaskedOnlyForASecret() {
     EmailProvider quoting =
@@ -164,7 +213,7 @@ class EmailSenderTest {
 
   @Test
   void providerWithoutInlineAttachmentsGetsNoEmailWithAContentId() {
-    when(composer.compose(any()))
+    when(composer.compose(any(), any()))
         .thenReturn(
             Optional.of(
                 new Email("a@example.com", "b@example.com", "s", "t", "<img src=cid:logo>")));
@@ -178,7 +227,7 @@ class EmailSenderTest {
 
   @Test
   void renderErrorIsNoUnknownOutcome() {
-    when(composer.compose(any())).thenThrow(new IllegalStateException("broken template"));
+    when(composer.compose(any(), any())).thenThrow(new IllegalStateException("broken template"));
     assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();
     verify(claims, never()).markMayBeSent(any(), any());
   }
@@ -288,7 +337,7 @@ class EmailSenderTest {
     UnknownAttempts earlier = GivenEmails.unknown("ses", 1, Duration.ofMinutes(1), true);
 
     for (RuntimeException thrown : List.of(waiting, lookup, new UnreadableRecord("expired"))) {
-      doThrow(thrown).when(composer).compose(any());
+      doThrow(thrown).when(composer).compose(any(), any());
       FailedAttempt attempt = ((Failed) send(accepting, withFile(earlier))).attempt();
       assertThat(attempt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
       assertThat(attempt.detail()).endsWith("may have been accepted");
@@ -297,7 +346,7 @@ class EmailSenderTest {
 
   @Test
   void templateErrorCarriesItsReason() {
-    doThrow(new RenderFailed("reworded")).when(composer).compose(any());
+    doThrow(new RenderFailed("reworded")).when(composer).compose(any(), any());
 
     assertThat(((Retry) send(accepting)).attempt().reason())
         .isEqualTo(FailureReason.TEMPLATE_FAILED);
@@ -343,12 +392,12 @@ class EmailSenderTest {
 
   private void givenConfidentialEmail() {
     var email = new Email("a@example.com", "b@example.com", "s", "t", "h");
-    when(composer.compose(any())).thenReturn(Optional.of(email.withConfidential(true)));
+    when(composer.compose(any(), any())).thenReturn(Optional.of(email.withConfidential(true)));
   }
 
   private void givenFixedAttachment() {
     var email = new Email("a@example.com", "b@example.com", "s", "t", "h");
-    when(composer.compose(any()))
+    when(composer.compose(any(), any()))
         .thenReturn(Optional.of(email.withAttachments(List.of(file("terms.pdf")))));
   }
 

@@ -2,6 +2,8 @@ package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.GivenOrders;
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
 import id.kabar.notification.status.Situation;
@@ -9,6 +11,7 @@ import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Postfix;
 import id.kabar.testservers.TestKafka;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,6 +20,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real Postfix rejects single recipients with replies that could also concern the account. */
 @Tag("slow")
@@ -26,6 +31,7 @@ class PostfixRejectionsIT extends SeveralInstances {
 
   @AutoClose private Postfix postfix;
   private ServiceClient operator;
+  private final GivenOrders orders = new GivenOrders();
 
   /** A scheduled probe comes too late for these tests. */
   @BeforeAll
@@ -33,6 +39,7 @@ class PostfixRejectionsIT extends SeveralInstances {
     postfix =
         Postfix.start(
             List.of(CUSTOMER),
+            "header_checks = regexp:{ {/^From:.*(billing@|Blocked)/ REJECT From address is not verified}, {/^Reply-To:.*ani\\./ REJECT Invalid Reply-To} }",
             "smtpd_recipient_restrictions = check_recipient_access regexp:{"
                 + " {/^typo/ 550 5.7.1 Access denied}, {/^full/ 552 Account is over quota},"
                 + " {/^stuffed/ 552 5.2.2 Over quota} }");
@@ -40,6 +47,8 @@ class PostfixRejectionsIT extends SeveralInstances {
     operator =
         start(
             "email.provider=smtp",
+            "email.allowed-senders=@toko.example",
+            "notification.orders.url=" + orders.url(),
             "email.from=" + Postfix.SENDER,
             "email.smtp.max-connections=" + Postfix.CONNECTION_LIMIT,
             "spring.mail.host=localhost",
@@ -95,6 +104,38 @@ class PostfixRejectionsIT extends SeveralInstances {
           assertThat(operator.get("/orders/" + order).at("/emails/0/situation").asString())
               .isEqualTo(situation.name());
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "From: sales@toko.example, 'From: sales@toko.example', 0",
+    "From: Billing <billing@toko.example>, 'From: Billing <no-reply@toko.example>', 1",
+    "From: Blocked <billing@toko.example>, 'From: no-reply@toko.example', 2",
+    "From: ani.@example.com, 'X-Original-Reply-To: \"ani.\"@example.com', 1"
+  })
+  void rejectedSenderOfAMessageIsReplacedAndPausesNothing(
+      String written, String delivered, int rejections) {
+    awaitSent(List.of(paidBy("budi")));
+    var email = GivenRequestedEmail.mime(CUSTOMER);
+    orders.files().mime(email.eventId, written + "\r\n\r\nHalo\r\n");
+
+    email.publishTo(OrderPaidRecords.to(topic));
+
+    awaitSent(List.of(email.eventId));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(postfix.emailsOf(CUSTOMER))
+                    .filteredOn(it -> it.contains(email.eventId.toString()))
+                    .singleElement()
+                    .asString()
+                    .contains(delivered));
+    assertThat(
+            jdbc.sql("select cause from attempt where event_id = ?")
+                .param(email.eventId)
+                .query(String.class)
+                .list())
+        .isEqualTo(Collections.nCopies(rejections, "REJECTED"));
   }
 
   private boolean wasTried(UUID event) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,5 +40,15 @@ class SecretFailuresTest {
         .doesNotContainIgnoringCase("qwerty", "482", "913", "ani@");
     assertThat(FailureClassifier.classify(stored)).isEqualTo(FailureClassifier.classify(report));
     assertThat(BounceReason.of(stored.masked())).isEqualTo(BounceReason.of(report.masked()));
+  }
+
+  @Test
+  void masksTheDecodedWordsOfAMimeMessage() {
+    var email = GivenMime.email("Content-Transfer-Encoding: base64\n\nc2VzYW1l", true, false);
+
+    assertThat(
+            SecretFailures.withoutContent(FailureReport.http(422, null, "listed: sesame"), email)
+                .text())
+        .endsWith("listed: ***");
   }
 }

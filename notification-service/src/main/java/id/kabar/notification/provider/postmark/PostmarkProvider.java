@@ -8,16 +8,20 @@ import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
 import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.mime.RawMessage;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Lazy;
@@ -31,6 +35,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Component("postmark")
 @Lazy
 final class PostmarkProvider implements HttpEmailProvider {
+
+  private static final Set<String> STREAM_ERRORS = Set.of("1235", "1236");
+  private static final String METADATA = "x-pm-metadata-";
 
   private final HttpApi api;
   private final URI url;
@@ -50,10 +57,15 @@ final class PostmarkProvider implements HttpEmailProvider {
 
   @Override
   public String send(UUID key, Email email, Handover handover) {
-    return successful(
-            api.submit(
-                HttpApi.below(url, "/email"), this::authenticate, request(key, email), handover))
-        .messageId("/MessageID");
+    ObjectNode request = request(key, email);
+    ApiResponse response =
+        api.submit(HttpApi.below(url, "/email"), this::authenticate, request, handover);
+    if (!request.path("MessageStream").asString().equals(stream)
+        && STREAM_ERRORS.contains(response.field("/ErrorCode"))) {
+      throw new EmailNotSent(
+          failure(response).withHint(FailureKind.RECIPIENT)); // only its own stream
+    }
+    return successful(response).messageId("/MessageID");
   }
 
   private ObjectNode request(UUID key, Email email) {
@@ -69,16 +81,10 @@ final class PostmarkProvider implements HttpEmailProvider {
     if (email.replyTo() != null) {
       request.put("ReplyTo", Mailbox.parse(email.replyTo()).quoted());
     }
-    email
+    (email.headers().containsKey("Message-ID") ? email.withHeader("X-PM-KeepID", "true") : email)
         .headers()
-        .forEach(
-            (name, value) ->
-                request
-                    .withArrayProperty("Headers")
-                    .addObject()
-                    .put("Name", name)
-                    .put("Value", value));
-    request.putObject("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
+        .forEach((name, value) -> addHeader(request, name, value));
+    request.withObjectProperty("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
     if (email.confidential()) {
       request.put("TrackLinks", "None").put("TrackOpens", false);
     }
@@ -95,6 +101,20 @@ final class PostmarkProvider implements HttpEmailProvider {
       }
     }
     return request;
+  }
+
+  /** The API has fields for the options that a message sets in headers over SMTP. */
+  private static void addHeader(ObjectNode request, String name, String value) {
+    switch (name.toLowerCase(Locale.ROOT)) {
+      case "x-pm-message-stream" -> request.put("MessageStream", value);
+      case "x-pm-tag" -> request.put("Tag", RawMessage.decoded(value));
+      case String other when other.startsWith(METADATA) ->
+          request
+              .withObjectProperty("Metadata")
+              .put(name.substring(METADATA.length()), RawMessage.decoded(value));
+      default ->
+          request.withArrayProperty("Headers").addObject().put("Name", name).put("Value", value);
+    }
   }
 
   @Override
@@ -158,21 +178,24 @@ final class PostmarkProvider implements HttpEmailProvider {
     if (response.isSuccessful()) {
       return response;
     }
+    throw new EmailNotSent(failure(response));
+  }
+
+  private static FailureReport failure(ApiResponse response) {
     String code = response.field("/ErrorCode");
     String message = response.field("/Message");
-    throw new EmailNotSent(
-        response
-            .failure(code.isEmpty() ? "" : "ErrorCode " + code, message)
-            .withHint(response.status() == 413 ? null : hint(code, message))
-            .withSettings(
-                "email.postmark.server-token, email.postmark.message-stream, and that email.from is a confirmed sender at Postmark"));
+    return response
+        .failure(code.isEmpty() ? "" : "ErrorCode " + code, message)
+        .withHint(response.status() == 413 ? null : hint(code, message))
+        .withSettings(
+            "email.postmark.server-token, email.postmark.message-stream, and that email.from is a confirmed sender at Postmark");
   }
 
   /** Most errors have the status 422; the error code tells them apart. */
   private static @Nullable FailureKind hint(String code, String message) {
     return switch (code) {
-      // token, sender signature, account approval, message stream
-      case "10", "400", "401", "412", "413", "1235", "1236" -> FailureKind.ACCOUNT;
+      // token, sender signature, account approval
+      case "10", "400", "401", "412", "413" -> FailureKind.ACCOUNT;
       case "405" -> message.contains("credits") ? FailureKind.QUOTA : FailureKind.ACCOUNT;
       case "100" -> FailureKind.UNAVAILABLE; // maintenance
       case "406", "411" -> FailureKind.RECIPIENT; // suppressed, forbidden attachment type
@@ -182,7 +205,7 @@ final class PostmarkProvider implements HttpEmailProvider {
         }
         yield message.contains("'From'") || message.contains("'Reply") ? FailureKind.ACCOUNT : null;
       }
-      default -> null;
+      default -> STREAM_ERRORS.contains(code) ? FailureKind.ACCOUNT : null;
     };
   }
 }

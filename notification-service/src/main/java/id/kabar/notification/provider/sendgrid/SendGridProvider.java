@@ -70,11 +70,13 @@ final class SendGridProvider implements HttpEmailProvider {
     if (email.replyTo() != null) {
       request.set("reply_to", mailbox(email.replyTo()));
     }
-    // A customer who left the shop's newsletter still gets the emails about an order.
-    request
-        .putObject("mail_settings")
-        .putObject("bypass_unsubscribe_management")
-        .put("enable", true);
+    if (!email.bulk()) {
+      // A customer who left the shop's newsletter still gets the emails about an order.
+      request
+          .putObject("mail_settings")
+          .putObject("bypass_unsubscribe_management")
+          .put("enable", true);
+    }
     if (email.confidential()) {
       ObjectNode tracking = request.putObject("tracking_settings");
       tracking.putObject("click_tracking").put("enable", false).put("enable_text", false);

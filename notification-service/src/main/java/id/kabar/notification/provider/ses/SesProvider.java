@@ -11,14 +11,20 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.mime.RawMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Lazy;
@@ -34,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component("ses")
 @Lazy
-final class SesProvider implements HttpEmailProvider {
+final class SesProvider implements HttpEmailProvider, RawEmailProvider {
 
   private final HttpApi api;
   private final URI url;
@@ -62,8 +68,32 @@ final class SesProvider implements HttpEmailProvider {
     Email accepted = ContentIds.restrict(email, ".{1,78}");
     ApiResponse response =
         email.confidential()
-            ? submitUntracked(key, accepted, handover)
+            ? submitUntracked(
+                request(key, accepted), () -> request(key, SesLinks.untracked(accepted)), handover)
             : submit(request(key, accepted), handover);
+    return messageId(response);
+  }
+
+  @Override
+  public String sendRaw(UUID key, RawEmail email, Handover handover) {
+    RawMessage message = email.message();
+    ApiResponse response =
+        email.confidential()
+            ? submitUntracked(
+                request(key, email, message),
+                () -> request(key, email, SesLinks.untracked(message)),
+                handover)
+            : submit(request(key, email, message), handover);
+    if (configurationSet == null
+        && message.value(SesHeaders.CONFIGURATION_SET) != null
+        && errorName(response).equals("NotFoundException")) {
+      // The missing configuration set is this message's own.
+      throw new EmailNotSent(notSent(response).report().withHint(FailureKind.RECIPIENT));
+    }
+    return messageId(response);
+  }
+
+  private static String messageId(ApiResponse response) {
     if (!response.isSuccessful()) {
       throw notSent(response);
     }
@@ -74,17 +104,15 @@ final class SesProvider implements HttpEmailProvider {
    * The override needs a permission of its own. A shop that lacks it still gets its email sent: SES
    * has certainly not accepted a denied request.
    */
-  private ApiResponse submitUntracked(UUID key, Email email, Handover handover) {
-    ObjectNode request = request(key, email);
+  private ApiResponse submitUntracked(
+      ObjectNode request, Supplier<ObjectNode> withMarkedLinks, Handover handover) {
     request
         .putObject("ConfigurationOverrides")
         .putObject("Tracking")
         .put("OpenTrackingEnabled", "DISABLED")
         .put("ClickTrackingEnabled", "DISABLED");
     ApiResponse response = submit(request, handover);
-    return isAccessDenied(response)
-        ? submit(request(key, SesLinks.untracked(email)), handover)
-        : response;
+    return isAccessDenied(response) ? submit(withMarkedLinks.get(), handover) : response;
   }
 
   private ApiResponse submit(ObjectNode request, Handover handover) {
@@ -93,7 +121,8 @@ final class SesProvider implements HttpEmailProvider {
     return api.submit(endpoint, signer.sign(SdkHttpMethod.POST, endpoint, body), body, handover);
   }
 
-  private ObjectNode request(UUID key, Email email) {
+  /** Without a destination, SES would mail the addresses in the headers of a raw email. */
+  private ObjectNode withoutContent(Outgoing email, Map<String, String> tags) {
     Mailbox to = Mailbox.ofAddress(email.to());
     if (!to.hasAsciiAddress()) {
       throw new EmailNotSent(
@@ -104,6 +133,32 @@ final class SesProvider implements HttpEmailProvider {
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.put("FromEmailAddress", Mailbox.parse(email.from()).encoded());
     request.putObject("Destination").putArray("ToAddresses").add(to.address());
+    tags.forEach(
+        (name, value) ->
+            request
+                .withArrayProperty("EmailTags")
+                .addObject()
+                .put("Name", name)
+                .put("Value", value));
+    return configurationSet == null
+        ? request
+        : request.put("ConfigurationSetName", configurationSet);
+  }
+
+  private ObjectNode request(UUID key, RawEmail email, RawMessage message) {
+    ObjectNode request = withoutContent(email, SesHeaders.tags(message, key));
+    RawMessage sent =
+        configurationSet == null ? message : message.without(SesHeaders.CONFIGURATION_SET);
+    request
+        .putObject("Content")
+        .putObject("Raw")
+        .put("Data", sent.without(SesHeaders.TAGS).toBytes());
+    return request;
+  }
+
+  private ObjectNode request(UUID key, Email email) {
+    ObjectNode request = withoutContent(email, Map.of(DeliveryReport.METADATA_KEY, key.toString()));
+
     if (email.replyTo() != null) {
       request.putArray("ReplyToAddresses").add(Mailbox.parse(email.replyTo()).encoded());
     }
@@ -133,14 +188,7 @@ final class SesProvider implements HttpEmailProvider {
         attachment.put("ContentId", file.contentId());
       }
     }
-    request
-        .putArray("EmailTags")
-        .addObject()
-        .put("Name", DeliveryReport.METADATA_KEY)
-        .put("Value", key.toString());
-    return configurationSet == null
-        ? request
-        : request.put("ConfigurationSetName", configurationSet);
+    return request;
   }
 
   private static ObjectNode content(String text) {

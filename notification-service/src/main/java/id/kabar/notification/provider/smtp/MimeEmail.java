@@ -4,8 +4,6 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.Mailbox;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMultipart;
 import jakarta.mail.internet.MimeUtility;
@@ -14,18 +12,12 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.UUID;
-import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jspecify.annotations.Nullable;
 
-/** An email in MIME format, with its envelope. Every attempt has the same Message-ID. */
-final class MimeEmail extends SMTPMessage {
+/** Builds the MIME format of an email from its fields. */
+final class MimeEmail extends SmtpEmail {
 
-  private static final Session UTF8_HEADERS = utf8Session();
-
-  private final Mailbox from;
-  private final Mailbox to;
   private final @Nullable Mailbox replyTo;
   private final String id;
   private final long minimumSize;
@@ -37,11 +29,9 @@ final class MimeEmail extends SMTPMessage {
    */
   MimeEmail(UUID key, Email email, Map<String, String> extraHeaders, Instant now)
       throws MessagingException, UnsupportedEncodingException {
-    super(UTF8_HEADERS);
-    from = Mailbox.parse(email.from());
-    to = Mailbox.ofAddress(email.to());
+    super(Mailbox.parse(email.from()), Mailbox.ofAddress(email.to()));
     replyTo = email.replyTo() == null ? null : Mailbox.parse(email.replyTo());
-    id = "<" + key + "@" + from.domain() + ">";
+    id = from.messageId(key);
     setMailbox("From", from);
     setMailbox("To", to);
     if (replyTo != null) {
@@ -59,32 +49,20 @@ final class MimeEmail extends SMTPMessage {
     saveChanges();
   }
 
+  @Override
   String id() {
     return id;
   }
 
   /** A byte per character of the bodies, and a line of 78 bytes for every 57 of the attachments. */
+  @Override
   long minimumSize() {
     return minimumSize;
   }
 
-  String senderAddress() {
-    return from.address();
-  }
-
-  /** Bypasses Jakarta Mail's parser, which reads some valid addresses as other mailboxes. */
-  InternetAddress recipient() {
-    InternetAddress recipient = new InternetAddress();
-    recipient.setAddress(to.address());
-    return recipient;
-  }
-
-  boolean recipientNeedsUtf8() {
-    return !to.hasAsciiAddress();
-  }
-
+  @Override
   boolean senderNeedsUtf8() {
-    return !from.hasAsciiAddress() || (replyTo != null && !replyTo.hasAsciiAddress());
+    return super.senderNeedsUtf8() || (replyTo != null && !replyTo.hasAsciiAddress());
   }
 
   @Override
@@ -140,12 +118,5 @@ final class MimeEmail extends SMTPMessage {
     MimeBodyPart part = new MimeBodyPart();
     part.setText(text, "UTF-8", subtype);
     return part;
-  }
-
-  /** Without this property Jakarta Mail writes the low byte of each character: "ł" becomes "B". */
-  private static Session utf8Session() {
-    Properties properties = new Properties();
-    properties.setProperty("mail.mime.allowutf8", "true");
-    return Session.getInstance(properties);
   }
 }

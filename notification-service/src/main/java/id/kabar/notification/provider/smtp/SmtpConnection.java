@@ -70,7 +70,7 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   /** Returns the server's reply to the final dot, or throws {@link EmailNotSent}. */
-  String submit(MimeEmail email, Handover beforeFinalDot) {
+  String submit(SmtpEmail email, Handover beforeFinalDot) {
     needsUtf8 = email.senderNeedsUtf8() || email.recipientNeedsUtf8();
     if (needsUtf8 && !supportsExtension("SMTPUTF8")) {
       throw new EmailNotSent(utf8Unsupported(email));
@@ -79,6 +79,9 @@ final class SmtpConnection extends SMTPTransport {
     stage = Stage.SENDER;
     rejection = null;
     handover = beforeFinalDot;
+    if (supportsExtension("8BITMIME") && !email.hasAsciiBody()) {
+      email.setMailExtension("BODY=8BITMIME");
+    }
     email.setEnvelopeFrom(
         session
             .getProperties()
@@ -181,7 +184,7 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   /** RFC 1870. A server may hang up in the middle of a larger email, without a reply. */
-  private void requireWithinSizeLimit(MimeEmail email) {
+  private void requireWithinSizeLimit(SmtpEmail email) {
     String announced = String.valueOf(getExtensionParameter("SIZE")).strip();
     long limit = SIZE_LIMIT.matcher(announced).matches() ? Long.parseLong(announced) : 0;
     if (limit > 0 && email.minimumSize() > limit) {
@@ -214,7 +217,7 @@ final class SmtpConnection extends SMTPTransport {
             .anyMatch(message::contains);
   }
 
-  private static FailureReport utf8Unsupported(MimeEmail email) {
+  private static FailureReport utf8Unsupported(SmtpEmail email) {
     String cause =
         " address has non-ASCII characters, and the mail server does not support SMTPUTF8";
     return email.senderNeedsUtf8()

@@ -4,16 +4,21 @@ import id.kabar.notification.oauth.ClientCredentials;
 import id.kabar.notification.oauth.OAuthClient;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.provider.mime.AddressHeader;
+import id.kabar.notification.provider.ses.SesHeaders;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.settings.SslBundleSetting;
+import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import java.io.UnsupportedEncodingException;
 import java.time.Clock;
@@ -40,7 +45,7 @@ import org.springframework.web.client.RestClient;
 /** Sends through any SMTP server. An outcome is unknown only if the final dot gets no reply. */
 @Component("smtp")
 @Lazy
-final class SmtpProvider implements EmailProvider, DisposableBean {
+final class SmtpProvider implements RawEmailProvider, DisposableBean {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -119,8 +124,17 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
 
   @Override
   public String send(UUID key, Email email, Handover handover) {
+    return submit(key, email, handover);
+  }
+
+  @Override
+  public String sendRaw(UUID key, RawEmail email, Handover handover) {
+    return submit(key, email, handover);
+  }
+
+  private String submit(UUID key, Outgoing email, Handover handover) {
     Handover inTime = onlyWithTimeForReply(handover, SelectedProvider.maxCallTime(timeout, email));
-    MimeEmail message = compose(key, email);
+    SmtpEmail message = compose(key, email);
     // Each repeat discards a used connection, so the last try is normally on a new one.
     for (int repeats = settings.maxConnections(); ; repeats--) {
       SmtpConnection connection = pool.acquire();
@@ -208,21 +222,44 @@ final class SmtpProvider implements EmailProvider, DisposableBean {
     };
   }
 
-  private MimeEmail compose(UUID key, Email email) {
-    Map<String, String> headers = new TreeMap<>(vendor.metadata(key, email.confidential()));
+  private SmtpEmail compose(UUID key, Outgoing email) {
+    Map<String, String> headers = new TreeMap<>();
     if (vendor == SmtpVendor.SES && sesConfigurationSet != null) {
-      headers.put("X-SES-CONFIGURATION-SET", sesConfigurationSet);
+      headers.put(SesHeaders.CONFIGURATION_SET, sesConfigurationSet);
     }
     if (settings.keyHeader() != null) {
       headers.put(settings.keyHeader(), key.toString());
     }
     try {
-      Email sent = email.confidential() ? vendor.untracked(email) : email;
-      return new MimeEmail(key, sent, headers, clock.instant());
+      return switch (email) {
+        case Email built -> {
+          headers.putAll(vendor.metadata(key, built));
+          yield new MimeEmail(
+              key,
+              built.confidential() ? vendor.untracked(built) : built,
+              headers,
+              clock.instant());
+        }
+        case RawEmail raw -> composeRaw(key, raw, headers);
+      };
     } catch (MessagingException | UnsupportedEncodingException | IllegalArgumentException e) {
       throw new EmailNotSent(
           FailureReport.noResponse(Stage.PREPARE, "Failed to build the email: " + e.getMessage()));
     }
+  }
+
+  private SmtpEmail composeRaw(UUID key, RawEmail email, Map<String, String> headers) {
+    RawMessage message = vendor.withMetadata(key, email);
+    for (var header : headers.entrySet()) {
+      message = message.with(header.getKey(), header.getValue());
+    }
+    if (!Objects.requireNonNullElse(settings.envelopeOnly(), vendor.deliversToEnvelopeOnly())) {
+      message = AddressHeader.onlyFor(email.to(), message);
+    }
+    return new RawSmtpEmail(
+        email.envelopeFrom(),
+        Mailbox.ofAddress(email.to()),
+        email.confidential() ? vendor.untracked(message) : message);
   }
 
   /** Whether the email was certainly not accepted, and a new session may accept it. */

@@ -25,6 +25,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param vendor Service behind the server, which selects the metadata header for delivery reports:
  *     {@code ses}, {@code postmark}, {@code sendgrid}, {@code mailgun} or {@code none}. If unset,
  *     it is detected from the host name.
+ * @param envelopeOnly Whether the server delivers only to the envelope's recipient, as Postfix and
+ *     Exim do, so that a MIME message keeps its To and Cc. A server that mails the addresses in
+ *     these headers would send duplicates. If unset, true for SES, Postmark and SendGrid.
  */
 @ConfigurationProperties("email.smtp")
 record SmtpSettings(
@@ -34,6 +37,7 @@ record SmtpSettings(
     @DefaultValue("10s") Duration idleTimeout,
     @Nullable String keyHeader,
     @Nullable SmtpVendor vendor,
+    @Nullable Boolean envelopeOnly,
     @DefaultValue OAuth2 oauth2) {
 
   /** Words that are meant as a switch. Taken as a header name, they would cause duplicates. */

@@ -1,9 +1,17 @@
 package id.kabar.notification.provider.smtp;
 
+import static java.util.stream.Collectors.joining;
+
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.mime.JsonHeader;
+import id.kabar.notification.provider.ses.SesHeaders;
 import id.kabar.notification.provider.ses.SesLinks;
+import id.kabar.support.mime.RawMessage;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +36,7 @@ enum SmtpVendor {
 
   private static final String SENDGRID_UNTRACKED =
       """
-      ,"clicktrack":{"settings":{"enable":0,"enable_text":false}}\
+      "clicktrack":{"settings":{"enable":0,"enable_text":false}}\
       ,"opentrack":{"settings":{"enable":0}},"ganalytics":{"settings":{"enable":0}}\
       """;
 
@@ -50,14 +58,24 @@ enum SmtpVendor {
         .orElse(NONE);
   }
 
+  /** Whether it is known to ignore the addresses in To and Cc. */
+  boolean deliversToEnvelopeOnly() {
+    return this == SES || this == POSTMARK || this == SENDGRID;
+  }
+
   /** The event id for delivery reports, and for SendGrid all options. */
-  Map<String, String> metadata(UUID eventId, boolean confidential) {
+  Map<String, String> metadata(UUID eventId, Outgoing email) {
     String json = "{\"" + KEY + "\":\"" + eventId + "\"}";
     return switch (this) {
-      case SES -> Map.of("X-SES-MESSAGE-TAGS", KEY + "=" + eventId);
+      case SES -> Map.of(SesHeaders.TAGS, KEY + "=" + eventId);
       case POSTMARK -> Map.of("X-PM-Metadata-" + KEY, eventId.toString());
       case SENDGRID -> {
-        String filters = SENDGRID_BYPASS + (confidential ? SENDGRID_UNTRACKED : "");
+        String filters =
+            Stream.of(
+                    email.bulk() ? "" : SENDGRID_BYPASS,
+                    email.confidential() ? SENDGRID_UNTRACKED : "")
+                .filter(it -> !it.isEmpty())
+                .collect(joining(","));
         yield Map.of("X-SMTPAPI", "{\"unique_args\":" + json + ",\"filters\":{" + filters + "}}");
       }
       case MAILGUN -> Map.of("X-Mailgun-Variables", json);
@@ -65,19 +83,58 @@ enum SmtpVendor {
     };
   }
 
+  /** Merges {@link #metadata} with the values that the message has in the same header. */
+  RawMessage withMetadata(UUID eventId, RawEmail email) {
+    RawMessage message = email.message();
+    for (var header : metadata(eventId, email).entrySet()) {
+      String name = header.getKey();
+      message =
+          switch (this) {
+            case SES ->
+                message.with(
+                    name,
+                    SesHeaders.tags(message, eventId).entrySet().stream()
+                        .map(tag -> tag.getKey() + "=" + tag.getValue())
+                        .collect(joining(", ")));
+            case SENDGRID, MAILGUN -> new JsonHeader(message, name).add(header.getValue());
+            case POSTMARK, NONE -> message.with(name, header.getValue());
+          };
+    }
+    return this == POSTMARK ? message.with("X-PM-KeepID", "true") : message;
+  }
+
   /** Switches tracking off as far as the vendor allows; for SendGrid, {@link #metadata} does. */
   Email untracked(Email email) {
-    return switch (this) {
-      case SES -> SesLinks.untracked(email);
-      case POSTMARK ->
-          email.withHeader("X-PM-TrackLinks", "None").withHeader("X-PM-TrackOpens", "false");
-      case MAILGUN ->
-          email
-              .withHeader("X-Mailgun-Track", "no")
-              .withHeader("X-Mailgun-Track-Clicks", "no")
-              .withHeader("X-Mailgun-Track-Opens", "no");
-      case SENDGRID, NONE -> email;
-    };
+    return this == SES ? SesLinks.untracked(email) : untracked(email, Email::withHeader);
+  }
+
+  RawMessage untracked(RawMessage message) {
+    return this == SES ? SesLinks.untracked(message) : untracked(message, RawMessage::with);
+  }
+
+  private <T> T untracked(T email, HeaderSetter<T> setter) {
+    Map<String, String> headers =
+        switch (this) {
+          case POSTMARK -> Map.of("X-PM-TrackLinks", "None", "X-PM-TrackOpens", "false");
+          case MAILGUN ->
+              Map.of(
+                  "X-Mailgun-Track",
+                  "no",
+                  "X-Mailgun-Track-Clicks",
+                  "no",
+                  "X-Mailgun-Track-Opens",
+                  "no");
+          case SES, SENDGRID, NONE -> Map.of();
+        };
+    T result = email;
+    for (var header : new TreeMap<>(headers).entrySet()) {
+      result = setter.with(result, header.getKey(), header.getValue());
+    }
+    return result;
+  }
+
+  private interface HeaderSetter<T> {
+    T with(T email, String name, String value);
   }
 
   /**
@@ -87,7 +144,7 @@ enum SmtpVendor {
    */
   String messageId(String reply, String header) {
     if (this == MAILGUN) {
-      return header.substring(1, header.length() - 1); // its reports omit the angle brackets
+      return header.replaceAll("^<|>$", ""); // its reports omit the angle brackets
     }
     Matcher id = ID_IN_REPLY.matcher(reply);
     return id.find() ? id.group(1) : header;

@@ -21,6 +21,12 @@ public record Failure(FailureReport report, FailureKind kind, boolean affectsAll
     this(report, kind, affectsAll, false);
   }
 
+  /** The rejection of a sender or reply address that only this message has. */
+  public static Failure ofOwnSender(FailureReport report) {
+    return new Failure(
+        report.withSettings("the From and Reply-To of this message"), FailureKind.ACCOUNT, false);
+  }
+
   /**
    * Whether the emails that failed may be at fault after all, and another email can find out at no
    * risk: the provider has seen the recipient, has not accepted the email, and requests no pause.

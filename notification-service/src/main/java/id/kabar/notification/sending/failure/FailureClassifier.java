@@ -76,6 +76,16 @@ public final class FailureClassifier {
           "\\bfrom(:|[. ](e?mail|name|address|field|header|parameter|domain))",
           "(invalid|send( e?mails?)?) from",
           "domain\\b.{0,60}\\bnot (allowed|authorized|registered)");
+
+  /** Amazon SES does not say which header has the address. */
+  private static final Predicate<String> NAMES_ADDRESS_SYNTAX =
+      anyOf(
+          "illegal (email )?address",
+          "local address",
+          "domain (contains|ends|starts)",
+          "missing (final|domain|local)",
+          "header syntax");
+
   private static final Predicate<String> NAMES_SESSION =
       anyOf(
           "authentication (is )?(required|failed)",
@@ -146,6 +156,15 @@ public final class FailureClassifier {
         && !NAMES_SESSION.test(text)
         && (report.stage() == Stage.SENDER
             || (!concernsConnection(report) && NAMES_SENDER.test(text)));
+  }
+
+  /** Whether the provider has certainly rejected the email for the sender in its headers. */
+  public static boolean rejectsSenderHeaders(FailureReport report) {
+    boolean sawHeaders =
+        report.stage() == Stage.END_OF_DATA || report.stage() == Stage.HTTP_REQUEST;
+    return sawHeaders
+        && (rejectsSender(report)
+            || (classify(report) == REJECTED && NAMES_ADDRESS_SYNTAX.test(textOf(report))));
   }
 
   /** Whether a rejection or deferral names no cause, so that it may concern every email. */

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
@@ -87,6 +88,20 @@ public class RetryPolicy {
           case UNKNOWN, KEY_IN_FLIGHT -> afterUnknown(email, provider, attempt, active);
         };
     return failure.affectsAll() ? result : notBefore(failure.retryAfter(), result);
+  }
+
+  /**
+   * Decides after the rejection of a message's own sender. The request must not change if an
+   * earlier attempt may have been accepted.
+   */
+  public Result afterSenderRejected(
+      ClaimedEmail email, SelectedProvider provider, Failure failure, SenderForm next) {
+    var attempt =
+        new FailedAttempt(
+            Cause.REJECTED, failure.detail(), provider.name(), failure.report().status(), false);
+    return email.unknown() == null
+        ? Retry.withSender(email, attempt, next)
+        : retry(email, attempt, true, backoff);
   }
 
   /** A Retry-After that pauses no other email still applies to this one. */

@@ -4,6 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
@@ -11,10 +12,12 @@ import com.postmarkapp.postmark.Postmark;
 import com.postmarkapp.postmark.client.ApiClient;
 import com.postmarkapp.postmark.client.Parameters;
 import com.postmarkapp.postmark.client.data.model.message.Message;
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
@@ -89,6 +92,25 @@ class PostmarkProviderTest extends ProviderContract {
     assertThat(library().deliverMessage(message).getMessageId()).isEqualTo("m-1");
 
     assertSameRequestAsTheVendorLibrary(email, "X-Postmark-Server-Token");
+  }
+
+  @Test
+  void messageChoosesItsStreamAndAMissingOneConcernsOnlyThatMessage() {
+    var email =
+        MimeConverter.convert(
+            GivenMime.email(
+                "X-PM-Message-Stream: news\nX-PM-Tag: sale\nX-PM-Metadata-Shop: 1\n\nNews"));
+    respond(422, "{\"ErrorCode\":1235,\"Message\":\"No such stream\"}");
+
+    var notSent = catchThrowableOfType(EmailNotSent.class, () -> provider.send(KEY, email));
+
+    assertThat(notSent.report().hint()).isEqualTo(FailureKind.RECIPIENT);
+    assertThat(onlyRequest().getBodyAsString())
+        .contains(
+            "\"MessageStream\":\"news\"",
+            "\"Tag\":\"sale\"",
+            "\"Metadata\":{\"Shop\":\"1\",\"kabar_event_id\"",
+            "X-PM-KeepID");
   }
 
   @Test

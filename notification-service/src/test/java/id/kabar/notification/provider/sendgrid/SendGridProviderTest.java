@@ -22,8 +22,10 @@ import com.sendgrid.helpers.mail.objects.MailSettings;
 import com.sendgrid.helpers.mail.objects.OpenTrackingSetting;
 import com.sendgrid.helpers.mail.objects.Setting;
 import com.sendgrid.helpers.mail.objects.TrackingSettings;
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
@@ -174,6 +176,13 @@ class SendGridProviderTest extends ProviderContract {
 
     assertThat(FailureClassifier.classify(failure())).isEqualTo(kind);
     assertThat(failure().text()).isEqualTo(message);
+  }
+
+  @Test
+  void bulkBypassesNoUnsubscribe() {
+    provider.send(KEY, MimeConverter.convert(GivenMime.email("\nNews", false, true)));
+
+    assertThat(onlyRequest().getBodyAsString()).contains("News").doesNotContain("bypass");
   }
 
   @Test

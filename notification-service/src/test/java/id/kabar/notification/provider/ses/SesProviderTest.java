@@ -17,9 +17,12 @@ import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.GivenMessages;
+import id.kabar.notification.provider.GivenMime;
+import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.ProviderContract;
+import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.ExternalProgram;
 import jakarta.mail.internet.AddressException;
@@ -60,6 +63,7 @@ import software.amazon.awssdk.services.sesv2.model.FeatureStatus;
 import software.amazon.awssdk.services.sesv2.model.Message;
 import software.amazon.awssdk.services.sesv2.model.MessageHeader;
 import software.amazon.awssdk.services.sesv2.model.MessageTag;
+import tools.jackson.databind.json.JsonMapper;
 
 class SesProviderTest extends ProviderContract {
 
@@ -124,12 +128,7 @@ class SesProviderTest extends ProviderContract {
                         .clickTrackingEnabled(FeatureStatus.DISABLED)
                         .openTrackingEnabled(FeatureStatus.DISABLED))
             .build();
-    try (SesV2Client sdk =
-        SesV2Client.builder()
-            .endpointOverride(URI.create(url()))
-            .region(Region.EU_WEST_1)
-            .credentialsProvider(StaticCredentialsProvider.create(CREDENTIALS))
-            .build()) {
+    try (SesV2Client sdk = sdk()) {
       var sent =
           sdk.sendEmail(
               request ->
@@ -146,6 +145,44 @@ class SesProviderTest extends ProviderContract {
     }
 
     assertSameRequestAsTheVendorLibrary(email, "Host", "Content-Type");
+  }
+
+  @Test
+  void makesTheSameRawRequestAsTheAwsSdk() {
+    String written = "To: budi@example.com\n\ncafé";
+    try (SesV2Client sdk = sdk()) {
+      SdkBytes data = SdkBytes.fromByteArray(GivenMime.email(written).message().toBytes());
+      sdk.sendEmail(
+          request ->
+              request
+                  .fromEmailAddress("billing@toko.example")
+                  .destination(to -> to.toAddresses("ani@example.com"))
+                  .content(content -> content.raw(raw -> raw.data(data)))
+                  .emailTags(
+                      MessageTag.builder().name("a").value("1").build(),
+                      MessageTag.builder().name("kabar_event_id").value(KEY.toString()).build())
+                  .configurationSetName("kabar"));
+    }
+
+    ((RawEmailProvider) provider)
+        .sendRaw(
+            KEY,
+            GivenMime.email("X-SES-MESSAGE-TAGS: a=1\nX-SES-CONFIGURATION-SET: own\n" + written),
+            Handover.NONE);
+
+    var bodies =
+        server.getAllServeEvents().stream()
+            .map(it -> JsonMapper.shared().readTree(it.getRequest().getBody()))
+            .toList();
+    assertThat(bodies).hasSize(2).containsOnly(bodies.getLast());
+  }
+
+  private SesV2Client sdk() {
+    return SesV2Client.builder()
+        .endpointOverride(URI.create(url()))
+        .region(Region.EU_WEST_1)
+        .credentialsProvider(StaticCredentialsProvider.create(CREDENTIALS))
+        .build();
   }
 
   private static MessageHeader header(Map.Entry<String, String> header) {
@@ -303,6 +340,12 @@ class SesProviderTest extends ProviderContract {
                 assertThat(email.at("/destination/to/0").asString()).isEqualTo(EMAIL.to());
                 assertThat(email.at("/body/html").asString()).isEqualTo(EMAIL.html());
               });
+
+      ((RawEmailProvider) providerOf(local))
+          .sendRaw(
+              KEY, GivenMime.email("To: ani@example.com\nSubject: Raw\n\nHalo"), Handover.NONE);
+
+      assertThat(store.call().json().findValuesAsString("subject")).contains("Raw");
     } finally {
       process.destroyForcibly().waitFor();
     }

@@ -2,13 +2,17 @@ package id.kabar.notification.support.deadletters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.orderservice.OrderService;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What an operator sees of the unknown outcomes after a restore, and closes as arrived. */
@@ -28,6 +32,29 @@ class UnknownOutcomesIT extends RunningService {
       assertThat(shown.required("messageId").asString()).isEqualTo("<" + event + "@kabar.id>");
       assertThat(shown.required("rowAt").asString()).isEqualTo(ROW_AT);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void mimeMessageShowsItsOwnIdAlsoIfTheEventWithholdsIt(boolean withheld) {
+    var email = GivenRequestedEmail.mime("ani@example.com");
+    email.event.put("messageId", "<1@app>");
+    ORDERS.requested(email);
+    if (withheld) {
+      email.event.put("customerEmail", OrderService.WITHHELD).remove("messageId");
+    }
+    records()
+        .send(
+            null,
+            email.id.toString(),
+            email.event.toString(),
+            Map.of("ce_type", EmailKinds.REQUESTED_TYPE, "kabar-recovered-from", ROW_AT));
+    awaitDeadLetter(email.eventId, "OPEN OUTCOME_UNKNOWN");
+
+    assertThat(get("/dead-letters/" + idOf(email.eventId)).findValuesAsString("messageId"))
+        .containsOnly("<1@app>");
+    assertThat(get("/orders/" + email.id).at("/emails/0/messageId").asString())
+        .isEqualTo("<1@app>");
   }
 
   @Test

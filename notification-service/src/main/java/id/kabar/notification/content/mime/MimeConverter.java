@@ -1,0 +1,162 @@
+package id.kabar.notification.content.mime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.notification.content.templates.DerivedBodies;
+import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.mime.AddressHeader;
+import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.mime.RawMessage;
+import id.kabar.support.mime.References;
+import jakarta.mail.internet.MimeUtility;
+import java.io.UncheckedIOException;
+import java.io.UnsupportedEncodingException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Converts a MIME message to the fields that APIs, plugins, previews and the shop's copy take, and
+ * warns of what they cannot carry. The same message always yields the same email.
+ */
+public final class MimeConverter {
+
+  /** Headers that become fields, or that the provider writes itself. */
+  private static final Predicate<String> RESERVED =
+      Pattern.compile(
+              "(?i)from|to|cc|reply-to|subject|date|mime-version|content-(?!language).*|received|dkim-signature|x-sg-e?id")
+          .asMatchPredicate();
+
+  private static final Predicate<String> TRACKING =
+      Pattern.compile("(?i)x-(pm|mailgun)-track.*").asMatchPredicate();
+
+  /** An API would reject these, or let them override its own fields. */
+  private static final Predicate<String> ONLY_OVER_SMTP =
+      Pattern.compile("(?i)sender|x-smtpapi|x-mailgun-variables").asMatchPredicate();
+
+  private static final int MAX_HEADERS = 50;
+  private static final int MAX_HEADER_LENGTH = 996;
+  private static final int MAX_SUBJECT_LENGTH = 500;
+
+  /** A derived body can have many times the size of its source. */
+  private static final int MAX_SOURCE_LENGTH = 1024 * 1024;
+
+  private MimeConverter() {}
+
+  /**
+   * Converts a message for its recipient.
+   *
+   * @throws NotConvertible if it is encrypted, malformed or too complex
+   */
+  public static Email convert(RawEmail raw) {
+    var bodies = new MimeBodies(raw.message());
+    String text = bodies.text;
+    if (text.isBlank()) {
+      String derived =
+          DerivedBodies.textOf(cut(bodies.html, MAX_SOURCE_LENGTH, "derived text"), false);
+      text = derived.isEmpty() ? subject(raw) : derived;
+    } else if (bodies.html.isBlank() && text.length() > MAX_SOURCE_LENGTH) {
+      bodies.files.add(
+          new Attachment("message.txt", "text/plain; charset=utf-8", text.getBytes(UTF_8)));
+      text = cut(text, MAX_SOURCE_LENGTH, "text, which is also attached,");
+    }
+    if (AddressHeader.recipients(raw.message())
+        .anyMatch(it -> !it.hasSameAddress(Mailbox.ofAddress(raw.to())))) {
+      RenderWarnings.add("it does not show the others in To and Cc; only SMTP and SES can");
+    }
+    if (raw.message().addresses("Reply-To").size() > 1) {
+      RenderWarnings.add("it has only the first address of its Reply-To");
+    }
+    Email email = email(raw, text, bodies.html);
+    return email.withAttachments(
+        bodies.files.stream().map(file -> ContentIds.inlineIfShown(file, email)).toList());
+  }
+
+  /** For a preview or the shop's copy, which get a message that cannot be converted as a file. */
+  public static Email forStaff(Outgoing outgoing) {
+    return switch (outgoing) {
+      case Email email -> email;
+      case RawEmail raw -> {
+        try {
+          yield new RenderWarnings()
+              .during(() -> convert(raw)); // the warnings concern the recipient's email
+        } catch (NotConvertible e) {
+          yield email(raw, "This message cannot be shown, because " + e.getMessage() + ".", "")
+              .withAttachments(
+                  List.of(
+                      new Attachment("message.eml", "message/rfc822", raw.message().toBytes())));
+        }
+      }
+    };
+  }
+
+  private static Email email(RawEmail raw, String text, String html) {
+    return new Email(
+        raw.from(),
+        raw.to(),
+        subject(raw),
+        text,
+        html.isBlank() ? DerivedBodies.htmlOf(text, false) : html,
+        raw.replyTo(),
+        headers(raw),
+        List.of(),
+        raw.confidential(),
+        raw.bulk());
+  }
+
+  private static String subject(RawEmail raw) {
+    String subject = Mailbox.literal(raw.message().text("Subject"));
+    return subject.isEmpty() ? "(no subject)" : cut(subject, MAX_SUBJECT_LENGTH, "subject");
+  }
+
+  private static String cut(String text, int length, String what) {
+    if (text.length() <= length) {
+      return text;
+    }
+    RenderWarnings.add("its " + what + " was shortened");
+    return text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length);
+  }
+
+  private static Map<String, String> headers(RawEmail raw) {
+    RawMessage message =
+        raw.message().without(raw.confidential() ? RESERVED.or(TRACKING) : RESERVED);
+    Map<String, String> kept = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    kept.put("Message-ID", message.text("Message-ID"));
+    List<String> names = message.without("Message-ID").names();
+    if (names.size() > MAX_HEADERS) {
+      RenderWarnings.add("its headers after the first " + MAX_HEADERS + " were dropped");
+    }
+    for (String name : names.stream().limit(MAX_HEADERS).toList()) {
+      String value = inAscii(message.values(name).getFirst());
+      if (name.equalsIgnoreCase("References")) {
+        value = References.shortened(value, MAX_HEADER_LENGTH - name.length());
+      }
+      if (ONLY_OVER_SMTP.test(name)
+          || kept.containsKey(name)
+          || name.length() + value.length() > MAX_HEADER_LENGTH) {
+        RenderWarnings.add(
+            "a header "
+                + (raw.confidential() || name.length() > 76 ? "" : name + " ")
+                + "was dropped: it is repeated, too long or only for SMTP");
+      } else if (!value.isEmpty()) {
+        kept.put(name, value);
+      }
+    }
+    return kept;
+  }
+
+  private static String inAscii(String value) {
+    try {
+      return MimeUtility.encodeText(value.replaceAll("\\p{Cc}+", " "), "UTF-8", null);
+    } catch (UnsupportedEncodingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package id.kabar.notification.provider;
+
+import org.jspecify.annotations.Nullable;
+
+/** An email for one recipient, in one of the two forms that providers take. */
+public sealed interface Outgoing permits Email, RawEmail {
+
+  String from();
+
+  String to();
+
+  @Nullable String replyTo();
+
+  /** Whether it may contain a secret link, so that it must not be tracked. */
+  boolean confidential();
+
+  /** Whether it goes to a list of subscribers, so that the provider's unsubscribes apply. */
+  boolean bulk();
+}

@@ -1,0 +1,10 @@
+package id.kabar.notification.provider;
+
+import java.util.UUID;
+
+/** A provider that also takes an email in MIME format. All others get it converted. */
+public interface RawEmailProvider extends EmailProvider {
+
+  /** As {@link #send(UUID, Email, Handover)}. Only {@link RawEmail#to} may receive the email. */
+  String sendRaw(UUID key, RawEmail email, Handover handover);
+}

@@ -1,0 +1,175 @@
+package id.kabar.notification.provider.mime;
+
+import id.kabar.support.mime.RawMessage;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.ContentType;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimePartDataSource;
+import jakarta.mail.internet.ParseException;
+import jakarta.mail.util.SharedByteArrayInputStream;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A part of a message with its nested parts, parsed by Jakarta Mail within limits that bound time
+ * and memory.
+ *
+ * @param children empty unless it is a multipart
+ */
+public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
+
+  private static final int MAX_DEPTH = 20;
+  private static final int MAX_PARTS = 200;
+  private static final int MAX_HEADER_BYTES = 256 * 1024;
+
+  /** A message that exceeds a limit. Unlike Jakarta Mail's, its text never quotes the message. */
+  public static final class TooComplex extends MessagingException {
+    private TooComplex(String excess) {
+      super("it has more than " + excess);
+    }
+  }
+
+  /** Parses a message with CRLF line ends. The parts share the array. */
+  public static MimeTree parse(byte[] message) throws MessagingException {
+    return new Parser().parse(new MimeBodyPart(new Slice(message, 0, message.length)), 0);
+  }
+
+  /** The names of a message's files; none if it cannot be parsed. */
+  public static List<String> fileNames(RawMessage message) {
+    try {
+      return parse(message.toBytes())
+          .all()
+          .map(MimeTree::fileName)
+          .filter(it -> !it.isEmpty())
+          .toList();
+    } catch (MessagingException malformed) {
+      return List.of();
+    }
+  }
+
+  /** This part and all below it, in the order of the message. */
+  public Stream<MimeTree> all() {
+    return Stream.concat(Stream.of(this), children.stream().flatMap(MimeTree::all));
+  }
+
+  /** The media type in lower case, without parameters. */
+  public String type() throws MessagingException {
+    return firstWord(part.getContentType());
+  }
+
+  /** A parameter of the media type; null if it is absent or the parameters are malformed. */
+  public @Nullable String parameter(String name) throws MessagingException {
+    try {
+      return new ContentType(part.getContentType()).getParameter(name);
+    } catch (ParseException malformed) {
+      return null;
+    }
+  }
+
+  /** The decoded name; empty if it is absent or malformed. */
+  public String fileName() {
+    try {
+      return RawMessage.decoded(part.getFileName());
+    } catch (MessagingException malformed) {
+      return "";
+    }
+  }
+
+  /** Whether its writer meant it as a file, not as a body. */
+  public boolean isFile() throws MessagingException {
+    return !fileName().isEmpty()
+        || firstWord(part.getHeader("Content-Disposition", null)).equals("attachment");
+  }
+
+  /** Its content before decoding. */
+  public Slice encodedContent() throws MessagingException {
+    return (Slice) part.getRawInputStream();
+  }
+
+  private static String firstWord(@Nullable String header) {
+    return header == null ? "" : header.strip().split("[;(\\s]", 2)[0].toLowerCase(Locale.ROOT);
+  }
+
+  /** A range of the parsed array, which knows its offsets. */
+  public static final class Slice extends SharedByteArrayInputStream {
+
+    private final int start;
+
+    private Slice(byte[] message, int start, int end) {
+      super(message, start, Math.max(0, end - start));
+      this.start = start;
+    }
+
+    public int start() {
+      return start;
+    }
+
+    public int end() {
+      return count;
+    }
+
+    @Override
+    public InputStream newStream(long from, long to) {
+      return new Slice(buf, start + (int) from, to == -1 ? count : start + (int) to);
+    }
+
+    private int bytesBeforeEmptyLine() {
+      int i = start;
+      while (i < count && !(buf[i] == '\r' && (i == start || buf[i - 1] == '\n'))) {
+        i++;
+      }
+      return i - start;
+    }
+  }
+
+  /** Counts each part before Jakarta Mail allocates it. */
+  private static final class Parser {
+
+    private int parts;
+    private int headerBytes;
+
+    MimeTree parse(MimeBodyPart part, int depth) throws MessagingException {
+      if (depth > MAX_DEPTH) {
+        throw new TooComplex(MAX_DEPTH + " levels of parts");
+      }
+      List<MimeTree> children = new ArrayList<>();
+      if (firstWord(part.getContentType()).startsWith("multipart/")) {
+        var multipart =
+            new MimeMultipart(new MimePartDataSource(withoutEncoding(part))) {
+              @Override
+              protected MimeBodyPart createMimeBodyPart(InputStream bytes)
+                  throws MessagingException {
+                count((Slice) bytes);
+                return super.createMimeBodyPart(bytes);
+              }
+            };
+        for (int i = 0; i < multipart.getCount(); i++) {
+          children.add(parse((MimeBodyPart) multipart.getBodyPart(i), depth + 1));
+        }
+      }
+      return new MimeTree(part, children);
+    }
+
+    /** RFC 2045 forbids encoding a multipart, and decoded parts would bypass the count. */
+    private static MimeBodyPart withoutEncoding(MimeBodyPart part) throws MessagingException {
+      part.removeHeader("Content-Transfer-Encoding");
+      return part;
+    }
+
+    private void count(Slice part) throws TooComplex {
+      parts++;
+      headerBytes += part.bytesBeforeEmptyLine();
+      if (parts > MAX_PARTS) {
+        throw new TooComplex(MAX_PARTS + " parts");
+      }
+      if (headerBytes > MAX_HEADER_BYTES) {
+        throw new TooComplex(MAX_HEADER_BYTES + " bytes of headers in its parts");
+      }
+    }
+  }
+}

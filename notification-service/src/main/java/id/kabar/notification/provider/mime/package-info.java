@@ -1,0 +1,7 @@
+/**
+ * Reads the addresses, the parts and the vendors' options of an email that the shop has written.
+ */
+@NullMarked
+package id.kabar.notification.provider.mime;
+
+import org.jspecify.annotations.NullMarked;
