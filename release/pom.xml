@@ -149,6 +149,11 @@
 									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,integrations/**/README.md,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
 										excludes="**/node_modules/**,**/target/**"/>
 								</sync>
+								<exec executable="${java.home}/bin/java" failonerror="true">
+									<arg file="${project.basedir}/src/build/Packages.java"/>
+									<arg file="${project.basedir}/.."/>
+									<arg file="${project.build.directory}/files/integrations"/>
+								</exec>
 								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar, except for prove and bench, which need a checkout -->
 								<fileset id="manual" dir="${project.build.directory}/files" includes="**/*.md"/>
 								<replaceregexp match="\[([^\]]+)\]\((\.\./)*([a-z-]+/src|src|tools|tests|release|[a-z]+-service|outbox-relay|libraries|CONTRIBUTING.md)([/#][^)]*)?\)"

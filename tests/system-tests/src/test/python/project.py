@@ -1,9 +1,9 @@
-"""Sets up a Django project on DATABASE_URL, with the settings of the backend's README."""
+"""Sets up a Django project on DATABASE_URL, with the settings of the backend's README. PYTHONPATH has the package."""
 
 import os
 import re
-import sys
 from pathlib import Path
+from textwrap import dedent
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -14,12 +14,32 @@ from django.conf import settings
 CHECKOUT = Path(__file__).parents[5]
 LOGO = (CHECKOUT / "docs/images/receipt.png").read_bytes()
 PDF = b"%PDF-1.7\n\xe2\xe3\xcf\xd3\n"
+DATE = "Sat, 14 Mar 2026 10:15:00 +0700"
+HAS_MAILERS = django.VERSION >= (6, 1) and "WITHOUT_MAILERS" not in os.environ
+IN_MEMORY = "django.core.mail.backends.locmem.EmailBackend"
+SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}
+
+
+def readme_block(marker: str) -> str:
+    blocks = re.findall(r"(?s)```python\n(.*?) *```", (CHECKOUT / "integrations/django/README.md").read_text())
+    return next(dedent(block) for block in blocks if marker in block)
+
+
+def readme_settings() -> dict[str, Any]:
+    """Uses MAILERS where Django has them, unless WITHOUT_MAILERS is set. Direct emails stay in memory."""
+    code = readme_block("INSTALLED_APPS") + readme_block("DEFAULT_LOGGING").replace(".smtp.", ".locmem.")
+    values: dict[str, Any] = {
+        "INSTALLED_APPS": ["django.contrib.contenttypes", "django.contrib.auth", "django.contrib.admin"],
+        "KABAR_FALLBACK_BACKEND": IN_MEMORY,
+    }
+    if HAS_MAILERS:
+        values |= {"MAILERS": {"default": {"BACKEND": IN_MEMORY}}, "KABAR_FALLBACK_BACKEND": "direct"}
+        code = re.sub("(?i).*email_backend.*", "", code) + readme_block("MAILERS") + readme_block("using")
+    exec(code, values)
+    return {name: value for name, value in values.items() if name.isupper()}
 
 
 def set_up() -> None:
-    example = CHECKOUT / "examples/django"
-    sys.path.append(str(example))
-    readme: dict[str, Any] = dict(re.findall(r'(?m)^(\w+) = "(.*)"$', (example / "README.md").read_text()))
     pymysql.install_as_MySQLdb()  # conda-forge's mysqlclient cannot log in to MariaDB
     url = urlsplit(os.environ["DATABASE_URL"])
     database = {
@@ -31,11 +51,10 @@ def set_up() -> None:
         "PASSWORD": url.password,
     }
     settings.configure(
-        **readme | {"KABAR_FALLBACK_BACKEND": "django.core.mail.backends.locmem.EmailBackend"},
+        **readme_settings(),
         SECRET_KEY="only for tests",
         DEFAULT_FROM_EMAIL="Toko Sari <shop@shop.example>",
-        DATABASES={"default": database, "orders": dict(database)},
-        INSTALLED_APPS=["django.contrib.contenttypes", "django.contrib.auth", "django.contrib.admin"],
+        DATABASES={"default": database, "orders": dict(database), "sqlite": SQLITE},
         PASSWORD_HASHERS=["django.contrib.auth.hashers.MD5PasswordHasher"],
         ROOT_URLCONF="django.contrib.auth.urls",
         TEMPLATES=[{"BACKEND": "django.template.backends.django.DjangoTemplates", "APP_DIRS": True}],

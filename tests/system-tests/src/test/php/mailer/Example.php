@@ -4,11 +4,12 @@ declare(strict_types=1);
 
 namespace Kabar\SystemTests;
 
-/** The folder of the example, and data for its tests. */
+/** The folder of the package, and data for its tests. */
 final class Example
 {
-    public const FOLDER = __DIR__ . '/../../../../../../examples/symfony-mailer';
+    public const FOLDER = __DIR__ . '/../../../../../../integrations/php';
     public const LOGO = self::FOLDER . '/../../docs/images/receipt.png';
+    public const RELEASED = __DIR__ . '/../../resources/released-transports/KabarTransport.php';
     public const PDF = "%PDF-1.7\n\xE2\xE3\xCF\xD3\n";
 
     /** Returns the README's first code block in this language. */
@@ -16,6 +17,22 @@ final class Example
     {
         preg_match("/```$language\n(.*?)```/s", file_get_contents(self::FOLDER . '/README.md'), $block);
         return $block[1];
+    }
+
+    /** @param array<string, mixed> $row */
+    public static function mime(array $row): string
+    {
+        return base64_decode($row['message']['mime']);
+    }
+
+    /**
+     * @param array<string, mixed> $row
+     * @return array<string, mixed> with the key less its hash, unless it is random
+     */
+    public static function labels(array $row): array
+    {
+        $row['key'] = preg_replace('/(^[0-9a-f]{32})?-[0-9a-f]{16}$/', '', $row['key']);
+        return array_filter(array_diff_key($row, array_flip(['to', 'message', 'attachments'])));
     }
 
     public static function newAddress(): string

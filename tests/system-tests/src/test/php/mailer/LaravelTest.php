@@ -4,59 +4,30 @@ declare(strict_types=1);
 
 namespace Kabar\SystemTests;
 
-use App\Mail\KabarTransport;
 use Closure;
 use Illuminate\Database\Schema\Blueprint;
 use Illuminate\Mail\Message;
 use Illuminate\Support\Facades\DB;
-use Illuminate\Support\Facades\Log;
 use Illuminate\Support\Facades\Mail;
 use Illuminate\Support\Facades\Password;
 use Illuminate\Support\Facades\Schema;
+use Kabar\Mailer\KabarTransport;
 use PDOException;
 use PHPUnit\Framework\Attributes\DataProvider;
-use PHPUnit\Framework\TestCase;
 use Symfony\Component\Mailer\Exception\TransportException;
 use Symfony\Component\Mailer\Transport\TransportInterface;
-use Symfony\Component\Mime\Part\DataPart;
 
-/** Leaves its rows in the table, where MailTransportsIT lets Kabar deliver them. */
-final class LaravelTest extends TestCase
+/** The rows of the transport, its fallback and its migration. */
+final class LaravelTest extends LaravelCase
 {
-    private const MIB = 1024 * 1024;
-
-    private int $lastId;
-    private string $to;
-
-    public static function setUpBeforeClass(): void
-    {
-        require __DIR__ . '/laravel.php';
-    }
-
-    protected function setUp(): void
-    {
-        $this->lastId = (int) DB::table('kabar_outbox')->max('id');
-        $this->to = Example::newAddress();
-        Log::getLogger()->getHandlers()[0]->clear();
-        Mail::forgetMailers();
-    }
-
     public function testMarkdownMailableKeepsItsLogoAndInvoice(): void
     {
-        Mail::to($this->to)->send(new Receipt('1042'));
+        $sent = Mail::to($this->to)->send(new Receipt('1042'));
 
         [$row] = $this->rows();
-        $this->assertSame([$this->to, '1042'], [$row['to'], $row['reference']]);
-        $this->assertSame(['Your order 1042', 'Toko Sari'], [$row['message']['subject'], $row['message']['fromName']]);
-        $this->assertStringContainsString('Dear Sari 🌸,', $row['message']['text']);
-        $files = array_column($row['attachments'], null, 'contentType');
-        $this->assertCount(2, $row['attachments']);
-        $this->assertStringContainsString("src=\"cid:{$files['image/png']['contentId']}\"", $row['message']['html']);
-        $this->assertSame(file_get_contents(Example::LOGO), base64_decode($files['image/png']['content']));
-        $this->assertSame(
-            ['name' => 'invoice.pdf', 'contentType' => 'application/pdf', 'content' => base64_encode(Example::PDF)],
-            $files['application/pdf'],
-        );
+        $this->assertSame([$this->to, '1042', 'receipt'], [$row['to'], $row['reference'], $row['kind']]);
+        $this->assertSame(str_replace("X-Kabar-Reference: 1042\r\n", '', $sent->toString()), Example::mime($row));
+        $this->assertStringContainsString(base64_encode(Example::PDF), Example::mime($row));
     }
 
     public function testPasswordResetNotificationIsPrivate(): void
@@ -69,11 +40,12 @@ final class LaravelTest extends TestCase
         $this->assertSame(Password::RESET_LINK_SENT, Password::sendResetLink(['email' => $this->to]));
 
         [$row] = $this->rows();
-        $this->assertSame(['key', 'to', 'message'], array_keys($row));
-        $this->assertMatchesRegularExpression('~href="https://shop.example/reset/\w{64}~', $row['message']['html']);
+        $this->assertSame(['kind' => 'reset-password'], Example::labels($row));
+        $text = quoted_printable_decode(Example::mime($row));
+        $this->assertMatchesRegularExpression('~href="https://shop.example/reset/\w{64}~', $text);
     }
 
-    public function testEachRecipientGetsOneRowWithOnlyTheirAddress(): void
+    public function testEachRecipientGetsOneRowWithTheSameMessage(): void
     {
         [$cc, $bcc] = [Example::newAddress(), Example::newAddress()];
 
@@ -81,9 +53,9 @@ final class LaravelTest extends TestCase
 
         $rows = $this->rows();
         $this->assertSame([$this->to, $cc, $bcc], array_column($rows, 'to'));
-        foreach ($rows as $row) {
-            $this->assertSame(1, substr_count(json_encode($row), '@'));
-        }
+        $this->assertCount(1, array_unique(array_map(Example::mime(...), $rows)));
+        $this->assertStringContainsString($cc, Example::mime($rows[0]));
+        $this->assertStringNotContainsString($bcc, Example::mime($rows[0]));
     }
 
     public function testKeyIsTheSameOnlyForTheSameHeaderAndRecipient(): void
@@ -103,20 +75,13 @@ final class LaravelTest extends TestCase
 
     public function testHeadersBecomeFields(): void
     {
-        $this->send(
-            function (Message $m): void {
-                $m->replyTo('help@shop.example', 'Müller, "Jo"')->replyTo('second@shop.example');
-                $m->getHeaders()->addIdHeader('References', ['a@shop.example', 'b@shop.example']);
-            },
-            [
-                'x-kabar-kind' => 'staff-note',
-                'X-Kabar-Key' => $key = str_repeat('k', 183),
-                'X-Kabar-Reference' => '注文-7',
-                'X-Kabar-Customer' => 'ani@customers.kabar.example',
-                'list-unsubscribe' => '<https://shop.example/leave>',
-                'X-Mailer' => 'dropped',
-            ],
-        );
+        $this->send(headers: [
+            'x-kabar-kind' => 'staff-note',
+            'X-Kabar-Key' => $key = str_repeat('k', 183),
+            'X-Kabar-Reference' => '注文-7',
+            'X-Kabar-Customer' => 'ani@customers.kabar.example',
+            'X-Mailer' => 'kept',
+        ]);
         $this->send(headers: ['X-Kabar-Secret' => 'true']);
         $this->send(headers: ['X-Kabar-Secret' => 'false']);
 
@@ -124,11 +89,8 @@ final class LaravelTest extends TestCase
         $this->assertStringStartsWith($key, $row['key']);
         $this->assertSame(['staff-note', '注文-7'], [$row['kind'], $row['reference']]);
         $this->assertSame('ani@customers.kabar.example', $row['customerEmail']);
-        $this->assertSame('"Müller, \"Jo\"" <help@shop.example>', $row['message']['replyTo']);
-        $this->assertSame(
-            ['List-Unsubscribe' => '<https://shop.example/leave>', 'References' => '<a@shop.example> <b@shop.example>'],
-            $row['message']['headers'],
-        );
+        $this->assertStringContainsString('X-Mailer: kept', Example::mime($row));
+        $this->assertDoesNotMatchRegularExpression('/x-kabar|kkk/i', Example::mime($row));
         $this->assertTrue($secret['secret']);
         $this->assertArrayNotHasKey('secret', $ordinary);
     }
@@ -140,59 +102,42 @@ final class LaravelTest extends TestCase
         $this->assertSame(['Order Receipt', 'toko-sari'], [$this->rows()[0]['kind'], $this->rows()[0]['brand']]);
     }
 
-    public function testTextBecomesValidUtf8(): void
+    public function testSaltKeepsTheKeysWhenTheSecretIsRotated(): void
     {
-        $stream = fopen('php://memory', 'w+');
-        fwrite($stream, "<p>\xA3\xF3d\x9F</p>");
-        $this->send(fn (Message $m) =>
-            $m->text(iconv('UTF-8', 'ISO-2022-JP', 'ご注文'), 'iso-2022-jp')->html($stream, 'windows-1250'));
-        $this->send(fn (Message $m) => $m->subject("Caf\xE9")->text("Caf\xE9 au lait")->html('é', 'no-such-charset'));
-        $this->send(fn (Message $m) => $m->text(''));
+        $old = config('app.key');
+        foreach ([['rotated', null], ['rotated', $old], [$old, null]] as [$secret, $salt]) {
+            config(['app.key' => $secret, 'mail.mailers.kabar.key_salt' => $salt]);
+            Mail::forgetMailers();
+            $this->send(headers: ['X-Kabar-Key' => 'rotation']);
+        }
 
-        [$converted, $repaired, $empty] = array_column($this->rows(), 'message');
-        $this->assertSame(['ご注文', '<p>Łódź</p>'], [$converted['text'], $converted['html']]);
-        $this->assertSame(['Caf�', 'Caf� au lait', 'é'], [$repaired['subject'], $repaired['text'], $repaired['html']]);
-        $this->assertSame($empty['subject'], $empty['text']);
+        [$rotated, $salted, $original] = array_column($this->rows(), 'key');
+        $this->assertSame($original, $salted);
+        $this->assertNotSame($original, $rotated);
     }
 
-    public function testImagesAreFoundByNameOrContentId(): void
+    public function testMigrationKeepsAnExistingTableInBothDirections(): void
     {
-        $this->send(function (Message $m): void {
-            $m->embedData('first', 'qr code', 'image/webp');
-            $m->embedData('first', 'qr code', 'image/webp');
-            $m->attachData('not embedded', 'qr', ['mime' => 'image/webp']);
-            $m->addPart((new DataPart('second', null, 'image/webp'))->setContentId('own@shop')->asInline());
-            $m->html('<img src="cid:qr code"><img src="cid:qr%20code"><td style="background:url(cid:own@shop)">');
-        });
+        $migrator = app('migrator');
+        foreach (['sqlite', 'shop'] as $connection) {
+            $migrator->usingConnection($connection, function () use ($migrator): void {
+                $migrator->repositoryExists() || $migrator->getRepository()->createRepository();
+                $migrator->run($migrator->paths());
+                $this->send();
 
-        [$row] = $this->rows();
-        [$first, $plain, $second] = $row['attachments'];
-        $id = $first['contentId'];
-        $this->assertMatchesRegularExpression('/^[\w@]+$/', $id);
-        $this->assertSame(
-            "<img src=\"cid:$id\"><img src=\"cid:$id\"><td style=\"background:url(cid:own@shop)\">",
-            $row['message']['html'],
-        );
-        $this->assertSame(['qr', null], [$plain['name'], $plain['contentId'] ?? null]);
-        $this->assertSame('own@shop', $second['contentId']);
+                $this->assertCount(1, $migrator->rollback($migrator->paths()));
+                $this->assertCount(1, $migrator->run($migrator->paths()));
+                $this->assertCount(1, DB::select('select 1 from kabar_outbox where payload like ?', ["%$this->to%"]));
+            });
+        }
     }
 
-    public function testEmptyAttachmentIsOmittedWithAWarning(): void
+    public function testFallbackMustNotUseKabar(): void
     {
-        $this->send(fn (Message $m) => $m->attachData('', 'export.csv'));
+        config(['mail.mailers.kabar.fallback' => 'kabar']);
 
-        $this->assertArrayNotHasKey('attachments', $this->rows()[0]);
-        $this->assertStringContainsString('empty attachment', $this->log());
-    }
-
-    public function testEmailAtEveryLimitIsInserted(): void
-    {
-        $this->send(function (Message $m): void {
-            $m->subject('Hi')->text(str_repeat('é', self::MIB / 2 - 1));
-            array_map(fn (int $n) => $m->attachData(str_repeat('x', self::MIB / 4), "$n.txt"), range(1, 20));
-        });
-
-        $this->assertCount(20, $this->rows()[0]['attachments']);
+        $this->expectExceptionMessage('The fallback mailer [kabar] uses Kabar.');
+        $this->send();
     }
 
     public function testMemoryDoesNotGrowWithTheRecipients(): void
@@ -211,9 +156,12 @@ final class LaravelTest extends TestCase
     /** @return iterable<string, array{Closure}> */
     public static function tooLarge(): iterable
     {
-        yield 'text' => [fn (Message $m) => $m->subject('Hi!')->text(str_repeat('é', self::MIB / 2 - 1))];
-        yield 'bytes' => [fn (Message $m) => $m->attachData('x', 'a')->attachData(str_repeat('x', 5 * self::MIB), 'b')];
-        yield 'files' => [fn (Message $m) => array_map(fn (int $n) => $m->attachData('x', "$n.txt"), range(1, 21))];
+        $with = fn (Message $m, string $text, int ...$sizes): array =>
+            [$m->text($text), array_map(fn (int $size) => $m->attachData(str_repeat('x', $size), 'a.bin'), $sizes)];
+        $text = str_repeat('é', self::MIB / 2 - 1);
+        yield 'text' => [fn (Message $m) => $with($m->subject('Hi!'), $text, 5 * self::MIB)];
+        yield 'bytes' => [fn (Message $m) => $with($m->subject('Hi'), $text, 1, 5 * self::MIB)];
+        yield 'files' => [fn (Message $m) => $with($m->subject('Hi'), $text, ...array_fill(0, 21, 200_000))];
         yield 'row' => [
             fn (Message $m) => $m->text(str_repeat("\1", 999_999))->attachData(str_repeat('x', 5 * self::MIB), 'b'),
         ];
@@ -242,7 +190,7 @@ final class LaravelTest extends TestCase
         $fallback = $this->createStub(TransportInterface::class);
         $fallback->method('send')->willThrowException(new TransportException('Connection refused'));
         Mail::setSymfonyTransport(new KabarTransport(app('db'), 'secret', $fallback, logger()));
-        $send = fn () => $this->send(fn (Message $m) => $m->text(str_repeat('x', self::MIB)));
+        $send = fn () => $this->send(fn (Message $m) => $m->text(str_repeat('x', 7 * self::MIB)));
 
         DB::transaction($send);
 
@@ -256,7 +204,7 @@ final class LaravelTest extends TestCase
         Mail::setSymfonyTransport(new KabarTransport(app('db'), 'secret', null, logger()));
 
         $this->expectExceptionMessage('more than 1048576 bytes of text. Configure a fallback mailer.');
-        $this->send(fn (Message $m) => $m->text(str_repeat('x', self::MIB)));
+        $this->send(fn (Message $m) => $m->text(str_repeat('x', 7 * self::MIB)));
     }
 
     public function testFailedInsertLeavesNoRowAndAUsableTransaction(): void
@@ -276,30 +224,7 @@ final class LaravelTest extends TestCase
             DB::statement('alter table kabar_outbox drop constraint no_bcc');
         }
 
-        $this->assertSame(['Second'], array_column(array_column($this->rows(), 'message'), 'text'));
-    }
-
-    /** @param array<string, string> $headers */
-    private function send(?Closure $change = null, array $headers = []): void
-    {
-        Mail::send([], [], function (Message $message) use ($change, $headers): void {
-            $message->to($this->to, 'Sari')->subject('Hello')->text('Some text');
-            foreach ($headers as $name => $value) {
-                $message->getHeaders()->addTextHeader($name, $value);
-            }
-            $change?->__invoke($message);
-        });
-    }
-
-    /** @return list<array<string, mixed>> the payloads that this test has written */
-    private function rows(): array
-    {
-        return DB::table('kabar_outbox')->where('id', '>', $this->lastId)->orderBy('id')->pluck('payload')
-            ->map(fn (string $json): array => json_decode($json, true))->all();
-    }
-
-    private function log(): string
-    {
-        return implode("\n", array_column(Log::getLogger()->getHandlers()[0]->getRecords(), 'message'));
+        $this->assertCount(1, $rows = $this->rows());
+        $this->assertStringEndsWith('Second', Example::mime($rows[0]));
     }
 }

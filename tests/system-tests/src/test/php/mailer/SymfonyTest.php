@@ -4,16 +4,21 @@ declare(strict_types=1);
 
 namespace Kabar\SystemTests;
 
-use App\Mail\KabarTransport;
+use App\Mail\KabarTransport as Released;
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\Exception as DatabaseException;
+use Kabar\Mailer\KabarTransport;
 use PHPUnit\Framework\TestCase;
 use Psr\Container\ContainerInterface;
 use Psr\Log\NullLogger;
 use Symfony\Bridge\Twig\Mime\TemplatedEmail;
+use Symfony\Component\Mailer\Envelope;
+use Symfony\Component\Mailer\Exception\TransportException;
 use Symfony\Component\Mailer\Transport\TransportInterface;
+use Symfony\Component\Mime\Crypto\DkimSigner;
 use Symfony\Component\Mime\Email;
 use Symfony\Component\Mime\Message;
+use Symfony\Component\Mime\RawMessage;
 
 /** What differs from LaravelTest: the container, Twig and Doctrine. */
 final class SymfonyTest extends TestCase
@@ -38,7 +43,7 @@ final class SymfonyTest extends TestCase
 
     public function testTemplatedEmailIsInsertedOnlyByACommit(): void
     {
-        $this->email->htmlTemplate('welcome.html.twig')->context(['name' => 'Sari'])
+        $this->email->htmlTemplate('welcome.html.twig')->context(['name' => 'Sari', 'order' => '7'])
             ->embedFromPath(Example::LOGO, 'logo');
 
         $this->database->beginTransaction();
@@ -47,8 +52,8 @@ final class SymfonyTest extends TestCase
         $this->database->transactional($this->send(...));
 
         $this->assertCount(1, $rows = $this->rows());
-        $id = $rows[0]['attachments'][0]['contentId'];
-        $this->assertSame("<img src=\"cid:$id\"><p>Dear Sari,</p>\n", $rows[0]['message']['html']);
+        $this->assertSame(['reference' => '7'], Example::labels($rows[0]));
+        $this->assertStringContainsString('<p>Dear Sari,</p>', quoted_printable_decode(Example::mime($rows[0])));
     }
 
     public function testFailedInsertLeavesNoRowAndAUsableTransaction(): void
@@ -71,15 +76,66 @@ final class SymfonyTest extends TestCase
             $this->database->executeStatement('alter table kabar_outbox drop constraint no_bcc');
         }
 
-        $this->assertSame(['Second'], array_column(array_column($this->rows(), 'message'), 'text'));
+        $this->assertCount(1, $rows = $this->rows());
+        $this->assertStringEndsWith('Second', Example::mime($rows[0]));
     }
 
-    public function testMimeMessageGoesToTheFallback(): void
+    public function testKeyIsThatOfTheReleasedFileAlsoAfterARotation(): void
+    {
+        require_once Example::RELEASED;
+        $this->email->text('Hello')->getHeaders()->addTextHeader('X-Kabar-Key', 'upgrade');
+
+        (new Released($this->database, 'secret', null, new NullLogger()))->send($this->email);
+        $this->send();
+        $this->sendWith(['APP_SECRET' => 'rotated', 'KABAR_KEY_SALT' => 'secret']);
+        $this->sendWith(['APP_SECRET' => 'rotated']);
+
+        $this->assertSame([3, 1], array_values(array_count_values(array_column($this->rows(), 'key'))));
+    }
+
+    public function testFallbackComesFromTheEnvironment(): void
+    {
+        $this->email->attach(str_repeat('x', 6_000_000));
+        $this->sendWith(['FALLBACK_MAILER_DSN' => 'null://null']);
+
+        $this->assertSame([], $this->rows());
+        $this->expectException(TransportException::class);
+        $this->send();
+    }
+
+    public function testDkimSignatureStaysUnlessItCoversOneOfKabarsHeaders(): void
+    {
+        openssl_pkey_export(openssl_pkey_new(), $key);
+        $signer = new DkimSigner($key, 'shop.example', 'mail');
+        $this->email->text('Hello')->getHeaders()->addTextHeader('X-Kabar-Reference', '7');
+
+        foreach ([['X-Kabar-Reference'], []] as $ignored) {
+            self::$container->get('app.mailer')->send($signer->sign($this->email, ['headers_to_ignore' => $ignored]));
+        }
+
+        [$kept, $removed] = $this->rows();
+        $this->assertSame(['7', '7'], [$kept['reference'], $removed['reference']]);
+        $this->assertStringContainsString('DKIM-Signature:', Example::mime($kept));
+        $this->assertDoesNotMatchRegularExpression('/DKIM|bh=/', Example::mime($removed));
+    }
+
+    public function testRawMessageLosesOnlyKabarsHeaders(): void
+    {
+        $rest = "Subject: Raw\n\nX-Kabar-Kind: in the body\n";
+        $raw = new RawMessage("X-Kabar-Reference:\n =?utf-8?Q?caf=C3=A9?=\n$rest");
+
+        self::$container->get('app.mailer')->send($raw, Envelope::create($this->email));
+
+        [$row] = $this->rows();
+        $this->assertSame([['reference' => 'café'], $rest], [Example::labels($row), Example::mime($row)]);
+    }
+
+    public function testTooLargeMimeMessageGoesToTheFallback(): void
     {
         $fallback = $this->createMock(TransportInterface::class);
         $fallback->expects($this->exactly(3))->method('send');
         $transport = new KabarTransport($this->database, 'secret', $fallback, new NullLogger());
-        $body = (new Email())->text('Signed')->getBody();
+        $body = (new Email())->text(str_repeat('x', 500_000))->attach(str_repeat('x', 5_000_000))->getBody();
 
         $transport->send(new Message($this->email->getHeaders(), $body));
         $transport->send(new Email($this->email->getHeaders(), $body));
@@ -109,10 +165,24 @@ final class SymfonyTest extends TestCase
         self::$container->get('app.mailer')->send($this->email);
     }
 
+    /** @param array<string, string> $variables the environment of a new instance of the application */
+    private function sendWith(array $variables): void
+    {
+        [$before, $_ENV] = [$_ENV, $variables + $_ENV];
+        try {
+            $kernel = clone self::$container->get('kernel');
+            $kernel->boot();
+            $kernel->getContainer()->get('app.mailer')->send($this->email);
+        } finally {
+            $_ENV = $before;
+        }
+    }
+
     /** @return list<array<string, mixed>> the payloads that this test has written */
     private function rows(): array
     {
-        $payloads = $this->database->fetchFirstColumn('select payload from kabar_outbox where id > ?', [$this->lastId]);
+        $query = 'select payload from kabar_outbox where id > ? order by id';
+        $payloads = $this->database->fetchFirstColumn($query, [$this->lastId]);
         return array_map(fn (string $json): array => json_decode($json, true), $payloads);
     }
 }

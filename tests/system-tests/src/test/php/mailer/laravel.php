@@ -1,22 +1,23 @@
 <?php
 
-// Boots a Laravel application on DATABASE_URL, with the transport registered as its README says.
+// Boots a Laravel application on DATABASE_URL, with the package that Composer has installed in SHOP_VENDOR.
 
 declare(strict_types=1);
 
 use Illuminate\Config\Repository;
+use Illuminate\Filesystem\Filesystem;
 use Illuminate\Foundation\Application;
+use Illuminate\Foundation\PackageManifest;
 use Illuminate\Http\Request;
 use Illuminate\Support\Facades\Facade;
 use Illuminate\Support\Facades\Route;
 use Illuminate\Support\ServiceProvider;
-use Kabar\SystemTests\Example;
 use Kabar\SystemTests\User;
 use Monolog\Handler\TestHandler;
 
 require_once 'Illuminate/autoload.php';
 require_once __DIR__ . '/Example.php';
-require_once Example::FOLDER . '/KabarTransport.php';
+require_once getenv('SHOP_VENDOR') . '/autoload.php';
 require_once __DIR__ . '/application.php';
 
 $app = new Application(getenv('SHOP_FOLDER'));
@@ -31,7 +32,14 @@ $app->instance('config', new Repository([
         'providers' => ['users' => ['driver' => 'eloquent', 'model' => User::class]],
         'passwords' => ['users' => ['provider' => 'users', 'table' => 'password_reset_tokens', 'expire' => 60]],
     ],
-    'database' => ['default' => 'shop', 'connections' => ['shop' => ['url' => getenv('DATABASE_URL'), 'prefix' => '']]],
+    'database' => [
+        'default' => 'shop',
+        'migrations' => 'migrations',
+        'connections' => [
+            'shop' => ['url' => getenv('DATABASE_URL'), 'prefix' => ''],
+            'sqlite' => ['driver' => 'sqlite', 'database' => ':memory:', 'prefix' => 'shop_'],
+        ],
+    ],
     'hashing' => ['driver' => 'bcrypt', 'bcrypt' => ['rounds' => 4]],
     'logging' => [
         'default' => 'memory',
@@ -45,11 +53,11 @@ $app->instance('config', new Repository([
     'view' => ['paths' => [__DIR__ . '/views'], 'compiled' => getenv('SHOP_FOLDER')],
 ]));
 Facade::setFacadeApplication($app);
-foreach (ServiceProvider::defaultProviders()->toArray() as $provider) {
+$packages = new PackageManifest(new Filesystem(), dirname(getenv('SHOP_VENDOR')), $app->basePath('packages.php'));
+foreach (ServiceProvider::defaultProviders()->merge($packages->providers())->toArray() as $provider) {
     $app->register($provider);
 }
 $app->boot();
 Route::get('/reset/{token}', ['as' => 'password.reset', fn (): string => 'the form']);
-eval(Example::readmeBlock('php'));
 
 return $app;

@@ -1,14 +1,14 @@
 <?php
 
-// Boots a Symfony application on DATABASE_URL, with the services of the transport's README, and returns its container.
+// Boots a Symfony application on DATABASE_URL, with the package in SHOP_VENDOR, and returns its container.
 
 declare(strict_types=1);
 
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\DriverManager;
 use Doctrine\DBAL\Tools\DsnParser;
-use Kabar\SystemTests\Example;
-use Psr\Log\LoggerInterface;
+use Kabar\Mailer\KabarMailerBundle;
+use Kabar\SystemTests\TemplateLabels;
 use Psr\Log\NullLogger;
 use Symfony\Bundle\FrameworkBundle\FrameworkBundle;
 use Symfony\Bundle\TwigBundle\TwigBundle;
@@ -16,21 +16,20 @@ use Symfony\Component\Config\Loader\LoaderInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\HttpKernel\Kernel;
 
-require_once 'Composer/InstalledVersions.php';
+require_once getenv('SHOP_VENDOR') . '/autoload.php';
 require_once 'Doctrine/DBAL/autoload.php';
 require_once 'Symfony/Bundle/FrameworkBundle/autoload.php';
 require_once 'Symfony/Bundle/TwigBundle/autoload.php';
 require_once 'Symfony/Component/Mailer/autoload.php';
-require_once 'Symfony/Component/Yaml/autoload.php';
 require_once __DIR__ . '/Example.php';
-require_once Example::FOLDER . '/KabarTransport.php';
+require_once __DIR__ . '/TemplateLabels.php';
 
-$_ENV['FALLBACK_MAILER_DSN'] = 'null://null';
+$_ENV['APP_SECRET'] = 'secret';
 
 $kernel = new class ('prod', false) extends Kernel {
     public function registerBundles(): iterable
     {
-        return [new FrameworkBundle(), new TwigBundle()];
+        return [new FrameworkBundle(), new TwigBundle(), new KabarMailerBundle()];
     }
 
     public function getProjectDir(): string
@@ -45,18 +44,17 @@ $kernel = new class ('prod', false) extends Kernel {
 
     public function registerContainerConfiguration(LoaderInterface $loader): void
     {
-        file_put_contents($services = "{$this->getProjectDir()}/services.yaml", Example::readmeBlock('yaml'));
-        $loader->load($services);
         $loader->load(function (ContainerBuilder $container): void {
             $container->loadFromExtension('framework', [
-                'secret' => 'secret',
+                'secret' => '%env(APP_SECRET)%',
                 'http_method_override' => false,
                 'php_errors' => ['log' => false],
                 'mailer' => ['dsn' => 'kabar://default'],
             ]);
             $container->loadFromExtension('twig', ['default_path' => __DIR__ . '/views']);
             $container->register('logger', NullLogger::class);
-            $container->setAlias(LoggerInterface::class, 'logger');
+            $container->loadFromExtension('kabar_mailer', ['labels' => TemplateLabels::class]);
+            $container->register(TemplateLabels::class);
             // As DoctrineBundle does, which Debian does not have
             $drivers = ['mysql' => 'pdo_mysql', 'postgresql' => 'pdo_pgsql'];
             $url = (new DsnParser($drivers))->parse(getenv('DATABASE_URL'));

@@ -160,6 +160,8 @@ class InstallIT {
 
     assertThat(folder.resolve("docs/guides/mail-server.md")).exists();
     assertThat(folder.resolve("templates")).as("which Compose mounts").isDirectory();
+    assertThat(folder.resolve("integrations/django")).isDirectoryContaining("glob:**.whl");
+    assertThat(folder.resolve("integrations/php")).isDirectoryContaining("glob:**.zip");
     assertThat(MarkdownLinks.brokenIn(folder)).isEmpty();
   }
 

@@ -2,15 +2,16 @@ package id.kabar.systemtests;
 
 import static id.kabar.systemtests.Kabar.ORDER_SERVICE;
 import static id.kabar.systemtests.Kabar.patiently;
+import static id.kabar.systemtests.MailerPackages.run;
 import static id.kabar.systemtests.MailingShop.PHP;
 import static id.kabar.systemtests.MailingShop.PYTHON;
 import static id.kabar.systemtests.MailingShop.php;
 import static id.kabar.systemtests.MailingShop.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
+import java.net.IDN;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** examples/symfony-mailer and examples/django, on the real frameworks and databases. */
+/** integrations/php, integrations/django and 0.5.0's files, on the real frameworks and databases. */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
 class MailTransportsIT {
@@ -36,25 +37,27 @@ class MailTransportsIT {
   private static final String PHPUNIT =
       "require 'PHPUnit/Autoload.php'; exit((new PHPUnit\\TextUI\\Application())->run($argv));";
 
+  private static MailerPackages packages;
+
   @TempDir Path folder;
 
   @BeforeAll
-  static void requireFrameworks() {
-    php();
-    python();
+  static void installPackages(@TempDir Path installation) throws Exception {
+    packages = MailerPackages.install(installation);
   }
 
   @Test
   void laravelSendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) throws Exception {
     try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
-      sellDespiteKills(kabar, MailingShop.laravel(ExampleDatabase.on(server, "shop"), folder));
+      ExampleDatabase database = ExampleDatabase.on(server, "shop");
+sellDespiteKills(kabar, MailingShop.laravel(database, environment(database)));
     }
   }
 
   @Test
   void djangoSendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) throws Exception {
-    sellDespiteKills(
-        kabar, MailingShop.django(ExampleDatabase.onPostgres(kabar, "django"), folder));
+ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "django");
+sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
   }
 
   private static void sellDespiteKills(Kabar kabar, MailingShop shop) {
@@ -73,6 +76,7 @@ class MailTransportsIT {
   void rulesHoldOnPostgresAndTheirEmailsArriveAsWritten(Kabar kabar) throws Exception {
     ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "transports");
     runFrameworkTests(database);
+    database.owner().execute("grant select, insert, update, delete on kabar_outbox to " + database.reader().user());
     // Read now, because Kabar erases some payloads.
     List<JsonNode> valid =
         database
@@ -108,15 +112,31 @@ class MailTransportsIT {
     List<JsonNode> firstOfEachKey =
         valid.stream().filter(row -> keys.add(row.required("key").asString())).toList();
     assertThat(kabar.provider().acceptedInAll() - earlierEmails).isEqualTo(firstOfEachKey.size());
+    assertThat(firstOfEachKey).filteredOn(row -> "receipt".equals(row.path("kind").asString("")))
+        .singleElement().satisfies(row -> assertHasLogoAndInvoice(emailsOf(row, kabar).getFirst()));
     assertThat(firstOfEachKey)
         .hasSizeGreaterThan(40)
         .allSatisfy(
             row ->
-                assertThat(kabar.provider().messagesFor(row.required("to").asString()))
+                assertThat(emailsOf(row, kabar))
                     .anySatisfy(email -> assertAsWritten(email, row)));
   }
 
+  private static List<JsonNode> emailsOf(JsonNode row, Kabar kabar) {
+    String[] address = row.required("to").asString().split("@", 2);
+    return kabar.provider().messagesFor(address[0] + "@" + IDN.toASCII(address[1]));
+  }
+
+  private static void assertHasLogoAndInvoice(JsonNode email) {
+    assertThat(email.required("html").asString())
+        .contains("Dear Sari 🌸,", "src=\"cid:" + email.requiredAt("/attachments/0/contentId").asString());
+    assertThat(email.required("attachments").toString()).contains("image/png", "invoice.pdf");
+  }
+
   private static void assertAsWritten(JsonNode email, JsonNode row) throws Exception {
+    if (row.required("message").has("mime")) {
+      return; // MailboxComparison checks the bytes of this form
+    }
     for (String part : List.of("subject", "text", "html")) {
       if (row.required("message").has(part)) {
         assertThat(email.required(part)).isEqualTo(row.required("message").required(part));
@@ -133,25 +153,20 @@ class MailTransportsIT {
         .isEqualTo(written);
   }
 
+  /** Each migration creates the table anew, and the tests then use the second one. */
   private void runFrameworkTests(ExampleDatabase database) throws Exception {
-    Map<String, String> environment =
-        Map.of("DATABASE_URL", database.url(), "SHOP_FOLDER", folder.toString());
-    for (String test : List.of("LaravelTest.php", "SymfonyTest.php")) {
-      run(
-          environment,
-          php(),
-          "-r",
-          PHPUNIT,
-          "--",
-          "--do-not-cache-result",
-          "--fail-on-warning",
-          PHP.resolve(test).toString());
+    Map<String, String> environment = environment(database);
+    database.owner().execute("drop table kabar_outbox");
+    run(environment, php(), PHP.resolve("migrate.php").toString());
+    database.owner().execute("drop table kabar_outbox");
+    run(environment, python(), PYTHON.resolve("migrate.py").toString());
+    for (String suite : List.of("laravel", "symfony")) {
+      run(environment, php(), "-r", PHPUNIT, "--", "-c", PHP.toString(), "--testsuite", suite);
     }
-    run(environment, python(), "-B", PYTHON.resolve("test_backend.py").toString());
+    run(environment, python(), "-m", "unittest", "discover", PYTHON.toString());
   }
 
-  private static void run(Map<String, String> environment, String... command) throws Exception {
-    Run run = Script.run(environment, List.of(command));
-    assertThat(run.code()).as(run.output()).isZero();
+  private Map<String, String> environment(ExampleDatabase database) {
+    return packages.environment(database.url(), folder);
   }
 }

@@ -4,18 +4,19 @@ import id.kabar.systemtests.OrderEmail.Kind;
 import id.kabar.testservers.ExternalProgram;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A shop that writes its own receipts, with a copy to its staff, and sends them through an
- * example's mail transport. Odd orders have no key, so a key cannot hide a second row. Even orders
+ * A shop that writes its own receipts, with a copy to its staff, and sends them through a
+ * mailer package. Odd orders have no key, so a key cannot hide a second row. Even orders
  * have one, and their webhook is handled twice.
  *
- * @param folder for the framework's caches
+ * @param installation from {@link MailerPackages#environment}
  */
-record MailingShop(String name, List<String> command, ExampleDatabase database, Path folder)
+record MailingShop(String name, List<String> command, ExampleDatabase database, Map<String, String> installation)
     implements ExampleShop {
 
   static final Path PHP = LaravelShop.SOURCES.resolve("mailer");
@@ -23,21 +24,21 @@ record MailingShop(String name, List<String> command, ExampleDatabase database, 
 
   private record Order(String number, int total) {}
 
-  static MailingShop laravel(ExampleDatabase database, Path folder) {
+  static MailingShop laravel(ExampleDatabase database, Map<String, String> installation) {
     return withTables(
-        "laravel", List.of(php(), PHP.resolve("shop.php").toString()), database, folder);
+        "laravel", List.of(php(), PHP.resolve("shop.php").toString()), database, installation);
   }
 
-  static MailingShop django(ExampleDatabase database, Path folder) {
+  static MailingShop django(ExampleDatabase database, Map<String, String> installation) {
     return withTables(
-        "django", List.of(python(), "-B", PYTHON.resolve("shop.py").toString()), database, folder);
+        "django", List.of(python(), PYTHON.resolve("shop.py").toString()), database, installation);
   }
 
   private static MailingShop withTables(
-      String name, List<String> command, ExampleDatabase database, Path folder) {
+      String name, List<String> command, ExampleDatabase database, Map<String, String> installation) {
     database.owner().execute("create table orders (number varchar(40) primary key, total int)");
     database.owner().execute("create table rollbacks (number varchar(40))");
-    return new MailingShop(name + "-mail", command, database, folder);
+    return new MailingShop(name + "-mail", command, database, installation);
   }
 
   static String php() {
@@ -58,8 +59,9 @@ record MailingShop(String name, List<String> command, ExampleDatabase database, 
 
   @Override
   public Map<String, String> environment() {
-    return Map.of(
-        "DATABASE_URL", database.url(), "SHOP_FOLDER", folder.toString(), "SHOP_STAFF", staff());
+    Map<String, String> environment = new HashMap<>(installation);
+    environment.put("SHOP_STAFF", staff());
+    return environment;
   }
 
   @Override

@@ -1,0 +1,124 @@
+"""Inserts one row per recipient into kabar_outbox, with the MIME message that Django writes."""
+
+import base64
+import copy
+import email.policy
+import json
+import logging
+import uuid
+from collections.abc import Iterable
+from email.errors import ObsoleteHeaderDefect
+from typing import Any
+
+import django
+from django.core.mail import EmailMessage
+from django.core.mail.backends.base import BaseEmailBackend
+from django.db import connections, transaction
+from django.utils.crypto import salted_hmac
+
+from . import conf
+from .fields import UnsupportedEmailError, as_fields
+from .labels import labels_of
+from .text import mailbox
+
+INSERT = "insert into kabar_outbox (type, payload) values ('email', %s)"
+MAX_MIME_BYTES = 7 * 1024 * 1024
+MAX_HEADER_BYTES = 256 * 1024
+NEEDS_ANYMAIL = ("template_id", "merge_data", "merge_global_data", "merge_headers", "send_at")
+ANYMAIL_BATCH = ("merge_data", "merge_headers", "merge_metadata")
+
+# Only warnings: Django can mail each logged error, which would call this backend again.
+logger = logging.getLogger("kabar_mail")
+
+
+class EmailBackend(BaseEmailBackend):
+    def __init__(self, fail_silently: bool = False, **options: object) -> None:
+        super().__init__(**options)
+        self.fail_silently = fail_silently
+
+    def send_messages(self, email_messages: Iterable[EmailMessage]) -> int:
+        sent = 0
+        for message in email_messages:
+            try:
+                if message.recipients():
+                    _send(message)
+                    sent += 1
+            except Exception:
+                if not self.fail_silently:
+                    raise
+                logger.warning("Failed to send an email.", exc_info=True)
+        return sent
+
+
+def _send(original: EmailMessage) -> None:
+    message = copy.copy(original)
+    message.extra_headers = {k: v for k, v in original.extra_headers.items() if not k.lower().startswith("x-kabar-")}
+    if features := [name for name in NEEDS_ANYMAIL if _anymail(message, name)]:
+        reason = f"Kabar cannot take this email: it uses Anymail's {features[0]}."
+        if not hasattr(conf.fallback(), "esp_name"):  # any other backend would mail the placeholders, at once
+            raise UnsupportedEmailError(f"{reason} Set KABAR_FALLBACK_BACKEND to an Anymail backend.")
+        _use_fallback(message, reason)
+        return
+    try:
+        content = _content(message)
+    except UnsupportedEmailError as unsupported:
+        _use_fallback(message, str(unsupported))
+    else:
+        _insert(message.recipients(), labels_of(original) | content)
+
+
+def _anymail(message: EmailMessage, name: str) -> object:
+    value = getattr(message, name, None)
+    return None if isinstance(value, type) else value  # Anymail's UNSET is a class
+
+
+def _content(message: EmailMessage) -> dict[str, Any]:
+    if any(_anymail(message, name) is not None for name in ANYMAIL_BATCH):
+        return as_fields(message)  # even an empty one hides the recipients from each other
+    try:
+        mime = _mime(message)
+        if len(mime) <= MAX_MIME_BYTES and mime.find(b"\r\n\r\n") < MAX_HEADER_BYTES - 2:
+            return {"message": {"mime": base64.b64encode(mime).decode()}}
+        reason = "its MIME form is too large"
+    except Exception as failure:  # Python's parser of headers raises many types, whose text may have an address
+        reason = f"Django cannot write it ({type(failure).__name__})"
+    fields = as_fields(message)
+    logger.warning("Kabar rebuilds an email from its text and files, because %s.", reason)
+    return fields
+
+
+def _mime(message: EmailMessage) -> bytes:
+    """Returns what Django's SMTP backend would send."""
+    if django.VERSION < (6,):
+        return bytes(message.message().as_bytes(linesep="\r\n"))
+    mime = message.message(policy=email.policy.SMTP)
+    for header in mime.get_all("To", []) + mime.get_all("Cc", []):
+        for defect in header.defects:
+            if not isinstance(defect, ObsoleteHeaderDefect):
+                raise defect  # a provider would reject the valid recipients' copies too
+    return bytes(mime.as_bytes())
+
+
+def _insert(recipients: Iterable[str], fields: dict[str, Any]) -> None:
+    key = fields.pop("key", None) or uuid.uuid4().hex
+    addresses: dict[str, str] = {}
+    for _, to in map(mailbox, recipients):
+        # Never change this: a repeated email would get a new key, and be sent again.
+        digest = salted_hmac("kabar", f"{key} {to.lower()}", secret=conf.key_salt(), algorithm="sha256")
+        addresses.setdefault(f"{key}-{digest.hexdigest()[:16]}", to)
+    # Nested, so that a failed insert leaves no row and does not abort a PostgreSQL transaction.
+    with transaction.atomic(using=conf.database()), connections[conf.database()].cursor() as cursor:
+        for own_key, to in addresses.items():
+            cursor.execute(INSERT, [json.dumps({"key": own_key, "to": to, **fields})])  # ASCII fits every encoding
+
+
+def _use_fallback(message: EmailMessage, reason: str) -> None:
+    fallback = conf.fallback()  # now, while the caller can still see a wrong setting
+    if fallback is None:
+        raise UnsupportedEmailError(f"{reason} Set KABAR_FALLBACK_BACKEND.") from None
+    logger.warning("%s Using the fallback backend.", reason)
+    transaction.on_commit(
+        lambda: fallback.send_messages([message]),
+        using=conf.database(),
+        robust=connections[conf.database()].in_atomic_block,  # the caller of a commit must not see it as failed
+    )

@@ -1,0 +1,18 @@
+create table kabar_outbox (
+  id           bigint generated always as identity primary key,
+  type         text,
+  payload      text,
+  created_at   timestamptz not null default clock_timestamp(),
+  status       text not null default 'waiting' check (status in ('waiting', 'done', 'failed')),
+  error        text,
+  warnings     text,
+  order_number text,
+  processed_at timestamptz,
+  due_ms       bigint not null default 0,
+  waited_ms    bigint not null default 0,
+  outcome      text
+) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000, vacuum_index_cleanup = on);
+
+create index kabar_outbox_due on kabar_outbox (status, due_ms, id);
+create index kabar_outbox_order on kabar_outbox (order_number) where status = 'waiting' and order_number is not null;
+create index kabar_outbox_correction on kabar_outbox (status) where status <> 'done' and lower(type) like '%correction%';

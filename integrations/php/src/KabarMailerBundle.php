@@ -1,0 +1,47 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Kabar\Mailer;
+
+use SensitiveParameter;
+use Symfony\Component\Config\Definition\Configurator\DefinitionConfigurator;
+use Symfony\Component\DependencyInjection\ContainerBuilder;
+use Symfony\Component\DependencyInjection\Definition;
+use Symfony\Component\DependencyInjection\Loader\Configurator\ContainerConfigurator;
+use Symfony\Component\DependencyInjection\Reference;
+use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
+use Symfony\Component\Mailer\Transport;
+use Symfony\Component\Mailer\Transport\TransportInterface;
+
+/** Registers the DSN kabar://default in Symfony. Flex finds this class by its name and its place. */
+final class KabarMailerBundle extends AbstractBundle
+{
+    public function configure(DefinitionConfigurator $definition): void
+    {
+        $settings = $definition->rootNode()->children();
+        $settings->scalarNode('connection')->defaultValue('default')->info("The name of Doctrine's connection");
+        $settings->scalarNode('fallback')->defaultValue('%env(default::FALLBACK_MAILER_DSN)%')->info('A DSN');
+        $settings->scalarNode('key_salt')->defaultValue('%env(default:kernel.secret:KABAR_KEY_SALT)%');
+        $settings->scalarNode('labels')->defaultNull()->info('The id of an invokable service');
+    }
+
+    /** @param array<string, ?string> $config */
+    public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
+    {
+        $builder->register(KabarTransport::class)->addTag('mailer.transport_factory')->setArguments([
+            new Reference("doctrine.dbal.{$config['connection']}_connection"),
+            $config['key_salt'],
+            (new Definition(TransportInterface::class, [$config['fallback']]))->setFactory([self::class, 'fallback']),
+            new Reference('logger'),
+            new Reference('event_dispatcher'),
+            $config['labels'] ? new Reference($config['labels']) : null,
+        ]);
+    }
+
+    /** @internal Has no dispatcher, because the listeners have already rendered and signed the email. */
+    public static function fallback(#[SensitiveParameter] ?string $dsn): ?TransportInterface
+    {
+        return $dsn ? Transport::fromDsn($dsn) : null;
+    }
+}

@@ -1,0 +1,118 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Kabar\Mailer;
+
+use Closure;
+use Doctrine\DBAL\Connection as Doctrine;
+use Illuminate\Database\DatabaseManager as Laravel;
+use LengthException;
+use Psr\EventDispatcher\EventDispatcherInterface;
+use Psr\Log\LoggerInterface;
+use SensitiveParameter;
+use Symfony\Component\Mailer\Envelope;
+use Symfony\Component\Mailer\Exception\TransportException;
+use Symfony\Component\Mailer\SentMessage;
+use Symfony\Component\Mailer\Transport\AbstractTransport;
+use Symfony\Component\Mailer\Transport\Dsn;
+use Symfony\Component\Mailer\Transport\TransportFactoryInterface;
+use Symfony\Component\Mailer\Transport\TransportInterface;
+use Symfony\Component\Mime\RawMessage;
+use Throwable;
+
+/** Inserts one row per recipient into kabar_outbox, in the application's current transaction. */
+final class KabarTransport extends AbstractTransport implements TransportFactoryInterface
+{
+    private readonly Outbox $outbox;
+    private readonly Labels $labels;
+
+    /** The email that is being sent, before listeners render or sign it, which discards its template and context */
+    private ?RawMessage $unrendered = null;
+
+    /**
+     * @param string $secret the salt of the hash of each recipient's address
+     * @param ?TransportInterface $fallback sends what Kabar cannot take; without it, such an email throws
+     * @param ?callable(RawMessage): ?array<string, mixed> $labels returns an email's key, kind, reference and secret
+     * @param ?Closure(RawMessage): ?string $defaultKind for an email with neither a key nor a kind
+     */
+    public function __construct(
+        Laravel|Doctrine $database,
+        #[SensitiveParameter] private readonly string $secret,
+        private readonly ?TransportInterface $fallback,
+        LoggerInterface $logger,
+        ?EventDispatcherInterface $dispatcher = null,
+        ?callable $labels = null,
+        ?Closure $defaultKind = null,
+    ) {
+        parent::__construct($dispatcher, $logger);
+        $this->outbox = new Outbox($database);
+        $this->labels = new Labels($labels ? $labels(...) : null, $defaultKind, $this->outbox, $logger);
+    }
+
+    public function supports(Dsn $dsn): bool
+    {
+        return $dsn->getScheme() === 'kabar';
+    }
+
+    public function create(Dsn $dsn): TransportInterface
+    {
+        return $this;
+    }
+
+    public function __toString(): string
+    {
+        return 'kabar://default';
+    }
+
+    public function send(RawMessage $message, ?Envelope $envelope = null): ?SentMessage
+    {
+        [$outer, $this->unrendered] = [$this->unrendered, $message]; // a listener may send another email
+        try {
+            return parent::send($message, $envelope);
+        } finally {
+            $this->unrendered = $outer;
+        }
+    }
+
+    protected function doSend(SentMessage $message): void
+    {
+        $mime = new Mime($message);
+        try {
+            $content = $mime->fits()
+                ? ['message' => ['mime' => base64_encode($mime->bytes)]]
+                : Fields::of($message->getOriginalMessage(), $this->getLogger());
+        } catch (LengthException $reason) {
+            $this->useFallback($mime->forFallback(), $message->getEnvelope(), $reason->getMessage());
+            return;
+        }
+        $labels = $this->labels->of($this->unrendered, $mime->kabarHeaders);
+        $key = $labels['key'] ?? bin2hex(random_bytes(16));
+        $payloads = [];
+        foreach ($message->getEnvelope()->getRecipients() as $recipient) {
+            $to = $recipient->getAddress();
+            // Never change this: a repeated email would get a new key, and be sent again.
+            $hash = substr(hash_hmac('sha256', "kabar $key " . mb_strtolower($to), $this->secret), 0, 16);
+            $payloads[$hash] ??= ['key' => "$key-$hash", 'to' => $to] + $labels + $content;
+        }
+        $this->outbox->insert($payloads);
+    }
+
+    private function useFallback(RawMessage $email, Envelope $envelope, string $cause): void
+    {
+        $reason = "Kabar cannot take this email: $cause.";
+        $fallback = $this->fallback ?? throw new TransportException("$reason Configure a fallback mailer.");
+        $this->getLogger()->warning("$reason Using the fallback mailer.");
+        $inTransaction = $this->outbox->isInTransaction();
+        $this->outbox->afterCommit(function () use ($fallback, $email, $envelope, $inTransaction): void {
+            try {
+                $fallback->send($email, $envelope);
+            } catch (Throwable $failure) {
+                if (!$inTransaction) {
+                    throw $failure;
+                }
+                $this->getLogger()->error('The fallback mailer failed to send an email.', ['exception' => $failure]);
+            }
+        });
+    }
+}

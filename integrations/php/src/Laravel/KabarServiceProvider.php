@@ -1,0 +1,66 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Kabar\Mailer\Laravel;
+
+use Illuminate\Mail\Events\MessageSending;
+use Illuminate\Mail\MailManager;
+use Illuminate\Support\ServiceProvider;
+use InvalidArgumentException;
+use Kabar\Mailer\KabarTransport;
+use Symfony\Component\Mailer\Transport\TransportInterface;
+use Symfony\Component\Mime\RawMessage;
+
+/** Registers the mailer kabar and the migration of its table. */
+final class KabarServiceProvider extends ServiceProvider
+{
+    private bool $resolvingFallback = false;
+
+    public function register(): void
+    {
+        $this->mergeConfigFrom(__DIR__ . '/../../config/laravel.php', 'mail.mailers.kabar');
+    }
+
+    public function boot(): void
+    {
+        $this->loadMigrationsFrom(__DIR__ . '/../../migrations');
+        $origins = new Origins();
+        $this->app['events']->listen(MessageSending::class, $origins->record(...));
+        $create = $this->transport(...);
+        $this->callAfterResolving('mail.manager', function (MailManager $mail) use ($create, $origins): void {
+            $mail->extend('kabar', fn (array $config): KabarTransport => $create($config, $origins));
+        });
+    }
+
+    /** @param array<string, mixed> $config */
+    private function transport(array $config, Origins $origins): KabarTransport
+    {
+        $config += config('mail.mailers.kabar');
+        $labels = $config['labels'];
+        $call = fn (RawMessage $email): mixed =>
+            (is_callable($labels) ? $labels : app($labels))($email, $origins->data($email));
+        return new KabarTransport(
+            database: app('db'),
+            secret: $config['key_salt'] ?: config('app.key')
+                ?? throw new InvalidArgumentException("Kabar's mailer needs APP_KEY or KABAR_KEY_SALT."),
+            fallback: $config['fallback'] ? $this->fallback($config['fallback']) : null,
+            logger: logger(),
+            labels: $labels ? $call : null,
+            defaultKind: $origins->kind(...),
+        );
+    }
+
+    private function fallback(string $mailer): TransportInterface
+    {
+        if ($this->resolvingFallback) {
+            throw new InvalidArgumentException("The fallback mailer [$mailer] uses Kabar. Choose another one.");
+        }
+        $this->resolvingFallback = true;
+        try {
+            return app('mail.manager')->mailer($mailer)->getSymfonyTransport();
+        } finally {
+            $this->resolvingFallback = false;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package id.kabar.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A package must be complete in its own folder, so it repeats Kabar's version and the table. */
+class MailerPackagesTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "django/pyproject.toml, version = \"(.+)\"",
+    "django/README.md, kabar_mail-(.+)-py3",
+    "php/composer.json, \"version\": \"(.+)\"",
+    "php/README.md, kabar-mailer-(.+)\\.zip"
+  })
+  void hasKabarsVersion(String file, String pattern) throws IOException {
+    assertThat(find("integrations/" + file, pattern))
+        .as(file)
+        .containsOnly(find("pom.xml", "<revision>(.+)</revision>").getFirst());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "django/kabar_mail/sql/postgresql.sql, examples/sql/postgresql.sql",
+    "django/kabar_mail/sql/mysql.sql, examples/sql/mysql.sql",
+    "django/kabar_mail/sql/sqlite.sql, integrations/php/sql/sqlite.sql",
+    "php/sql/postgresql.sql, examples/sql/postgresql.sql",
+    "php/sql/mysql.sql, examples/sql/mysql.sql"
+  })
+  void createsTheDocumentedTable(String copy, String original) throws IOException {
+    assertThat(read("integrations/" + copy).replaceAll("--.*", ""))
+        .as(copy)
+        .isEqualToNormalizingWhitespace(read(original).replaceAll("--.*", ""));
+  }
+
+  private static List<String> find(String file, String pattern) throws IOException {
+    return Pattern.compile(pattern).matcher(read(file)).results().map(it -> it.group(1)).toList();
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(Script.CHECKOUT.resolve(file));
+  }
+}

@@ -1,0 +1,48 @@
+"""The migration and the system checks."""
+
+from django.core.checks import run_checks
+from django.core.management import call_command
+from django.db import connections, transaction
+from django.test import override_settings
+
+from outbox_case import MIB, OutboxCase
+
+
+def failed_checks() -> list[str]:
+    return [check.id for check in run_checks(include_deployment_checks=True) if check.id.startswith("kabar_mail")]
+
+
+class SetupTest(OutboxCase):
+    def test_migration_keeps_an_existing_table_in_both_directions(self) -> None:
+        self.email().send()
+
+        for target in ("zero", "0001", "zero"):
+            call_command("migrate", "kabar_mail", target, verbosity=0)
+
+        self.assertEqual(len(self.rows()), 1)
+
+    @override_settings(KABAR_DATABASE="sqlite")
+    def test_sqlite_serves_tests_but_not_a_deployment(self) -> None:
+        call_command("migrate", "kabar_mail", database="sqlite", verbosity=0)
+
+        self.email().send()
+
+        rows = connections["sqlite"].cursor().execute("select type, status from kabar_outbox").fetchall()
+        self.assertEqual((rows, failed_checks()), ([("email", "waiting")], ["kabar_mail.E004"]))
+
+    def test_wrong_setting_fails_a_check(self) -> None:
+        self.assertEqual(failed_checks(), [])
+        for setting, value, code in (
+            ("KABAR_FALLBACK_BACKEND", "no.such.Backend", "E001"),
+            ("KABAR_FALLBACK_BACKEND", "kabar_mail.EmailBackend", "E001"),
+            ("KABAR_FALLBACK_BACKEND", "default", "E001"),
+            ("KABAR_LABELS", "kabar_mail.recipes.missing", "E002"),
+            ("KABAR_DATABASE", "missing", "E003"),
+        ):
+            with self.subTest(value), override_settings(**{setting: value}):
+                self.assertEqual(failed_checks(), [f"kabar_mail.{code}"])
+
+    @override_settings(KABAR_FALLBACK_BACKEND="missing")
+    def test_wrong_fallback_raises_before_the_commit(self) -> None:
+        with transaction.atomic():
+            self.assertRaisesRegex(Exception, "missing", self.email(attachments=[("a", b"x" * 6 * MIB, None)]).send)
