@@ -56,6 +56,7 @@ class RequestedEmailsIT {
     stack =
         LocalStack.onFreePorts(Path.of("target", "stack-mailpit"))
             .withOneRelay()
+            .withEach(Service.NOTIFICATION_SERVICE, _ -> MailboxComparison.SETTINGS)
             .withEach(
                 Service.NOTIFICATION_SERVICE,
                 _ ->
@@ -184,6 +185,11 @@ class RequestedEmailsIT {
 
     assertThat(awaitExactly(1, customer).getFirst().path("Subject").asString())
         .isEqualTo("Welcome, Dewi");
+  }
+
+  @Test
+  void emailsOfDjangoAndSymfonyArriveAsIfSentDirectly(@TempDir Path scratch) throws Exception {
+    new MailboxComparison(kabar, mailpit, scratch).verify();
   }
 
   @Test
