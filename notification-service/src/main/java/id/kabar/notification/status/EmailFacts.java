@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -117,6 +118,11 @@ public record EmailFacts(
     return event != null && event.isSecret();
   }
 
+  /** An expired secret has lost its content, but only a message is private. */
+  public boolean isMessage() {
+    return isPrivate() || (event != null && event.stored().content() instanceof Content.Message);
+  }
+
   public boolean isPrivate() {
     return event != null && event.stored().isMarkedPrivate();
   }
@@ -135,8 +141,10 @@ public record EmailFacts(
     return event != null && event.isDataExpired();
   }
 
+  /** The files of a private message are not listed. They expire with it. */
   public boolean hasExpiredAttachments() {
     return event != null
+        && !isPrivate()
         && attachments != null
         && attachments.stream().filter(AttachmentSummary::available).count()
             < event.attachmentCount();

@@ -40,6 +40,10 @@ record Advice(String summary, List<EmailAction> actions) {
             + obstacle
             + ".";
       }
+      if (email.isPrivate() && suitable(situation, email).contains(EmailAction.CORRECT_ADDRESS)) {
+        return failure
+            + "; a private message goes to no other address, so correct a wrong one in the shop and request a new email there.";
+      }
       return situation.isRejection() && email.wasCorrectedSince()
           ? "It did not reach the old address, and has not been sent to the corrected one yet."
           : failure + ".";
@@ -181,6 +185,9 @@ record Advice(String summary, List<EmailAction> actions) {
       actions.retainAll(List.of(EmailAction.CONFIRM_ARRIVED));
     } else if (email.isCopy() || email.isPrivate()) {
       actions.remove(EmailAction.CORRECT_ADDRESS);
+      if (email.isPrivate() && situation == Situation.ADDRESS_UNKNOWN) {
+        actions.add(EmailAction.SEND_AGAIN); // the mailbox may exist by now
+      }
     }
     return List.copyOf(actions);
   }
