@@ -19,7 +19,7 @@
 export const NO_FILTER = { state: '', kind: '', period: '', attention: '', after: '', q: '' };
 
 /** @param {string} text may have been cut off within an escape sequence */
-function decoded(text) {
+export function decoded(text) {
   try {
     return decodeURIComponent(text);
   } catch {

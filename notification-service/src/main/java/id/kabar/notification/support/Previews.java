@@ -1,7 +1,11 @@
 package id.kabar.notification.support;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toMap;
 
+import id.kabar.notification.attachment.Download;
+import id.kabar.notification.attachment.Downloads;
+import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.event.Content;
@@ -11,11 +15,16 @@ import id.kabar.notification.event.Visibility;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.redelivery.Obstacle;
 import id.kabar.notification.status.HistoryQueries;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
@@ -29,11 +38,14 @@ class Previews {
   private final OrderService orders;
   private final HistoryQueries queries;
   private final EmailComposer composer;
+  private final Downloads downloads;
 
-  Previews(OrderService orders, HistoryQueries queries, EmailComposer composer) {
+  Previews(
+      OrderService orders, HistoryQueries queries, EmailComposer composer, Downloads downloads) {
     this.orders = orders;
     this.queries = queries;
     this.composer = composer;
+    this.downloads = downloads;
   }
 
   EmailPreview of(UUID aggregate, UUID emailId) {
@@ -66,7 +78,31 @@ class Previews {
         email.text(),
         email.html(),
         Stream.concat(fixed, orders.attachments(event).stream()).toList(),
-        event.stored().content() instanceof Content.Message);
+        event.stored().content() instanceof Content.Message,
+        images(email, new RequestAttachments(eventId, event.attachmentCount())));
+  }
+
+  /** Without the files that have expired, which the preview lists as such. */
+  private Map<String, String> images(Email email, RequestAttachments requested) {
+    if (!email.html().toLowerCase(Locale.ROOT).contains("cid:")) {
+      return Map.of();
+    }
+    List<Attachment> files =
+        switch (downloads.download(requested, Downloads.LARGE_TIMEOUT)) {
+          case Download.Complete complete -> complete.files();
+          case Download.Unavailable(String detail) -> throw new OrderLookupFailed(detail, false);
+          default -> List.of();
+        };
+    return Stream.concat(email.attachments().stream(), files.stream())
+        .filter(file -> file.contentId() != null)
+        .collect(toMap(Attachment::contentId, Previews::dataUrl, (first, _) -> first));
+  }
+
+  private static String dataUrl(Attachment file) {
+    return "data:"
+        + file.baseType()
+        + ";base64,"
+        + Base64.getEncoder().encodeToString(file.content());
   }
 
   private Email render(Envelope event) {

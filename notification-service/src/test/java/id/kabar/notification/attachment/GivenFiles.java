@@ -7,6 +7,8 @@ import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import id.kabar.support.digest.Sha256;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.UUID;
 
@@ -18,6 +20,8 @@ public final class GivenFiles {
       """
       {"name": "Счёт.pdf", "contentType": "application/pdf", "size": 3, "available": true,
        "sha256": "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"}""";
+
+  public static final String PIXEL = "R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7";
 
   private final WireMockServer server;
 
@@ -31,6 +35,19 @@ public final class GivenFiles {
     for (int index = 0; index < count; index++) {
       content(event, index, ok("abc").withHeader("Content-Type", "application/octet-stream"));
     }
+  }
+
+  /** The event's only file is a GIF of one pixel. */
+  public void image(UUID event, String contentId) {
+    byte[] gif = Base64.getDecoder().decode(PIXEL);
+    listing(
+        event,
+        okJson(
+            """
+        {"attachments": [{"name": "logo.gif", "contentType": "image/gif", "size": %d, "available": true,
+                          "sha256": "%s", "contentId": "%s"}]}"""
+                .formatted(gif.length, Sha256.hex(gif), contentId)));
+    content(event, 0, ok().withBody(gif).withHeader("Content-Type", "application/octet-stream"));
   }
 
   void gone(UUID event, String problem) {
