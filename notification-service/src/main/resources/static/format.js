@@ -36,7 +36,9 @@ const dateTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeS
 export const formatTime = at => dateTime.format(new Date(at));
 
 /** What to search the provider's log for. @param {{messageId?: string | null, rowAt?: string | null}} email */
-export const logClues = ({ messageId, rowAt }) => [messageId && `Message-ID ${messageId}`, rowAt && `Row of ${formatTime(rowAt)}`];
+export const logClues = ({ messageId, rowAt }) => [
+  messageId && `Search the mail log for Message-ID ${messageId} together with the recipient, because the copies of an email share it`,
+  rowAt && `Row of ${formatTime(rowAt)}`];
 
 /** @param {string} at */
 export function time(at, text = formatTime(at)) {

@@ -1,7 +1,7 @@
 // The dialog for one dead letter.
 import { confirmAction } from '../confirm.js';
 import { byId, definitions, element, link, notify, showProblem } from '../dom.js';
-import { causeName, formatTime, inWords, plural, time } from '../format.js';
+import { causeName, formatTime, inWords, logClues, plural, time } from '../format.js';
 import { request } from '../session.js';
 
 export const STATES = { OPEN: 'Open', REPLAYED: 'Replaying', RESOLVED: 'Resolved', DISCARDED: 'Discarded' };
@@ -41,7 +41,7 @@ function summaryOf(letter) {
     ['Key', !letter.standalone && letter.key],
     ['Recipient', letter.customer],
     ['Email', letter.kind],
-    ['Message-ID', letter.messageId],
+    ['Mail log', logClues(letter)[0]],
     ['Time of its row', letter.rowAt && time(letter.rowAt)],
     ['First failed', time(letter.firstFailedAt)],
     ['Last failed', time(letter.lastFailedAt)],

@@ -36,7 +36,8 @@ export function sendAgain(order, email, address = 'optional') {
   const key = randomKey(); // a second click or a retry sends no second email
   const { mayHaveArrived } = email;
   const text = mayHaveArrived ? 'This email may have arrived. Check with the recipient or the provider first.'
-      : ['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation) ? 'This email was already sent. The recipient gets it once more.' : 'Kabar sends this email again.';
+      : ['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation) ? 'This email was already sent. The recipient gets it once more.'
+      : `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
   confirmAction({
     title: `Send again: ${emailName(order, email)}`, label: 'Send again', to: email.private ? null : address, reason: 'optional', danger: mayHaveArrived,
     text: address === 'required' ? `${text} The address applies to this email only.` : text,

@@ -28,7 +28,8 @@ function buttons(order, email) {
   const addressAtFault = email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation);
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
   // An email that is fine invites no action, and only the provider's log can decide an unknown outcome.
-  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0];
+  const futile = email.private && email.situation === 'ADDRESS_UNKNOWN';
+  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && !futile && actions[0];
   if (email.state !== 'ERASED' && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
   if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
   return actions.map(action => {
@@ -62,7 +63,7 @@ export function emailCard(order, email) {
       element('div', 'buttons', ...buttons(order, email)),
       plainHistory(steps),
       technicalDetails(`details-${id}`, [
-        ['Event ID', email.id], ['State', email.state], ['Dead letter', deadLetter || null],
+        ['Key', email.key], ['Event ID', email.id], ['State', email.state], ['Dead letter', deadLetter || null],
         ['Waiting for', order.waits.filter(wait => wait.email === email.id).map(wait => wait.why).join('; ')]], steps));
   card.id = `email-${id}`;
   card.dataset.tone = toneOf(email);

@@ -3,7 +3,8 @@ import { byId, messageOf } from '../dom.js';
 import { correctAddress, showAddress } from './actions.js';
 import { emailCard } from './email.js';
 import { plainHistory, technicalDetails } from './history.js';
-import { amountOf, corrections, kindName } from './words.js';
+import { listUrl } from './route.js';
+import { amountOf, corrections, emailTitle } from './words.js';
 
 /** @import { Order } from './types.js' */
 
@@ -14,8 +15,8 @@ let wanted = { id: '' };
 let shown = null;
 
 /** While order-service is unavailable, it is unknown whether the ID is an order's. @param {Order} order */
-const titleOf = ({ orderId, orderNumber, status, kind, key }) =>
-    key ? `${kindName(kind ?? 'email')} “${key}”` : status ? `Order ${orderNumber ?? orderId}` : orderId;
+const titleOf = ({ orderId, orderNumber, status, kind, key, emails }) =>
+    key ? emailTitle({ ...emails[0], kind, key }) : status ? `Order ${orderNumber ?? orderId}` : orderId;
 
 /** Erasure replaces an address with one in this domain, which masking leaves visible. @param {string | null} address */
 const isErased = address => Boolean(address?.endsWith('@kabar.invalid'));
@@ -51,9 +52,11 @@ function render(order) {
   const ownSteps = order.steps.filter(step => !step.email || !order.emails.some(email => email.id === step.email));
   const erased = isErased(order.customer);
   byId('order-title').textContent = titleOf(order);
-  document.title = `${titleOf(order)} · Kabar`;
+  document.title = `${order.key && order.emails[0]?.message ? 'Message' : titleOf(order)} · Kabar`; // no erasure reaches a subject in the browser's history
   byId('order-summary').textContent = [erased ? 'Address erased' : order.customer, amountOf(order),
     order.reference && `Reference: ${order.reference}`, order.brand && `Brand: ${order.brand}`].filter(Boolean).join(' · ');
+  byId('order-related').hidden = !order.reference;
+  byId('order-related').setAttribute('href', listUrl({ q: order.reference ?? '' }));
   byId('order-full').hidden = erased || !order.customer?.includes('***');
   byId('order-correct').hidden = erased || !order.status || !order.customer?.includes('@');
   byId('order-note').textContent = order.note ?? '';

@@ -1,7 +1,7 @@
 // The table of recent emails. Rows are kept, so that an update leaves the focus and the pointer's target in place.
 import { byId, element, link } from '../dom.js';
 import { orderUrl } from './route.js';
-import { badge, kindName, shortTime } from './words.js';
+import { badge, emailTitle, kindName, markAttention, shortTime } from './words.js';
 
 /** @import { ListedEmail } from './types.js' */
 
@@ -11,13 +11,13 @@ const body = byId('rows');
 const rowId = email => `row-${email.id}`;
 
 /** @param {ListedEmail} email */
-const subjectOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? reference ?? key ?? `No number (${orderId.slice(0, 8)})`;
+const numberOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? reference ?? key ?? `No number (${orderId.slice(0, 8)})`;
 
 /** @param {ListedEmail} email */
 function newRow(email) {
   const remark = email.resend || email.copy ? element('span', 'soft', email.copy ? ' (copy)' : ' (again)') : '';
   const row = element('tr', '', element('td', 'at', shortTime(email.at)), element('td', 'kind', kindName(email.kind), remark),
-      element('td', 'subject', link('', orderUrl(email.orderId, email.id))), element('td', 'recipient'), element('td', 'situation'));
+      element('td', 'subject', link('', orderUrl(email.orderId, email.id)), element('span', 'detail')), element('td', 'recipient'), element('td', 'situation'));
   row.id = rowId(email);
   return row;
 }
@@ -30,9 +30,11 @@ function fill(row, email) {
   const shown = JSON.stringify(email);
   if (row.dataset.shown === shown) return;
   row.dataset.shown = shown;
-  row.querySelector('a')?.replaceChildren(subjectOf(email));
+  row.querySelector('a')?.replaceChildren(email.message ? emailTitle(email) : numberOf(email));
+  row.querySelector('.detail')?.replaceChildren(email.message && !email.private ? `${email.orderNumber ? 'Order' : 'Reference'} ${numberOf(email)}` : '');
   row.querySelector('.recipient')?.replaceChildren(email.recipient ?? '');
   row.querySelector('.situation')?.replaceChildren(badge(email));
+  markAttention(row, email);
 }
 
 /** @param {ListedEmail[]} emails */

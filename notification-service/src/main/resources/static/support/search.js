@@ -3,7 +3,7 @@ import { byId, element, link, messageOf, typedById } from '../dom.js';
 import { UUID, plural } from '../format.js';
 import { request } from '../session.js';
 import { NO_FILTER, currentRoute, goToList, orderUrl } from './route.js';
-import { kindName, rejectedReport, shortTime } from './words.js';
+import { emailTitle, entry, rejectedReport } from './words.js';
 
 /** @import { Match, SearchResult } from './types.js' */
 
@@ -21,21 +21,23 @@ let latestSearch = 0;
 const find = text => request('GET', '/search?' + new URLSearchParams({ q: text }));
 
 /**
- * Returns the one match that the text names in full. An order with exactly this number takes precedence.
- * @param {Match[]} matches
+ * Returns the one match that the text names in full, unless its page would hide a rejected email. An order with exactly this number takes precedence.
+ * @param {SearchResult} result
  * @param {string} text
  */
-function exactMatch(matches, text) {
+function exactMatch({ matches, rejectedReports }, text) {
   const exact = matches.filter(match => match.exact);
-  return exact.length === 1 ? exact[0] : exact.find(match => !match.key && match.orderNumber === text);
+  const alone = exact.length === 1 && !rejectedReports.some(report => report.kind === 'email' || exact[0].matchedBy === 'ADDRESS');
+  return alone ? exact[0] : exact.find(match => !match.key && match.orderNumber === text);
 }
 
 /** @param {Match} match */
-function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy }) {
-  const title = key ? `${kindName(kind ?? 'email')} “${key}”` : `Order ${orderNumber ?? id}`;
-  const facts = [key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`, recipient,
-    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number'].filter(Boolean).join(' · ');
-  return element('li', '', link(title, orderUrl(id)), element('span', '', facts), shortTime(at));
+function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest }) {
+  const title = key ? emailTitle({ ...latest, kind, key }) : `Order ${orderNumber ?? id}`;
+  const facts = [latest?.resend ? `Sent again to ${latest.recipient ?? 'its recipient'}` : latest?.recipient ?? recipient,
+    key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
+    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key'];
+  return entry(link(title, orderUrl(id, latest?.id)), element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, latest);
 }
 
 /**
@@ -44,7 +46,8 @@ function matchItem({ id, orderNumber, kind, key, reference, recipient, at, match
  */
 function outcomeOf({ matches, rejectedReports, more }, text) {
   if (more) return `The first ${plural(matches.length, 'result')}. Type more to narrow the search.`;
-  if (matches.length > 0) return plural(matches.length, 'result');
+  const open = rejectedReports.length + matches.filter(match => match.latest?.needsAttention).length;
+  if (matches.length > 0) return plural(matches.length + rejectedReports.length, 'result') + (open > 0 ? `, ${open} needing attention` : '');
   if (rejectedReports.length > 0) return 'Kabar rejected the shop’s report, so no email was sent.';
   return `Nothing matches “${text}”. Try the beginning of the order number, or the whole address.`;
 }
@@ -81,9 +84,9 @@ export async function showSearch(text) {
  */
 export async function lookUp(text) {
   const fragment = location.hash;
-  const { matches = [] } = await showSearch(text) ?? {};
+  const result = await showSearch(text);
   if (location.hash !== fragment) return;
-  const id = exactMatch(matches, text)?.id ?? (UUID.test(text) && text); // a history is available without order-service
+  const id = (result && exactMatch(result, text))?.id ?? (UUID.test(text) && text); // a history is available without order-service
   if (id) location.replace(orderUrl(id));
   else goToList({ ...NO_FILTER, q: text }, true);
 }
@@ -106,6 +109,6 @@ byId('search').addEventListener('submit', async event => {
   const text = input.value.trim();
   const result = await showSearch(text);
   if (!result || currentRoute().view !== 'list') return;
-  const match = exactMatch(result.matches, text);
+  const match = exactMatch(result, text);
   if (match) location.assign(orderUrl(match.id));
 });

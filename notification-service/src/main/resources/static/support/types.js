@@ -24,6 +24,8 @@
  * @property {string | null} id
  * @property {string} kind
  * @property {string | null} key
+ * @property {boolean} message
+ * @property {string | null} subject
  * @property {string | null} otherRecipient
  * @property {Attachment[]} attachments
  * @property {string} state
@@ -47,7 +49,7 @@
 
 /** @typedef {{name: string | null, contentType: string, available: boolean}} Attachment */
 /** @typedef {{at: string, step: string, text: string, plain: string | null, email: string | null, detail: string | null}} Step */
-/** @typedef {{subject: string, text: string, html: string, attachments: Attachment[], message: boolean}} Preview */
+/** @typedef {{subject: string, text: string, html: string, attachments: Attachment[], message: boolean, images?: Record<string, string>}} Preview */
 
 /**
  * @typedef {object} ListedEmail
@@ -58,6 +60,9 @@
  * @property {string} [orderNumber]
  * @property {string} [key]
  * @property {string} [reference]
+ * @property {boolean} message
+ * @property {boolean} private
+ * @property {string | null} subject
  * @property {string} [recipient]
  * @property {boolean} copy
  * @property {boolean} resend
@@ -66,9 +71,9 @@
  * @property {boolean} needsAttention
  */
 
-/** @typedef {{orderNumber?: string, orderId?: string, at: string, summary: string, detail: string}} RejectedReport */
+/** @typedef {{kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
 /** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[]}} EmailPage */
-/** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean}} Match */
+/** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail}} Match */
 /** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean}} SearchResult */
 
 export {};

@@ -3,7 +3,7 @@ import { element, link } from '../dom.js';
 import { capitalized, time } from '../format.js';
 import { lookupUrl } from './route.js';
 
-/** @import { Attachment, Email, ListedEmail, Order, RejectedReport } from './types.js' */
+/** @import { Attachment, Email, Order, RejectedReport } from './types.js' */
 
 /** @type {Record<string, string>} */
 const TONES = { SENT: 'good', DELIVERED: 'good', ARRIVED: 'good', WAITING: 'busy', OUTCOME_UNKNOWN: 'wait' };
@@ -24,18 +24,35 @@ export function shortTime(at) {
   return time(at, (date.getFullYear() === new Date().getFullYear() ? thisYear : otherYear).format(date));
 }
 
-/** @param {Email | ListedEmail} email */
+/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention'>} Status */
+
+/** @param {Status} email */
 export const toneOf = ({ situation, needsAttention }) => TONES[situation] ?? (needsAttention ? 'bad' : 'plain');
 
-/** @param {Email | ListedEmail} email */
+/** @param {Status} email */
 export function badge(email) {
   const made = element('span', 'badge', email.label);
   made.dataset.tone = toneOf(email);
   return made;
 }
 
-/** @param {string} kind */
-export const kindName = kind => capitalized(kind.replaceAll('-', ' '));
+/** Marks a row that needs a person. @param {HTMLElement} row @param {Status} email */
+export function markAttention(row, email) {
+  row.classList.toggle('attention', email.needsAttention);
+  row.dataset.tone = toneOf(email);
+}
+
+/** Without the prefix of the WooCommerce plugin. @param {string} kind */
+export const kindName = kind => capitalized(kind.replace(/^wc-(?=.)/, '').replace(/[-_]+/g, ' '));
+
+/**
+ * The key of a message is usually generated, so it is no part of its title.
+ * @param {{kind?: string | null, key?: string | null, subject?: string | null, message?: boolean, private?: boolean}} email
+ */
+export function emailTitle(email) {
+  const kind = email.private && email.kind === 'message' ? 'Private message' : kindName(email.kind ?? 'email');
+  return email.subject ?? kind + (email.key && !email.message ? ` “${email.key}”` : '');
+}
 
 /** @param {Order} order */
 export function amountOf({ totalAmount, currency }) {
@@ -50,6 +67,7 @@ export const corrections = order => order.steps.filter(step => step.step === 'AD
 
 /**
  * Returns a name that is unique within the order. An email that was sent again is named after its original.
+ * The subject of a standalone message is already the heading of its page.
  * @param {Order} order
  * @param {Email} email
  * @returns {string}
@@ -58,7 +76,7 @@ export function emailName(order, email) {
   /** @param {Email} each */
   const base = each => {
     const original = each.resendOf && order.emails.find(other => other.id === each.resendOf && !other.resendOf);
-    const name = original ? emailName(order, original) : kindName(each.kind) + (each.key ? ` “${each.key}”` : '');
+    const name = original ? emailName(order, original) : order.key && each.message ? kindName(each.kind) : emailTitle(each);
     return name + (each.resendOf ? ', sent again' : each.copyOf ? ', shop’s copy' : '');
   };
   const alike = order.emails.filter(each => each.resendOf === email.resendOf && base(each) === base(email));
@@ -69,9 +87,24 @@ export function emailName(order, email) {
 export const attachmentsOf = attachments => attachments.length === 0 ? ''
     : 'Attachments: ' + attachments.map(({ name, contentType, available }) => (name ?? contentType) + (available ? '' : ' (no longer stored)')).join(', ');
 
+/**
+ * A search result or a rejected report.
+ * @param {HTMLElement} title
+ * @param {HTMLElement} facts
+ * @param {string} at
+ * @param {Status} [status]
+ */
+export function entry(title, facts, at, status) {
+  const item = element('li', '', element('div', 'about', title, facts), status ? badge(status) : '', shortTime(at));
+  if (status) markAttention(item, status);
+  return item;
+}
+
 /** @param {RejectedReport} report */
-export function rejectedReport({ orderNumber, orderId, at, summary, detail }) {
-  const order = orderNumber ?? orderId;
-  return element('li', '', order ? link(order, lookupUrl(order)) : element('span', '', 'No order'),
-      element('div', '', summary, element('details', 'technical', element('summary', '', 'Details'), detail)), shortTime(at));
+export function rejectedReport({ kind, orderNumber, orderId, reference, emailReference, at, summary, detail }) {
+  const order = orderNumber ?? orderId ?? emailReference;
+  const title = [kind === 'email' && kindName(reference?.split('/')[0] || kind), order].filter(Boolean).join(' · ');
+  return entry(order ? link(title, lookupUrl(order)) : element('strong', '', title || 'No order'),
+      element('div', '', summary, element('details', 'technical', element('summary', '', 'Details'), detail)),
+      at, { label: 'Rejected', situation: 'FAILED', needsAttention: true });
 }

@@ -25,6 +25,8 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
   /** By the id of an order, or by the event id of a requested email. */
   private final Map<String, ObjectNode> entries = new ConcurrentHashMap<>();
 
+  private final Map<String, List<Object>> rejected = new ConcurrentHashMap<>();
+
   private volatile boolean failing;
 
   void add(UUID order) {
@@ -43,6 +45,11 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
         email.eventId.toString(),
         email
             .view()
+            .put("message", email.event.has("messageBytes"))
+            .put("private", email.event.has("private"))
+            .put(
+                "subject",
+                email.event.has("private") ? null : email.message.path("subject").stringValue(null))
             .put("toCustomer", email.order != null && !email.event.has("otherRecipient"))
             .set("recipient", email.event.get("customerEmail")));
   }
@@ -55,6 +62,19 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
         .put("until", at.toString())
         .set("address", entry.get("address"));
     entry.put("address", address).put("recipient", address);
+  }
+
+  /** An email with this reference was rejected for its recipient. */
+  public void rejectedEmail(String reference, String to) {
+    Object report =
+        JSON.readTree(
+            """
+        {"id":8,"kind":"email","reference":"wc-customer_invoice/7","emailReference":"%s","attempts":1,"status":400,
+         "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"to is invalid","errors":[{"field":"to"}]}
+        """
+                .formatted(reference));
+    rejected.put(reference, List.of(report));
+    rejected.put(to, List.of(report));
   }
 
   public void erased(UUID order) {
@@ -97,7 +117,17 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
 
   private Object matches(String text) {
     Map<String, String> fields =
-        Map.of("id", "ID", "orderNumber", "ORDER_NUMBER", "key", "KEY", "recipient", "ADDRESS");
+        Map.of(
+            "id",
+            "ID",
+            "orderNumber",
+            "ORDER_NUMBER",
+            "key",
+            "KEY",
+            "recipient",
+            "ADDRESS",
+            "reference",
+            "REFERENCE");
     var matches = JSON.createArrayNode();
     for (ObjectNode entry : entries.values()) {
       fields.keySet().stream()
@@ -109,11 +139,18 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
                   matches.add(
                       entry
                           .deepCopy()
-                          .put("createdAt", "2026-11-30T10:15:00Z")
+                          .put(
+                              "createdAt", entry.path("createdAt").asString("2026-11-30T10:15:00Z"))
                           .put("matchedBy", fields.get(field))
                           .put("exact", true)));
     }
-    return Map.of("matches", matches, "rejectedReports", List.of(), "more", false);
+    return Map.of(
+        "matches",
+        matches,
+        "rejectedReports",
+        rejected.getOrDefault(text, List.of()),
+        "more",
+        false);
   }
 
   @Override

@@ -3,11 +3,13 @@ package id.kabar.notification;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.noContent;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.serverError;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlMatching;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
@@ -147,6 +149,11 @@ public final class GivenOrders {
     return server.findAll(postRequestedFor(urlPathEqualTo(path))).stream()
         .map(LoggedRequest::getBodyAsString)
         .toList();
+  }
+
+  /** The number of GET requests so far whose URL matches. */
+  public int requestsFor(String url) {
+    return server.findAll(getRequestedFor(urlMatching(url))).size();
   }
 
   public GivenDirectory directory() {

@@ -35,12 +35,16 @@ public final class Problems {
 
   /** Rejects read-only accounts. */
   public static void requireSightOfAddresses(HttpServletRequest request) {
-    if (!request.isUserInRole("OPERATOR") && !request.isUserInRole("SUPPORT")) {
+    if (!maySeeCustomerData(request)) {
       throw of(
           HttpStatus.FORBIDDEN,
           "read-only",
           "A read-only account cannot view unmasked customer data.");
     }
+  }
+
+  public static boolean maySeeCustomerData(HttpServletRequest request) {
+    return request.isUserInRole("OPERATOR") || request.isUserInRole("SUPPORT");
   }
 
   public static void within(String name, int value, int most) {

@@ -3,6 +3,8 @@ package id.kabar.notification.orderservice;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.operators.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -29,10 +32,14 @@ public class OrderDirectory {
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Matches(List<Match> matches, List<RejectedReport> rejectedReports, boolean more) {}
 
-  /** An order, or a requested email if it has a kind and a key. */
+  /**
+   * An order, or a requested email if it has a kind and a key. Version 0.5.0 returns no event id.
+   */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Match(
       UUID id,
+      @Nullable UUID eventId,
+      @Nullable UUID orderId,
       @Nullable String orderNumber,
       @Nullable String kind,
       @Nullable String key,
@@ -77,7 +84,10 @@ public class OrderDirectory {
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record FormerAddress(@Nullable String address, Instant until) {}
 
-  /** A requested email goes to its order's customer, or to a recipient of its own. */
+  /**
+   * A requested email goes to its order's customer, or to a recipient of its own. Version 0.5.0
+   * omits the last three fields.
+   */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record EmailRecipient(
       UUID eventId,
@@ -85,7 +95,21 @@ public class OrderDirectory {
       String key,
       @Nullable String reference,
       boolean toCustomer,
-      @Nullable String recipient) {}
+      @Nullable String recipient,
+      @Nullable Boolean message,
+      @JsonProperty("private") @Nullable Boolean isPrivate,
+      @Nullable String subject) {
+
+    /** Includes the characters that reverse the text after them. */
+    private static final Pattern CONTROLS =
+        Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]+");
+
+    /** The subject as one line without addresses; null if it is blank. */
+    public @Nullable String shownSubject() {
+      String line = subject == null ? "" : CONTROLS.matcher(subject).replaceAll(" ").strip();
+      return line.isEmpty() ? null : Reasons.masked(line);
+    }
+  }
 
   private final OrderServiceClient client;
 

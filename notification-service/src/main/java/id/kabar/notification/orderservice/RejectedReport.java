@@ -1,7 +1,10 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +22,15 @@ public record RejectedReport(
     @Nullable UUID orderId,
     @Nullable String orderNumber,
     @Nullable String reference,
+    @Nullable String emailReference,
     int attempts,
     Instant firstAt,
     Instant lastAt,
     int status,
-    String detail) {}
+    String detail,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Fault> errors) {
+
+  /** A field that is missing, invalid or in conflict. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Fault(String field) {}
+}

@@ -69,7 +69,7 @@ class ActionController {
     } else {
       send.run();
     }
-    return histories.find(order, false).orElseThrow();
+    return histories.afterAction(order);
   }
 
   @Operation(
@@ -92,7 +92,7 @@ class ActionController {
         email,
         Boolean.TRUE.equals(request.acceptDuplicate()),
         new RedeliveryRequest(aggregate, request.key(), to, operator.getName(), reason));
-    return histories.find(order, false).orElseThrow();
+    return histories.afterAction(order);
   }
 
   @Operation(operationId = "confirmArrival", summary = "Close an unknown outcome as arrived")
@@ -109,7 +109,7 @@ class ActionController {
             ? order
             : HistorySubject.of(order, orders).aggregateId();
     arrivals.confirm(aggregate, email, operator.getName(), reason);
-    return histories.find(order, false).orElseThrow();
+    return histories.afterAction(order);
   }
 
   @Operation(summary = "Correct an order's address for its unsent and later emails")
@@ -119,6 +119,6 @@ class ActionController {
       @RequestBody AddressCorrections.Request request,
       Principal operator) {
     corrections.correct(HistorySubject.of(order, orders), null, request, operator.getName());
-    return histories.find(order, false).orElseThrow();
+    return histories.afterAction(order);
   }
 }

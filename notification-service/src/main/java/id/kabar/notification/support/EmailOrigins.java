@@ -3,11 +3,13 @@ package id.kabar.notification.support;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.StoredEmail;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  * have the origin of the email that they repeat.
  *
  * @param attachments the request attachments, by event id
+ * @param messages those whose subjects may be shown
  * @param full whether to show addresses unmasked, and the names of files
  */
 record EmailOrigins(
     List<OrderEvent> events,
     OrderRecords records,
     Map<UUID, List<AttachmentSummary>> attachments,
+    OrderDirectory.Recipients messages,
     EmailKinds kinds,
     boolean full) {
 
@@ -51,6 +55,14 @@ record EmailOrigins(
             : attachments.getOrDefault(event.eventId(), List.of()).stream()
                 .map(file -> full ? file : file.withoutName())
                 .toList());
+  }
+
+  @Nullable String subjectOf(@Nullable OrderEvent event) {
+    return Optional.ofNullable(event)
+        .map(OrderEvent::eventId)
+        .flatMap(messages::email)
+        .map(OrderDirectory.EmailRecipient::shownSubject)
+        .orElse(null);
   }
 
   String shown(String address) {

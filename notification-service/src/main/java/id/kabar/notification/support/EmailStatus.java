@@ -12,6 +12,7 @@ import id.kabar.notification.status.Progress;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
 import id.kabar.notification.support.deadletters.DeadLetterSummaries;
+import id.kabar.notification.support.list.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param id null for a payment that version 0.1.0 recorded and this service has no record of
  * @param kind such as {@code receipt}
  * @param key the shop's key of a requested email
+ * @param message whether the shop has written it
+ * @param subject of a message, if the caller may see it
  * @param otherRecipient the address that it was requested for, if that is not the order's
  *     customer's
  * @param attachments the files that came with its request
@@ -49,6 +52,8 @@ record EmailStatus(
     @Nullable UUID id,
     String kind,
     @Nullable String key,
+    boolean message,
+    @Nullable String subject,
     @Nullable String otherRecipient,
     List<AttachmentSummary> attachments,
     boolean secret,
@@ -88,6 +93,8 @@ record EmailStatus(
         email.id(),
         origin.kind(),
         origin.key(),
+        email.isMessage(),
+        origins.subjectOf(email.event()),
         origin.otherRecipient(),
         origin.attachments(),
         email.isSecret(),

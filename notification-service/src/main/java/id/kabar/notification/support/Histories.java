@@ -3,18 +3,22 @@ package id.kabar.notification.support;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
+import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
 import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.support.deadletters.DeadLetterSummaries;
+import id.kabar.notification.support.list.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,6 +40,7 @@ class Histories {
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
   private final OrderService orders;
+  private final OrderDirectory directory;
   private final EmailKinds kinds;
   private final DeadLetterSummaries summaries;
 
@@ -43,13 +48,20 @@ class Histories {
       HistoryQueries queries,
       EmailStatuses statuses,
       OrderService orders,
+      OrderDirectory directory,
       EmailKinds kinds,
       DeadLetterSummaries summaries) {
     this.queries = queries;
     this.statuses = statuses;
     this.orders = orders;
+    this.directory = directory;
     this.kinds = kinds;
     this.summaries = summaries;
+  }
+
+  /** Whoever may act on an email may see its subject. */
+  OrderHistory afterAction(UUID subjectId) {
+    return find(subjectId, false, true).orElseThrow();
   }
 
   /**
@@ -57,11 +69,13 @@ class Histories {
    *
    * @param subjectId see {@link HistorySubject#of}
    * @param full whether to show addresses unmasked, and the names of files
+   * @param subjects whether to show the subjects of messages
    */
-  Optional<OrderHistory> find(UUID subjectId, boolean full) {
+  Optional<OrderHistory> find(UUID subjectId, boolean full, boolean subjects) {
     HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
     Map<UUID, List<AttachmentSummary>> attachments = new HashMap<>();
+    var messages = new OrderDirectory.Recipients(List.of(), List.of());
     String note;
     boolean unknown = false;
     try {
@@ -73,6 +87,11 @@ class Histories {
         }
       }
       note = subject.order() == null ? null : noteOn(subject.order(), activity.events());
+      if (subjects) {
+        messages = directory.recipients(idsOfMessages(activity));
+      }
+    } catch (OrderServiceException e) {
+      note = "Subjects cannot be shown: " + e.getMessage();
     } catch (OrderLookupFailed e) {
       unknown = subject == null && e.isPermanent();
       note =
@@ -89,7 +108,7 @@ class Histories {
     if (unknown && records.isEmpty() && events.isEmpty()) {
       return Optional.empty();
     }
-    var origins = new EmailOrigins(events, records, attachments, kinds, full);
+    var origins = new EmailOrigins(events, records, attachments, messages, kinds, full);
     List<EmailStatus> emails =
         statuses.facts(activity, records, attachments).stream()
             .map(email -> EmailStatus.of(email, origins, summaries))
@@ -126,6 +145,13 @@ class Histories {
             steps,
             waits,
             note));
+  }
+
+  private static List<UUID> idsOfMessages(OrderActivity activity) {
+    return activity.events().stream()
+        .filter(event -> event.stored().content() instanceof Content.Message)
+        .map(event -> Objects.requireNonNull(event.eventId()))
+        .toList();
   }
 
   private static @Nullable String noteOn(Order order, List<OrderEvent> events) {
@@ -174,7 +200,10 @@ class Histories {
           : "No email was sent: the order is waiting for " + waits.getFirst().why() + ".";
     }
     String subject =
-        "The " + email.kind() + " email " + (email.key() == null ? "" : "'" + email.key() + "' ");
+        "The "
+            + email.kind()
+            + " email "
+            + (email.key() == null || email.message() ? "" : "'" + email.key() + "' ");
     if (email.situation() == Situation.OUTCOME_UNKNOWN
         || email.situation() == Situation.EXPIRED_IN_DOUBT) {
       return subject + "may have arrived; check with the recipient or the provider.";

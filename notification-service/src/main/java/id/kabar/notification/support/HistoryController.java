@@ -54,7 +54,7 @@ class HistoryController {
     }
     OrderHistory found =
         histories
-            .find(order, full)
+            .find(order, full, Problems.maySeeCustomerData(request))
             .orElseThrow(
                 () ->
                     Problems.of(
@@ -75,8 +75,10 @@ class HistoryController {
   OrderSearch.FoundOrders find(
       @RequestParam(defaultValue = "") String customer,
       @RequestParam(defaultValue = "") String orderNumber,
-      @RequestParam(defaultValue = "") String key) {
-    return search.find(customer.strip(), orderNumber.strip(), key.strip());
+      @RequestParam(defaultValue = "") String key,
+      HttpServletRequest request) {
+    return search.find(
+        customer.strip(), orderNumber.strip(), key.strip(), Problems.maySeeCustomerData(request));
   }
 
   @Operation(summary = "Render one email of a history")

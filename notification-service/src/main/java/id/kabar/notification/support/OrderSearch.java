@@ -4,9 +4,14 @@ import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.Order;
+import id.kabar.notification.orderservice.OrderDirectory;
+import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RejectedReport;
 import id.kabar.notification.orderservice.RequestedEmail;
+import id.kabar.notification.support.list.EmailPage.ListedEmail;
+import id.kabar.notification.support.list.FoundRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +54,7 @@ class OrderSearch {
    *
    * @param to masked
    * @param orderId null for a standalone email
+   * @param latest its row in the list, or that of its latest resend
    */
   record FoundEmail(
       UUID id,
@@ -58,9 +64,10 @@ class OrderSearch {
       String to,
       @Nullable UUID orderId,
       @Nullable String orderNumber,
-      Instant createdAt) {
+      Instant createdAt,
+      @Nullable ListedEmail latest) {
 
-    static FoundEmail of(RequestedEmail email) {
+    static FoundEmail of(RequestedEmail email, @Nullable ListedEmail latest) {
       return new FoundEmail(
           email.id(),
           email.kind(),
@@ -69,7 +76,8 @@ class OrderSearch {
           MaskedAddress.of(email.to()),
           email.orderId(),
           email.orderNumber(),
-          email.createdAt());
+          email.createdAt(),
+          latest);
     }
   }
 
@@ -77,21 +85,29 @@ class OrderSearch {
    * The newest first.
    *
    * @param rejectedReports of an order number that has no order, because its payment was rejected
+   * @param otherRejectedReports those with the address, or with the number as an email's reference
    */
   record FoundOrders(
-      List<FoundOrder> orders, List<FoundEmail> emails, List<RejectedReport> rejectedReports) {}
+      List<FoundOrder> orders,
+      List<FoundEmail> emails,
+      List<RejectedReport> rejectedReports,
+      List<RejectedReport> otherRejectedReports) {}
 
   private final OrderService orders;
+  private final OrderDirectory directory;
+  private final FoundRows rows;
 
-  OrderSearch(OrderService orders) {
+  OrderSearch(OrderService orders, OrderDirectory directory, FoundRows rows) {
     this.orders = orders;
+    this.directory = directory;
+    this.rows = rows;
   }
 
   /**
    * An empty argument is not searched for. A key can look like an address or an order number, and
    * an order number also finds the emails that have it as their reference.
    */
-  FoundOrders find(String address, String orderNumber, String key) {
+  FoundOrders find(String address, String orderNumber, String key, boolean subjects) {
     if (address.isEmpty() ? orderNumber.isEmpty() && key.isEmpty() : !orderNumber.isEmpty()) {
       throw Problems.badRequest(
           "Specify one of the parameters customer, orderNumber and key; key may accompany either of the others.");
@@ -100,28 +116,53 @@ class OrderSearch {
         new ArrayList<>(key.isEmpty() ? List.of() : orders.emailsByKey(key));
     List<Order> found = List.of();
     List<RejectedReport> rejected = List.of();
+    List<RejectedReport> others = List.of();
     try {
       if (!address.isEmpty()) {
+        others = rejectedReports(address);
         found = ordersOf(address);
         emails.addAll(orders.emailsTo(address));
       } else if (!orderNumber.isEmpty()) {
         emails.addAll(orders.emailsByReference(orderNumber));
+        others =
+            rejectedReports(orderNumber).stream()
+                .filter(it -> orderNumber.equals(it.emailReference()))
+                .toList();
         found = orders.ordersByNumber(orderNumber);
         rejected = found.isEmpty() ? orders.rejectedReports(orderNumber).reports() : List.of();
       }
     } catch (ErrorResponseException invalid) {
-      if (emails.isEmpty()) { // otherwise the text was a key
+      if (emails.isEmpty() && others.isEmpty()) { // otherwise it was a key or a rejected address
         throw invalid;
       }
     }
+    var latest =
+        rows.of(
+            emails.stream()
+                .map(it -> new FoundRows.Found(it.id(), it.eventId(), it.orderId(), it.createdAt()))
+                .toList(),
+            subjects);
     return new FoundOrders(
         found.stream().map(FoundOrder::of).toList(),
         emails.stream()
             .distinct()
             .sorted(Comparator.comparing(RequestedEmail::createdAt).reversed())
-            .map(FoundEmail::of)
+            .map(it -> FoundEmail.of(it, latest.get(it.id())))
             .toList(),
-        rejected);
+        rejected,
+        others);
+  }
+
+  private List<RejectedReport> rejectedReports(String text) {
+    try {
+      return directory.search(text).rejectedReports();
+    } catch (OrderServiceException e) {
+      if (e.status() == 400
+          || e.status() == 404) { // no report has such a text, or it has no search
+        return List.of();
+      }
+      throw new OrderLookupFailed(e.getMessage(), false);
+    }
   }
 
   private List<Order> ordersOf(String address) {

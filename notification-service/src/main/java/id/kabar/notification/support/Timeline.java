@@ -13,6 +13,7 @@ import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
+import id.kabar.notification.support.list.Labels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -71,7 +71,7 @@ class MessageHistoryIT extends ServiceWithWebhooks {
   @Test
   void rejectedPrivateMessageHasAMaskedErrorAndIsReplayedOnlyToItsRecipient() {
     PROVIDER.answers(422, "{\"message\": \"spam link " + LINK + "\"}");
-    GivenRequestedEmail reset = published(GivenRequestedEmail.message(null, LINK));
+    GivenRequestedEmail reset = privateWithAFile();
     awaitDeadLetter(reset.eventId, "OPEN REJECTED");
     PROVIDER.reset();
 
@@ -91,12 +91,12 @@ class MessageHistoryIT extends ServiceWithWebhooks {
 
     awaitSent(reset.eventId);
     assertThat(PROVIDER.callsOf(reset.eventId).getFirst().getBodyAsString())
-        .contains(GivenRequestedEmail.WAREHOUSE, LINK);
+        .contains(GivenRequestedEmail.WAREHOUSE, LINK, "application/pdf");
   }
 
   @Test
   void bouncedPrivateMessageIsReplayedToItsRecipient() {
-    GivenRequestedEmail reset = published(GivenRequestedEmail.message(null, LINK));
+    GivenRequestedEmail reset = privateWithAFile();
     awaitSent(reset.eventId);
     report("r" + reset.eventId, "bounced", messageOf(reset.eventId));
     awaitDeadLetter(reset.eventId, "OPEN BOUNCED");
@@ -110,7 +110,67 @@ class MessageHistoryIT extends ServiceWithWebhooks {
         one(UUID.class, "select event_id from resend where original_id = ?", reset.eventId);
     awaitSent(replay);
     assertThat(PROVIDER.callsOf(replay).getFirst().getBodyAsString())
-        .contains(GivenRequestedEmail.WAREHOUSE, LINK, "X-Entity-Ref-ID");
+        .contains(GivenRequestedEmail.WAREHOUSE, LINK, "X-Entity-Ref-ID", "application/pdf");
+  }
+
+  @Test
+  void subjectIsOneLineWithoutAddressesAndIsHiddenFromAReader() {
+    GivenRequestedEmail receipt = GivenRequestedEmail.message(reference, LINK);
+    awaitSent(published(receipt).eventId);
+    receipt.message.put("subject", "Hello\u001b\n\u202eani@example.com");
+    ORDERS.requested(receipt);
+
+    for (String view :
+        List.of(
+            "/emails",
+            "/search?q=" + reference,
+            "/orders?orderNumber=" + reference,
+            "/orders/" + receipt.id)) {
+      assertThat(anonymous().as("agent", "secret").get(view).findValuesAsString("subject"))
+          .as(view)
+          .contains("Hello ***@***");
+      assertThat(anonymous().as("tamu", "look").get(view).toString())
+          .contains(receipt.eventId.toString())
+          .doesNotContain("Hello");
+    }
+  }
+
+  @Test
+  void searchShowsEachLatestStateWithOneLookUpAndNoDownload() {
+    GivenRequestedEmail resent = published(GivenRequestedEmail.message(reference, LINK));
+    awaitSent(resent.eventId);
+    operator()
+        .post(pathOf(resent) + "/send-again", Map.of("key", resendId, "to", "budi@example.com"));
+    awaitSent(resendId);
+    ORDERS.requested(GivenRequestedEmail.message(reference, "not received yet"));
+    GivenRequestedEmail old = GivenRequestedEmail.message(reference, "pruned");
+    old.event.put("occurredAt", "2020-01-01T00:00:00Z");
+    ORDERS.requested(old);
+    String aboutIt = ".*(" + resent.eventId + "|" + old.eventId + ").*";
+
+    for (String search : List.of("/search?q=", "/orders?orderNumber=")) {
+      int before = ORDERS.requestsFor(aboutIt);
+
+      assertThat(get(search + reference).findValues("latest"))
+          .map(row -> row.get("situation").asString() + " " + row.get("recipient").asString())
+          .containsExactlyInAnyOrder(
+              "SENT b***@example.com", "WAITING g***@toko.example", "PRUNED g***@toko.example");
+      assertThat(ORDERS.requestsFor(aboutIt)).isEqualTo(before + 1);
+    }
+  }
+
+  @Test
+  void rejectedRequestIsFoundByItsReferenceAndByItsInvalidAddress() {
+    ORDERS.directory().rejectedEmail(reference, "ani@@gmail");
+
+    assertThat(List.of("orderNumber=" + reference, "customer=ani@@gmail"))
+        .allSatisfy(
+            query ->
+                assertThat(
+                        get("/orders?" + query)
+                            .at("/otherRejectedReports/0/emailReference")
+                            .asString())
+                    .isEqualTo(reference));
   }
 
   @Test
@@ -146,6 +206,15 @@ class MessageHistoryIT extends ServiceWithWebhooks {
 
   private GivenRequestedEmail published(GivenRequestedEmail message) {
     ORDERS.requested(message);
+    message.publishTo(records());
+    return message;
+  }
+
+  private GivenRequestedEmail privateWithAFile() {
+    GivenRequestedEmail message = GivenRequestedEmail.message(null, LINK);
+    message.event.put("attachmentCount", 1).put("attachmentBytes", 3);
+    ORDERS.requested(message);
+    ORDERS.files().stored(message.eventId, 1);
     message.publishTo(records());
     return message;
   }

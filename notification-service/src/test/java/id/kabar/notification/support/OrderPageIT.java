@@ -170,7 +170,8 @@ class OrderPageIT extends ServiceWithWebhooks {
     open("#/orders/" + order, "agent");
 
     browser.shows("#emails .summary", "so it may have arrived or never been sent");
-    assertThat(browser.text("#emails .facts")).contains("<" + event + "@kabar.id>");
+    assertThat(browser.text("#emails .facts"))
+        .contains("<" + event + "@kabar.id> together with the recipient");
     assertThat(browser.isVisible("#emails .main")).isFalse();
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("order-unknown-phone");
@@ -312,12 +313,14 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void previewOfAMessageRunsNoScriptAndLoadsNoRemoteImage() {
+  void previewOfAMessageShowsItsOwnImageButRunsNoScriptAndLoadsNoRemoteImage() {
     GivenRequestedEmail message = GivenRequestedEmail.message("R-" + event, "Thank you");
     message.message.put(
         "html",
-        "<p>Thank you</p><img src='https://localhost:1/pixel.png' onerror='parent.hacked = true'>");
+        "<img src='cid:logo%40shop'><p>Thank you</p><img src='https://localhost:1/pixel.png' onerror='parent.hacked = true'>");
+    message.attach("logo.gif", true);
     ORDERS.requested(message);
+    ORDERS.files().image(message.eventId, "logo@shop");
     message.publishTo(records());
     awaitSent(message.eventId);
     open("#/orders/" + message.id, "agent");
@@ -336,6 +339,7 @@ class OrderPageIT extends ServiceWithWebhooks {
                   .anyMatch(line -> line.contains("Blocked script execution"));
             });
     assertThat(browser.is("window.hacked === undefined")).isTrue();
+    eventually().until(() -> browser.is("frames[0].document.images[0].naturalWidth === 1"));
   }
 
   @Test

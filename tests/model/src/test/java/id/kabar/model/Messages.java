@@ -133,6 +133,10 @@ final class Messages {
         String page = "/orders/" + email.required("orderId").asString();
         paths.addAll(
             List.of(page + "?full=true", page + "/emails/" + Views.idOf(email) + "/preview"));
+        if (world.link.up) {
+          paths.addAll(
+              List.of("/search?q=" + report.text("to"), "/orders?customer=" + report.text("to")));
+        }
       }
     }
     for (String path : paths) {

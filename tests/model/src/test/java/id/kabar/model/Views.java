@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that the list, its filters, the order's page and the chat alert agree on each email. */
+/**
+ * Checks that the list, its filters, search, the order's page and the chat alert agree on each
+ * email.
+ */
 final class Views {
 
   private static final List<String> SHARED =
@@ -53,6 +56,7 @@ final class Views {
                         || !each.required("situation").asString().equals("SENT"))
             .toList();
     values(opened, "orderId").forEach(order -> checkPage(order, emails));
+    opened.stream().filter(each -> each.hasNonNull("key")).forEach(this::checkSearch);
     requireSame(
         "the count",
         world.notificationService.get("/emails/attention").required("emails").asInt(),
@@ -77,6 +81,18 @@ final class Views {
     for (JsonNode email : emails) {
       if (page.containsKey(idOf(email)) || email.required("orderId").asString().equals(order)) {
         requireSame("the page of " + email, page.get(idOf(email)), sharedFields(email));
+      }
+    }
+  }
+
+  /** Search shows the latest resend in place of a requested email. */
+  private void checkSearch(JsonNode email) {
+    if (!email.required("resend").asBoolean()) {
+      JsonNode found =
+          world.notificationService.get("/search?q=" + idOf(email)).requiredAt("/matches/0/latest");
+      requireSame("the subject in a search", found.get("subject"), email.required("subject"));
+      if (!found.required("resend").asBoolean()) {
+        requireSame("a search for " + email, sharedFields(found), sharedFields(email));
       }
     }
   }

@@ -281,7 +281,7 @@ class RequestedEmailsIT {
     email = awaitExactly(2, customer).getFirst();
     assertThat(email.path("Text").asString()).isEqualTo(text.get("text"));
     assertThat(email.path("HTML").asString()).contains("It is on its way.<br>");
-    assertThat(cli("order", "1042")).contains("r-1042", "s-1042");
+    assertThat(cli("order", "1042")).contains("r-1042", "s-1042", "Shipped", "Sent");
   }
 
   @Test
@@ -322,13 +322,16 @@ class RequestedEmailsIT {
     for (String view : List.of("", "/events", "/customer")) {
       assertThat(shop.get("/emails/" + id + view).toString()).doesNotContain(token);
     }
+    assertThat(shop.get("/search/recipients?ids=" + event).toString())
+        .contains(event)
+        .doesNotContain(token);
     shop.call("GET", "/emails/" + id + "/secret", null).expect(403);
 
     ServiceClient operator = kabar.management(NOTIFICATION);
     String email = "/orders/" + id + "/emails/" + event;
     for (ServiceClient role :
         List.of(operator, ServiceClient.of(operator.service()).as("sari", SUPPORT_PASSWORD))) {
-      for (String view : List.of("/orders/" + id, "/emails")) {
+      for (String view : List.of("/orders/" + id, "/emails", "/search?q=" + id)) {
         assertThat(role.get(view).toString()).contains(event, "SENT").doesNotContain(token);
       }
       role.call("GET", email + "/preview", null).expect(409);

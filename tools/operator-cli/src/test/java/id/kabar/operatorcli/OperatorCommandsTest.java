@@ -135,7 +135,10 @@ class OperatorCommandsTest {
         """;
 
     assertThat(output(response.replace("LIST", list), words.split(" ", -1)))
-        .contains("Message-ID: <e-1@shop.example>", "Time of its row: 2026-11-30T11:59:58Z");
+        .contains(
+            "Message-ID: <e-1@shop.example>",
+            "together with the recipient",
+            "Time of its row: 2026-11-30T11:59:58Z");
   }
 
   @Test

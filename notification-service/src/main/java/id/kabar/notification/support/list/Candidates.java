@@ -1,10 +1,12 @@
 package id.kabar.notification.support.list;
 
+import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.notification.support.list.FoundRows.Found;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -28,6 +30,7 @@ class Candidates {
   private static final String HORIZON = SqlFile.read(Candidates.class, "horizon.sql");
   private static final String CANDIDATES = SqlFile.read(Candidates.class, "candidates.sql");
 
+  private static final String LATEST = SqlFile.read(Candidates.class, "latest-emails.sql");
   private static final String UNREADABLE =
       "select from dead_letter where email_received_at is null and state = 'OPEN' limit 1";
 
@@ -92,6 +95,18 @@ class Candidates {
     parameters.put("limit", limit);
     parameters.putAll(rules.parameters());
     return statements.query(CANDIDATES, parameters, new DataClassRowMapper<>(Candidate.class));
+  }
+
+  List<Candidate> latestOf(List<Found> emails) {
+    return statements.query(
+        LATEST,
+        Map.of(
+            "events", emails.stream().map(Found::eventId).toArray(UUID[]::new),
+            "orders", emails.stream().map(Found::aggregateId).toArray(UUID[]::new),
+            "times", emails.stream().map(each -> each.at().toString()).toArray(String[]::new),
+            "type", EmailKinds.REQUESTED_TYPE,
+            "retention", settings.ledger().retention().toString()),
+        new DataClassRowMapper<>(Candidate.class));
   }
 
   private Map<String, Object> parameters(

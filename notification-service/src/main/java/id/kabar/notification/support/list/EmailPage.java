@@ -1,5 +1,6 @@
 package id.kabar.notification.support.list;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Situation;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param rejectedReports on the first page of what needs attention
  * @param kinds the names by which the list can be filtered
  */
-record EmailPage(
+public record EmailPage(
     List<ListedEmail> emails,
     @Nullable String next,
     @Nullable String note,
@@ -29,10 +30,12 @@ record EmailPage(
    * @param orderId the id of its history: that of its order, or of a standalone email
    * @param at when this service received it; it stays the same when the state changes
    * @param key the shop's key of a requested email
+   * @param message whether the shop has written it
+   * @param subject of a message, if the caller may see it
    * @param recipient masked; null if it was erased or is not known
    * @param copy whether it is the shop's copy
    */
-  record ListedEmail(
+  public record ListedEmail(
       UUID id,
       UUID orderId,
       Instant at,
@@ -40,6 +43,9 @@ record EmailPage(
       @Nullable String orderNumber,
       @Nullable String key,
       @Nullable String reference,
+      boolean message,
+      @JsonProperty("private") boolean isPrivate,
+      @Nullable String subject,
       @Nullable String recipient,
       EmailState state,
       Situation situation,

@@ -13,7 +13,6 @@ import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.store.QueueStatements;
-import id.kabar.notification.support.Labels;
 import id.kabar.notification.support.list.Candidates.Candidate;
 import id.kabar.notification.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.support.list.EmailSelection.Selected;
@@ -28,8 +27,8 @@ import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds order numbers, keys and recipients to the emails of a page. They are looked up and not
- * stored, so an erasure has nothing more to remove.
+ * Adds order numbers, keys, subjects and recipients to the emails of a page. They are looked up and
+ * not stored, so an erasure has nothing more to remove.
  */
 @Component
 class EmailRows {
@@ -49,7 +48,7 @@ class EmailRows {
     this.kinds = kinds;
   }
 
-  Rows of(List<Selected> emails) {
+  Rows of(List<Selected> emails, boolean subjects) {
     Map<UUID, Dispatch> dispatches = dispatchesOf(emails);
     Set<UUID> ids = new LinkedHashSet<>();
     for (Selected each : emails) {
@@ -60,10 +59,10 @@ class EmailRows {
       }
     }
     try {
-      return new Rows(rows(emails, dispatches, orders.recipients(ids)), null);
+      return new Rows(rows(emails, dispatches, orders.recipients(ids), subjects), null);
     } catch (OrderServiceException e) {
       return new Rows(
-          rows(emails, dispatches, new Recipients(List.of(), List.of())), e.getMessage());
+          rows(emails, dispatches, new Recipients(List.of(), List.of()), subjects), e.getMessage());
     }
   }
 
@@ -76,13 +75,23 @@ class EmailRows {
   }
 
   private List<ListedEmail> rows(
-      List<Selected> emails, Map<UUID, Dispatch> dispatches, Recipients recipients) {
+      List<Selected> emails,
+      Map<UUID, Dispatch> dispatches,
+      Recipients recipients,
+      boolean subjects) {
     return emails.stream()
-        .map(each -> row(each, requireNonNull(dispatches.get(each.email().eventId())), recipients))
+        .map(
+            each ->
+                row(
+                    each,
+                    requireNonNull(dispatches.get(each.email().eventId())),
+                    recipients,
+                    subjects))
         .toList();
   }
 
-  private ListedEmail row(Selected selected, Dispatch dispatch, Recipients recipients) {
+  private ListedEmail row(
+      Selected selected, Dispatch dispatch, Recipients recipients, boolean subjects) {
     Candidate email = selected.email();
     OrderRecipient order = recipients.order(email.orderId()).orElse(null);
     EmailRecipient request = recipients.email(dispatch.originalId()).orElse(null);
@@ -96,6 +105,9 @@ class EmailRows {
         order == null ? null : order.orderNumber(),
         request == null ? null : request.key(),
         request == null ? null : request.reference(),
+        request != null && Boolean.TRUE.equals(request.message()),
+        request != null && Boolean.TRUE.equals(request.isPrivate()),
+        request != null && subjects ? request.shownSubject() : null,
         dispatch.copyOf() != null
             ? kinds
                 .copyRecipient(kind, email.eventId(), dispatch.copyOf())

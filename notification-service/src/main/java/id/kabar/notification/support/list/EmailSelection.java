@@ -73,7 +73,7 @@ class EmailSelection {
     return new Selection(selected, after, selected.size() < limit);
   }
 
-  private List<Selected> withStates(List<Candidate> batch) {
+  List<Selected> withStates(List<Candidate> batch) {
     Map<UUID, Situations.Current> stored =
         situations.of(batch.stream().map(Candidate::eventId).toList());
     List<Selected> emails = new ArrayList<>();
@@ -89,11 +89,16 @@ class EmailSelection {
   }
 
   private Selected notReceived(Candidate email, EmailState state) {
-    return email.orderHasUnreadable()
-            && situations.isUnreadable(
-                email.orderId(), email.eventId(), requireNonNull(email.type()))
-        ? new Selected(email, state, Situation.FAILED, NextActor.PERSON)
-        : new Selected(email, state, Situation.WAITING, NextActor.KABAR);
+    if (email.orderHasUnreadable()
+        && situations.isUnreadable(
+            email.orderId(), email.eventId(), requireNonNull(email.type()))) {
+      return new Selected(email, state, Situation.FAILED, NextActor.PERSON);
+    }
+    return switch (state) {
+      case PRUNED -> new Selected(email, state, Situation.PRUNED, NextActor.NOBODY);
+      case DISCARDED -> new Selected(email, state, Situation.DISCARDED, NextActor.NOBODY);
+      default -> new Selected(email, state, Situation.WAITING, NextActor.KABAR);
+    };
   }
 
   private static boolean matches(Selected email, EmailFilter filter) {

@@ -18,6 +18,7 @@ record OpenReport(
     @Nullable UUID orderId,
     @Nullable String orderNumber,
     @Nullable String reference,
+    @Nullable String emailReference,
     Instant at,
     String summary,
     String detail) {
@@ -29,12 +30,18 @@ record OpenReport(
         report.orderId(),
         report.orderNumber(),
         report.reference(),
+        report.emailReference(),
         report.lastAt(),
         summary(report),
         report.detail());
   }
 
   private static String summary(RejectedReport report) {
+    if (report.kind().equals("email")
+        && report.status() == 400
+        && report.errors().contains(new RejectedReport.Fault("to"))) {
+      return "It was not sent, because the recipient's address is missing or invalid. Correct the address in the shop, and send the email again from there.";
+    }
     String subject =
         switch (report.kind()) {
           case "payment", "cancellation", "refund", "shipment" ->

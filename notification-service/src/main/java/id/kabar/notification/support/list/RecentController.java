@@ -2,6 +2,7 @@ package id.kabar.notification.support.list;
 
 import id.kabar.notification.operator.Problems;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -32,12 +33,14 @@ class RecentController {
       @RequestParam(defaultValue = "") String nextActor,
       @RequestParam(defaultValue = "false") boolean attention,
       @RequestParam(defaultValue = "") String after,
-      @RequestParam(defaultValue = "50") int limit) {
+      @RequestParam(defaultValue = "50") int limit,
+      HttpServletRequest request) {
     Problems.within("limit", limit, MAX_LIMIT);
     return emails.page(
         EmailFilter.read(state, kind, since, until, nextActor, attention),
         after.isEmpty() ? null : Position.parse(after),
-        limit);
+        limit,
+        Problems.maySeeCustomerData(request));
   }
 
   @Operation(operationId = "countAttention", summary = "Count what a person must act on")
@@ -50,7 +53,8 @@ class RecentController {
       operationId = "search",
       summary = "Find orders and requested emails by number, address, tracking number, key or id")
   @GetMapping("/search")
-  TextSearch.SearchResult search(@RequestParam(defaultValue = "") String q) {
-    return search.find(q);
+  TextSearch.SearchResult search(
+      @RequestParam(defaultValue = "") String q, HttpServletRequest request) {
+    return search.find(q, Problems.maySeeCustomerData(request));
   }
 }

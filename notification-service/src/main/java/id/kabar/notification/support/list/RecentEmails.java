@@ -37,7 +37,7 @@ class RecentEmails {
     this.kinds = kinds;
   }
 
-  EmailPage page(EmailFilter filter, @Nullable Position after, int limit) {
+  EmailPage page(EmailFilter filter, @Nullable Position after, int limit, boolean subjects) {
     List<String> stored = candidates.storedTypes();
     Set<String> names = new TreeSet<>(kinds.names());
     stored.forEach(type -> names.add(kinds.nameOf(type)));
@@ -48,7 +48,7 @@ class RecentEmails {
     List<String> types = filter.kind() == null ? stored : typesOf(filter.kind(), names);
 
     EmailSelection.Selection selected = selection.select(filter, types, start, limit);
-    EmailRows.Rows found = rows.of(selected.emails());
+    EmailRows.Rows found = rows.of(selected.emails(), subjects);
 
     List<String> notes = new ArrayList<>();
     if (selected.cutShort()) {

@@ -1,9 +1,13 @@
 package id.kabar.notification.support.list;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.support.list.EmailPage.ListedEmail;
+import id.kabar.notification.support.list.FoundRows.Found;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.util.List;
@@ -41,6 +45,7 @@ class TextSearch {
    * @param recipient masked; null if it was erased
    * @param matchedBy ID, ORDER_NUMBER, ADDRESS, REFERENCE, KEY or TRACKING_NUMBER
    * @param exact false if only the beginning matches
+   * @param latest of an email: its row in the list, or that of its latest resend
    */
   record SearchMatch(
       UUID id,
@@ -51,9 +56,10 @@ class TextSearch {
       @Nullable String recipient,
       Instant at,
       String matchedBy,
-      boolean exact) {
+      boolean exact,
+      @Nullable ListedEmail latest) {
 
-    static SearchMatch of(OrderDirectory.Match match) {
+    static SearchMatch of(OrderDirectory.Match match, @Nullable ListedEmail latest) {
       return new SearchMatch(
           match.id(),
           match.orderNumber(),
@@ -63,19 +69,22 @@ class TextSearch {
           match.recipient() == null ? null : MaskedAddress.of(match.recipient()),
           match.createdAt(),
           match.matchedBy(),
-          match.exact());
+          match.exact(),
+          latest);
     }
   }
 
   private final OrderDirectory orders;
   private final JdbcClient jdbc;
+  private final FoundRows rows;
 
-  TextSearch(OrderDirectory orders, JdbcClient jdbc) {
+  TextSearch(OrderDirectory orders, JdbcClient jdbc, FoundRows rows) {
     this.orders = orders;
     this.jdbc = jdbc;
+    this.rows = rows;
   }
 
-  SearchResult find(String text) {
+  SearchResult find(String text, boolean subjects) {
     if (text.isBlank() || text.length() > MAX_LENGTH) { // a longer one may not fit into a URL
       throw invalid();
     }
@@ -83,8 +92,16 @@ class TextSearch {
     if (found.matches().isEmpty()) { // order-service does not know the ids of resends and copies
       found = orderOfEmail(text).map(order -> search(order.toString())).orElse(found);
     }
+    List<Found> emails =
+        found.matches().stream()
+            .filter(it -> it.eventId() != null)
+            .map(
+                it ->
+                    new Found(it.id(), requireNonNull(it.eventId()), it.orderId(), it.createdAt()))
+            .toList();
+    var latest = rows.of(emails, subjects);
     return new SearchResult(
-        found.matches().stream().map(SearchMatch::of).toList(),
+        found.matches().stream().map(it -> SearchMatch.of(it, latest.get(it.id()))).toList(),
         found.rejectedReports().stream().map(OpenReport::of).toList(),
         found.more());
   }

@@ -2,6 +2,7 @@ package id.kabar.notification.support.list;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
@@ -19,6 +20,9 @@ import org.openqa.selenium.WebElement;
 class EmailListPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();
+
+  /** The start of a generated key. */
+  private static final String SITE = "7854276298f9";
 
   private final UUID event = UUID.randomUUID();
 
@@ -198,6 +202,91 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.shows("#matches", "Order INV/");
     assertThat(browser.url()).endsWith("/#/");
     assertThat(browser.fitsTheWidth()).isTrue();
+  }
+
+  @Test
+  void searchForAReferenceShowsWhichMessageNeedsAPerson() throws IOException {
+    String subject = "Your <b>Toko Kopi</b> order has been received!";
+    sentMessage("282", "wc-new_order", "[Toko Kopi]: You've got a new order: #282");
+    sentMessage("282", "wc-customer_completed_order", "Your order from Toko Kopi is on its way!");
+    UUID bounced = sentMessage("282", "wc-customer_processing_order", subject);
+    report("b" + bounced, "bounced", messageOf(bounced));
+    open("");
+    browser.shows("#row-" + bounced + ".attention", subject);
+    browser.assertAccessible("messages");
+    browser.size(360, 740); // X
+    browser.assertAccessible("x-list"); // X
+    browser.size(1100, 900); // X
+
+    browser.find("#query").sendKeys("282");
+
+    browser.shows("#search-status", "3 results, 1 needing attention");
+    assertThat(browser.text("#matches .attention"))
+        .contains(subject, "g***@toko.example", "Address does not exist");
+    assertThat(browser.text("#matches")).doesNotContain(SITE);
+    browser.assertAccessible("x-search"); // X
+    browser.size(360, 740);
+    assertThat(browser.fitsTheWidth()).isTrue();
+    browser.assertAccessible("messages-phone");
+
+    browser.click("#matches .attention a");
+
+    browser.shows("#order-title", subject);
+    assertThat(browser.text("#emails"))
+        .contains("Customer processing order", "Correct the address")
+        .doesNotContain(SITE);
+    browser.assertAccessible("x-details"); // X
+    browser.click("#emails summary");
+    browser.shows("#emails", SITE);
+    browser.click("#order-related");
+    browser.shows("#search-status", "3 results");
+  }
+
+  @Test
+  void bouncedPrivateMessageSaysWhatToDoAndCanBeSentAgain() throws IOException {
+    jdbc.sql("delete from resend").update();
+    sentMessage(null, "password-reset", "Your code"); // X
+    UUID bounced = sentMessage(null, "message", "Your code");
+    report("b" + bounced, "bounced", messageOf(bounced));
+    browser.size(360, 740);
+    open("");
+    browser.find("#query").sendKeys(GivenRequestedEmail.WAREHOUSE); // X
+    browser.shows("#matches", "Private"); // X
+    browser.assertAccessible("x-private"); // X
+    open(""); // X
+    browser.shows("#row-" + bounced + ".attention", "Private message");
+
+    browser.click("#row-" + bounced + " a");
+
+    browser.shows("#emails .summary", "correct a wrong one in the shop");
+    browser.assertAccessible("private-phone");
+    browser.click("#emails .send-again:not(.main)");
+    browser.click("#act-do");
+    browser.shows("#emails", "Sent again to the same address");
+    browser.shows("#emails > :last-child .summary", "accepted");
+  }
+
+  @Test
+  void emailToStaffDoesNotHideTheRejectedOneToTheCustomer() throws IOException {
+    sentMessage("283", "wc-new_order", "New order #283");
+    ORDERS.directory().rejectedEmail("283", "ani@gmail");
+    browser.size(360, 740);
+
+    browser.open("http://localhost:" + port + "/#283", "agent", "secret");
+
+    browser.shows("#matches .attention", "Customer invoice · 283");
+    browser.shows("#matches .attention", "Correct the address in the shop");
+    browser.assertAccessible("rejected-phone");
+  }
+
+  private UUID sentMessage(String reference, String kind, String subject) {
+    var message = GivenRequestedEmail.message(reference, "Thank you");
+    message.event.put("kind", kind).put("key", SITE + "/" + message.id);
+    message.message.put("subject", subject);
+    ORDERS.requested(message);
+    message.publishTo(records());
+    awaitSent(message.eventId);
+    return message.eventId;
   }
 
   private void open(String fragment) {

@@ -1,5 +1,7 @@
 package id.kabar.operatorcli.emails;
 
+import static id.kabar.operatorcli.output.Table.shortened;
+
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import java.util.Iterator;
@@ -53,16 +55,11 @@ public final class DeadLetterList {
   public static void printLogClues(JsonNode email) {
     if (email.hasNonNull("messageId")) {
       Terminal.info("    Message-ID: %s", Table.text(email, "messageId"));
+      Terminal.info(
+          "    Search for it together with the recipient, because the copies of an email share it.");
     }
     if (email.hasNonNull("rowAt")) {
       Terminal.info("    Time of its row: %s", Table.text(email, "rowAt"));
     }
-  }
-
-  private static String shortened(String text, int width) {
-    String line = text.replaceAll("\\p{Cc}+", " ");
-    return line.codePointCount(0, line.length()) <= width
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, width - 3)) + "...";
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.operatorcli.orders;
 
+import static id.kabar.operatorcli.output.Table.shortened;
 import static id.kabar.operatorcli.output.Table.text;
 
 import id.kabar.operatorcli.output.Table;
@@ -71,11 +72,14 @@ public final class Emails implements Runnable {
   }
 
   private static void print(JsonNode page) {
-    Table table = new Table("RECEIVED", "KIND", "ORDER OR KEY", "RECIPIENT", "STATUS");
+    Table table = new Table("RECEIVED", "KIND OR SUBJECT", "ORDER OR KEY", "RECIPIENT", "STATUS");
     for (JsonNode email : page.path("emails")) {
       table.row(
           Order.time(email, "at"),
-          shortened(text(email, "kind"), MAX_WIDTH) + origin(email),
+          (email.hasNonNull("subject")
+                  ? shortened(text(email, "subject"), MAX_NAME_WIDTH)
+                  : shortened(text(email, "kind"), MAX_WIDTH))
+              + origin(email),
           name(email),
           shortened(text(email, "recipient"), MAX_WIDTH),
           text(email, "label"));
@@ -97,7 +101,7 @@ public final class Emails implements Runnable {
     }
   }
 
-  private static String origin(JsonNode email) {
+  static String origin(JsonNode email) {
     if (email.path("copy").asBoolean(false)) {
       return " (copy)";
     }
@@ -106,17 +110,11 @@ public final class Emails implements Runnable {
 
   /** A shortened number would not lead to the history, so the id takes its place. */
   private static String name(JsonNode email) {
-    for (String field : List.of("orderNumber", "key")) {
+    for (String field : List.of("orderNumber", "reference", "key")) {
       if (email.hasNonNull(field) && text(email, field).length() <= MAX_NAME_WIDTH) {
         return text(email, field);
       }
     }
     return text(email, "orderId");
-  }
-
-  private static String shortened(String text, int width) {
-    return text.codePointCount(0, text.length()) <= width
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, width - 3)) + "...";
   }
 }

@@ -133,7 +133,7 @@ public final class Order implements Runnable {
       throw new IllegalArgumentException(
           "Nothing was sent: --to, --email-id and --reason require --resend. To change the order's address, use --correct-address.");
     } else if (byAddress) {
-      call.get("/orders?" + parameter("customer") + "&" + parameter("key"), Order::printFound);
+      call.get("/orders?" + parameter("customer") + "&" + parameter("key"), FoundList::print);
     } else {
       call.execute("/orders", this::history, this::printWithNamesakes);
     }
@@ -177,7 +177,7 @@ public final class Order implements Runnable {
   /** An order that Kabar knows only by the shop's messages usually has several. */
   private boolean sharesReference(JsonNode found) {
     return found.path("orders").isEmpty()
-        && found.path("emails").size() > 1
+        && found.path("emails").size() + found.path("otherRejectedReports").size() > 1
         && found.path("emails").valueStream().anyMatch(it -> text(it, "reference").equals(query));
   }
 
@@ -212,12 +212,14 @@ public final class Order implements Runnable {
           "No order has the number '%s', because Kabar rejected its report:%n%s%s"
               .formatted(
                   query,
-                  found
-                      .path("rejectedReports")
-                      .valueStream()
-                      .map(RejectedReports::describe)
-                      .collect(joining("\n")),
+                  describeRejected(found.path("rejectedReports")),
                   emails.isEmpty() ? "" : "\n" + adviceOnKey(emails)));
+    }
+    JsonNode rejected = found.path("otherRejectedReports");
+    if (emails.isEmpty() && !rejected.isEmpty()) {
+      throw new ServerFailed(
+          "Kabar rejected every email with the reference '%s':%n%s"
+              .formatted(query, describeRejected(rejected)));
     }
     if (emails.size() > 1) {
       throw new ServerFailed(
@@ -255,6 +257,10 @@ public final class Order implements Runnable {
         .collect(joining("\n", "\nA search for it finds:\n", ""));
   }
 
+  private static String describeRejected(JsonNode reports) {
+    return reports.valueStream().map(RejectedReports::describe).collect(joining("\n"));
+  }
+
   private static String adviceOnKey(List<JsonNode> emails) {
     return "This number is also the key or reference of a requested email. To select that email, add --key or use its id:\n"
         + emails.stream().map(Order::describe).collect(joining("\n"));
@@ -264,21 +270,9 @@ public final class Order implements Runnable {
     return Table.sentence(email, "{id}  {kind}, requested at ") + time(email, "createdAt");
   }
 
-  private static void printFound(JsonNode found) {
-    JsonNode emails = found.path("emails");
-    if (emails.isEmpty() || !found.path("orders").isEmpty()) {
-      Table.of(found.path("orders")).print();
-    }
-    if (!emails.isEmpty()) {
-      Terminal.title("%sRequested emails", found.path("orders").isEmpty() ? "" : "\n");
-      Table.of(emails).print();
-    }
-  }
-
   private void printWithNamesakes(JsonNode order) {
     if (sharesReference(order)) {
-      printFound(order);
-      Terminal.info("\nFor the history of one, repeat the command with its id.");
+      FoundList.print(order);
       return;
     }
     print(order);
@@ -383,10 +377,7 @@ public final class Order implements Runnable {
     if (!emails.isEmpty()) {
       table.print();
       emails.forEach(email -> printSummary(email, labels));
-      emails
-          .valueStream()
-          .filter(Order::isOriginal)
-          .forEach(email -> printAttachments(email, labels));
+      emails.valueStream().filter(Order::isOriginal).forEach(email -> printContent(email, labels));
       Terminal.info("");
     }
     return labels;
@@ -405,7 +396,13 @@ public final class Order implements Runnable {
     return !email.hasNonNull("copyOf") && !email.hasNonNull("resendOf");
   }
 
-  private static void printAttachments(JsonNode email, Map<String, String> labels) {
+  private static void printContent(JsonNode email, Map<String, String> labels) {
+    if (email.hasNonNull("subject")) {
+      Terminal.info(
+          "%sSubject: %s",
+          labels.getOrDefault(text(email, "id"), ""),
+          Table.shortened(text(email, "subject"), Integer.MAX_VALUE));
+    }
     for (JsonNode file : email.path("attachments")) {
       String stored =
           file.hasNonNull("name")

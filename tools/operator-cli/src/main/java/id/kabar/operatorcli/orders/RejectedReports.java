@@ -76,7 +76,9 @@ public final class RejectedReports implements Runnable {
   static String describe(JsonNode report) {
     String kind = report.path("kind").asString();
     String order = report.path("orderNumber").stringValue(report.path("orderId").stringValue(null));
-    String withoutOrder = kind.equals("email") ? "" : " of order (unknown)";
+    String label =
+        report.path("emailReference").stringValueOpt().map(" with reference "::concat).orElse("");
+    String withoutOrder = kind.equals("email") ? label : " of order (unknown)";
     return "Rejected report %s: %s%s%s, at %s (attempts: %s): %s"
         .formatted(
             report.path("id").asLong(),

@@ -126,4 +126,12 @@ public final class Table {
         .matcher(words)
         .replaceAll(field -> Matcher.quoteReplacement(text(response, field.group(1))));
   }
+
+  /** One line of at most this width, without control characters. */
+  public static String shortened(String text, int width) {
+    String line = text.replaceAll("\\p{Cc}+", " ");
+    return line.codePointCount(0, line.length()) <= width
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, width - 3)) + "...";
+  }
 }

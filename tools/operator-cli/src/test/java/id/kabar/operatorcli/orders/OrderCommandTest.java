@@ -134,6 +134,39 @@ class OrderCommandTest {
   }
 
   @Test
+  void showsTheSubjectAsTextWithItsStateBesideARejectedRequest() throws IOException {
+    String found =
+        """
+        {"orders": [], "emails": [{"id": "m-1", "reference": "1042", "createdAt": "2026-12-20T05:00:00Z",
+           "at": "2026-12-20T05:00:00Z", "subject": "SUBJECT",
+           "latest": {"subject": "SUBJECT", "recipient": "a***@example.com", "label": "Bounced", "needsAttention": true}}],
+         "otherRejectedReports": [{"id": 7, "kind": "email", "emailReference": "1042", "attempts": 1,
+                                   "lastAt": "2026-12-20T05:00:00Z", "detail": "to is invalid"}]}
+        """
+            .replace("SUBJECT", "100%s\\u001b[2J\\u009b\\r{id}");
+    try (var deployment = new FakeDeployment(found)) {
+      assertThat(deployment.kabar("order", "1042").output())
+          .contains(
+              "100%s [2J {id}  a***@example.com  Bounced (needs attention)",
+              "email with reference 1042", "to is invalid");
+      assertThat(deployment.kabar("order", REFUND).output()).contains("Subject: 100%s [2J {id}");
+      assertThat(deployment.kabar("emails").output()).containsSubsequence("100%s [2J {id}", "1042");
+    }
+  }
+
+  @Test
+  void referenceWhoseOnlyEmailWasRejectedFailsWithTheCause() throws IOException {
+    String found =
+        """
+        {"otherRejectedReports": [{"id": 7, "kind": "email", "attempts": 1, "lastAt": "2026-12-20T05:00:00Z", "detail": "to is invalid"}]}
+        """;
+    try (var deployment = new FakeDeployment(found)) {
+      assertThat(deployment.kabar("order", "1042").errors())
+          .contains("reference '1042'", "to is invalid");
+    }
+  }
+
+  @Test
   void resendsNothingIfSeveralEmailsHaveTheKey() throws IOException {
     String emails =
         """

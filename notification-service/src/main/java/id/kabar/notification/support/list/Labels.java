@@ -1,4 +1,4 @@
-package id.kabar.notification.support;
+package id.kabar.notification.support.list;
 
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Situation;
@@ -35,7 +35,7 @@ public final class Labels {
   }
 
   /** Completes the phrase "The receipt email". */
-  static String phrase(EmailState state) {
+  public static String phrase(EmailState state) {
     return switch (state) {
       case WAITING -> "is waiting to be sent";
       case SENDING -> "is being sent";

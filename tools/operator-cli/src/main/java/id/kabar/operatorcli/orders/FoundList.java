@@ -1,0 +1,56 @@
+package id.kabar.operatorcli.orders;
+
+import static id.kabar.operatorcli.output.Table.text;
+
+import id.kabar.operatorcli.output.Table;
+import id.kabar.operatorcli.output.Terminal;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Prints the orders, emails and rejected reports of an address or a reference. */
+final class FoundList {
+
+  private static final int MAX_SUBJECT_WIDTH = 48;
+
+  private FoundList() {}
+
+  static void print(JsonNode found) {
+    JsonNode emails = found.path("emails");
+    JsonNode rejected = found.path("otherRejectedReports");
+    if ((emails.isEmpty() && rejected.isEmpty()) || !found.path("orders").isEmpty()) {
+      Table.of(found.path("orders")).print();
+    }
+    if (!emails.isEmpty()) {
+      Terminal.title("%sRequested emails", found.path("orders").isEmpty() ? "" : "\n");
+      printEmails(emails);
+    }
+    rejected.forEach(report -> Terminal.caution("%s", RejectedReports.describe(report)));
+  }
+
+  private static void printEmails(JsonNode emails) {
+    Table table = new Table("REQUESTED", "KIND OR SUBJECT", "RECIPIENT", "STATUS");
+    for (JsonNode email : emails) {
+      JsonNode latest = email.path("latest"); // missing from version 0.5.0
+      String title = text(email, latest.hasNonNull("subject") ? "latest/subject" : "kind");
+      table.row(
+          Order.time(email, "createdAt"),
+          Table.shortened(title, MAX_SUBJECT_WIDTH)
+              + (latest.path("private").asBoolean(false) ? " (private)" : "")
+              + Emails.origin(latest),
+          text(email, latest.hasNonNull("recipient") ? "latest/recipient" : "to"),
+          text(latest, "label")
+              + (latest.path("needsAttention").asBoolean(false) ? " (needs attention)" : ""));
+    }
+    List<String> lines = table.lines();
+    Terminal.title(lines.getFirst());
+    for (int i = 0; i < emails.size(); i++) {
+      JsonNode email = emails.get(i);
+      String details =
+          "    {id}  {kind} '{key}'"
+              + (email.hasNonNull("orderNumber") ? ", order {orderNumber}" : "")
+              + (email.hasNonNull("reference") ? ", reference {reference}" : "");
+      Terminal.info("%s%n%s", lines.get(i + 1), Table.sentence(email, details));
+    }
+    Terminal.info("\nFor the history of one, repeat the command with its id.");
+  }
+}
