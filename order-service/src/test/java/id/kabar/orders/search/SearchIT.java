@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import java.net.URLEncoder;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -178,6 +179,21 @@ class SearchIT {
     shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
 
     assertThat(listed(event).get("subject").isNull()).isTrue();
+  }
+
+  @Test
+  void listsTheDecodedSubjectOfAMimeMessageUnlessItIsPrivate() {
+    String mime =
+        Base64.getEncoder()
+            .encodeToString(
+                "From: shop@example.com\r\nSubject: =?utf-8?q?Caf=C3=A9?=\r\n\r\nHi\r\n"
+                    .getBytes(UTF_8));
+    String request = "{'key': '%s', 'to': '%s', 'reference': %s, 'message': {'mime': '%s'}}";
+    String shown = shop.report("/emails", request, lower, address, "'7'", mime).text("eventId");
+    String hidden = shop.report("/emails", request, upper, address, "null", mime).text("eventId");
+
+    assertThat(listed(shown).get("subject").asString()).isEqualTo("Café");
+    assertThat(listed(hidden).get("subject").isNull()).isTrue();
   }
 
   @Test
