@@ -34,6 +34,7 @@ function fill(row, email) {
   row.querySelector('.detail')?.replaceChildren(email.message && !email.private ? `${email.orderNumber ? 'Order' : 'Reference'} ${numberOf(email)}` : '');
   row.querySelector('.recipient')?.replaceChildren(email.recipient ?? '');
   row.querySelector('.situation')?.replaceChildren(badge(email));
+  row.classList.toggle('message', Boolean(email.message));
   markAttention(row, email);
 }
 

@@ -135,7 +135,10 @@ class DeadLetterPageIT extends RunningService {
     open();
 
     browser.shows(
-        "#letter-" + idOf(events.getFirst()), "<" + events.getFirst() + "@kabar.id> · Row of");
+        "#letter-" + idOf(events.getFirst()),
+        "<"
+            + events.getFirst()
+            + "@kabar.id> together with the recipient, because the copies of an email share it · Row of");
     assertThat(browser.all("#letters .check:not([hidden])")).hasSize(3);
     assertThat(browser.isVisible("main .main")).isFalse();
     assertThat(browser.fitsTheWidth()).isTrue();

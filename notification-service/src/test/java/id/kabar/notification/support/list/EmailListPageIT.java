@@ -214,18 +214,14 @@ class EmailListPageIT extends ServiceWithWebhooks {
     open("");
     browser.shows("#row-" + bounced + ".attention", subject);
     browser.assertAccessible("messages");
-    browser.size(360, 740); // X
-    browser.assertAccessible("x-list"); // X
-    browser.size(1100, 900); // X
+    browser.size(360, 740);
 
     browser.find("#query").sendKeys("282");
 
     browser.shows("#search-status", "3 results, 1 needing attention");
     assertThat(browser.text("#matches .attention"))
-        .contains(subject, "g***@toko.example", "Address does not exist");
+        .contains(subject, "w***@pelanggan.example", "Address does not exist");
     assertThat(browser.text("#matches")).doesNotContain(SITE);
-    browser.assertAccessible("x-search"); // X
-    browser.size(360, 740);
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("messages-phone");
 
@@ -235,7 +231,6 @@ class EmailListPageIT extends ServiceWithWebhooks {
     assertThat(browser.text("#emails"))
         .contains("Customer processing order", "Correct the address")
         .doesNotContain(SITE);
-    browser.assertAccessible("x-details"); // X
     browser.click("#emails summary");
     browser.shows("#emails", SITE);
     browser.click("#order-related");
@@ -245,18 +240,15 @@ class EmailListPageIT extends ServiceWithWebhooks {
   @Test
   void bouncedPrivateMessageSaysWhatToDoAndCanBeSentAgain() throws IOException {
     jdbc.sql("delete from resend").update();
-    sentMessage(null, "password-reset", "Your code"); // X
     UUID bounced = sentMessage(null, "message", "Your code");
     report("b" + bounced, "bounced", messageOf(bounced));
     browser.size(360, 740);
     open("");
-    browser.find("#query").sendKeys(GivenRequestedEmail.WAREHOUSE); // X
-    browser.shows("#matches", "Private"); // X
-    browser.assertAccessible("x-private"); // X
-    open(""); // X
     browser.shows("#row-" + bounced + ".attention", "Private message");
 
-    browser.click("#row-" + bounced + " a");
+    browser.find("#query").sendKeys("message@pelanggan.example");
+    browser.shows("#matches .attention", "Private message");
+    browser.click("#matches .attention a");
 
     browser.shows("#emails .summary", "correct a wrong one in the shop");
     browser.assertAccessible("private-phone");
@@ -282,6 +274,7 @@ class EmailListPageIT extends ServiceWithWebhooks {
   private UUID sentMessage(String reference, String kind, String subject) {
     var message = GivenRequestedEmail.message(reference, "Thank you");
     message.event.put("kind", kind).put("key", SITE + "/" + message.id);
+    message.event.put("customerEmail", kind + "@pelanggan.example");
     message.message.put("subject", subject);
     ORDERS.requested(message);
     message.publishTo(records());

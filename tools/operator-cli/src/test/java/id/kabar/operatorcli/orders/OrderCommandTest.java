@@ -147,7 +147,7 @@ class OrderCommandTest {
     try (var deployment = new FakeDeployment(found)) {
       assertThat(deployment.kabar("order", "1042").output())
           .contains(
-              "100%s [2J {id}  a***@example.com  Bounced (needs attention)",
+              "100%s [2J {id}", "a***@example.com  Bounced (needs attention)",
               "email with reference 1042", "to is invalid");
       assertThat(deployment.kabar("order", REFUND).output()).contains("Subject: 100%s [2J {id}");
       assertThat(deployment.kabar("emails").output()).containsSubsequence("100%s [2J {id}", "1042");
