@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
+import id.kabar.notification.attachment.GivenFiles;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -340,6 +341,40 @@ class OrderPageIT extends ServiceWithWebhooks {
             });
     assertThat(browser.is("window.hacked === undefined")).isTrue();
     eventually().until(() -> browser.is("frames[0].document.images[0].naturalWidth === 1"));
+  }
+
+  @Test
+  void previewOfAMimeMessageShowsItsOwnImage() {
+    GivenRequestedEmail message = GivenRequestedEmail.mime("ani@example.com");
+    ORDERS.requested(message);
+    ORDERS
+        .files()
+        .mime(
+            message.eventId,
+            """
+            From: shop@toko.example
+            Subject: Thank you
+            Content-Type: multipart/related; boundary=b
+
+            --b
+            Content-Type: text/html
+
+            <img src="cid:logo@shop">
+            --b
+            Content-Type: image/gif
+            Content-ID: <logo@shop>
+            Content-Transfer-Encoding: base64
+
+            %s
+            --b--
+            """
+                .formatted(GivenFiles.PIXEL));
+    open("#/orders/" + message.id, "agent");
+
+    browser.click("#emails .preview");
+    browser.click("#act-do");
+
+    eventually().until(() -> browser.is("frames[0]?.document.images[0]?.naturalWidth === 1"));
   }
 
   @Test
