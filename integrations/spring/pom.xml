@@ -85,6 +85,11 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
+				<configuration>
+					<systemPropertyVariables>
+						<kabar.version>${project.version}</kabar.version>
+					</systemPropertyVariables>
+				</configuration>
 				<executions>
 					<execution>
 						<!-- The same classes and tests, with the other version's libraries -->

@@ -1,5 +1,6 @@
 package id.kabar.spring;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 import static org.springframework.util.StringUtils.hasText;
 
@@ -39,7 +40,10 @@ class KabarMailSender extends JavaMailSenderImpl {
 
   private static final Log log = LogFactory.getLog(KabarMailSender.class);
   private static final int MAX_BYTES = 7 * 1024 * 1024;
-  private static final String TOO_LARGE = "Kabar cannot take this email: it exceeds 7 MiB.";
+  private static final int MAX_BYTES_WITH_CRLF = 8 * 1024 * 1024;
+  private static final int MAX_HEADER_BYTES = 256 * 1024;
+  private static final String TOO_LARGE =
+      "Kabar cannot take this email: it exceeds 7 MiB, or its headers 256 KiB.";
 
   private final Supplier<Payloads> payloads;
   private final Supplier<Outbox> outbox;
@@ -98,9 +102,14 @@ class KabarMailSender extends JavaMailSenderImpl {
     }
   }
 
-  /** Counts each line end as CRLF, as Kabar stores it. */
+  /** Applies order-service's limits, because it would reject the row after the commit. */
   private static boolean fits(byte[] mime) {
-    return mime.length <= MAX_BYTES;
+    if (mime.length > MAX_BYTES) {
+      return false;
+    }
+    String withCrlf = new String(mime, ISO_8859_1).replaceAll("\r\n?|\n", "\r\n");
+    return withCrlf.length() + 2 <= MAX_BYTES_WITH_CRLF
+        && withCrlf.indexOf("\r\n\r\n") + 2 <= MAX_HEADER_BYTES;
   }
 
   private boolean hasMailServer() {

@@ -146,7 +146,13 @@ class CiScriptsTest {
   /** The quick tier omits these modules, and CI's slow stage runs only tagged tests. */
   @ParameterizedTest
   @ValueSource(
-      strings = {"tests/model", "tests/container-tests", "tools/outgrow", "tools/benchmarks"})
+      strings = {
+        "integrations/spring",
+        "tests/model",
+        "tests/container-tests",
+        "tools/outgrow",
+        "tools/benchmarks"
+      })
   void everyTestOfAnOptionalModuleIsTaggedSlow(String module) throws Exception {
     try (Stream<Path> files = Files.walk(Script.CHECKOUT.resolve(module, "src/test"))) {
       assertThat(files.filter(file -> file.toString().matches(".*(Test|IT)\\.java")))
