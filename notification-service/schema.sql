@@ -732,6 +732,41 @@ begin
     return changed;
 end $$;
 
+CREATE FUNCTION public.settle_by_attention(event uuid, reason_in_row text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+declare
+    entry constant processed_event := (select p from processed_event p where event_id = event);
+    letter constant dead_letter := (select d from dead_letter d where reference = 'event:' || event);
+    queued constant boolean := exists (select from inbox where event_id = event);
+begin
+    if entry.event_id is null then
+        return;
+    end if;
+    -- The next posts correct the row if the ledger knows better.
+    insert into finished_email (event_id) values (event);
+    insert into attention_outcome values (event, reason_in_row) on conflict (event_id) do update set reason = excluded.reason;
+
+    -- A dead letter is newer than its row if the ledger has lost nothing of it, or an operator has forced a replay since.
+    if entry.state in ('SENT', 'ERASED') or letter.id is not null and (entry.unknown_since is null or not exists (
+        select from possibly_sent_since(event, least(coalesce(entry.paid_at, '-infinity'), entry.received_at)))) then
+        return;
+    end if;
+
+    if queued then
+        update processed_event set unknown_since = least(paid_at, now()), unknown_provider = 'unknown'
+        where event_id = event and unknown_since is null;
+        perform withdraw_email(event, 'OUTCOME_UNKNOWN', format(
+            'According to the shop''s outbox, the email needed a person (%s) before a restore. It may have been sent since',
+            reason_in_row), reopen => true)
+        from processed_event where event_id = event and state in ('UNSENT', 'SENDING') for update;
+        update dead_letter set reason = 'RECORD_LOST' where event_id = event and state = 'OPEN';
+    elsif letter.state = 'OPEN' and letter.cause <> 'OUTCOME_UNKNOWN' then
+        -- It keeps its cause. Without a provider it has no valid idempotency key, which every automatic retry requires.
+        update processed_event set unknown_provider = 'unknown' where event_id = event and unknown_since is not null;
+    end if;
+end $$;
+
 CREATE FUNCTION public.settle_by_outcome() RETURNS trigger
     LANGUAGE plpgsql
     SET enable_seqscan TO 'off'
@@ -754,6 +789,8 @@ begin
         from processed_event where event_id = event and 'failed' = any(outcomes);
     elsif 'erased' = any(outcomes) then
         perform mark_erased(array[event]);
+    elsif 'discarded' <> all(outcomes) then
+        perform settle_by_attention(event, split_part(outcomes[1], ' ', 2));
     elsif letter.state is distinct from 'DISCARDED'
           and exists (select from processed_event where event_id = event and state in ('UNSENT', 'SENDING')) then
         perform withdraw_email(event, 'WITHDRAWN', 'discarded before a restore', reopen => false);
@@ -907,6 +944,13 @@ CREATE TABLE public.attempt (
     provider text,
     reason text,
     CONSTRAINT attempt_of_one CHECK ((num_nonnulls(event_id, letter_id) = 1))
+);
+
+-- The emails that need a person, and when order-service is next informed. Without a reason, one no longer does.
+CREATE TABLE public.attention_outcome (
+    event_id uuid NOT NULL,
+    reason text,
+    post_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 CREATE VIEW public.ledger_state AS
@@ -1421,6 +1465,9 @@ CREATE VIEW public.standing_failure AS
           WHERE ((delivery_report.event_id = f.event_id) AND (delivery_report.kind = 'DELIVERED'::text) AND (delivery_report.at > f.at))
          OFFSET 0))));
 
+ALTER TABLE ONLY public.attention_outcome
+    ADD CONSTRAINT attention_outcome_pkey PRIMARY KEY (event_id);
+
 ALTER TABLE ONLY public.confirmed_address
     ADD CONSTRAINT confirmed_address_pkey PRIMARY KEY (order_key);
 
@@ -1523,6 +1570,8 @@ ALTER TABLE ONLY public.unrecorded_event
 CREATE UNIQUE INDEX attempt_of_event ON public.attempt USING btree (event_id, number) WHERE (event_id IS NOT NULL);
 
 CREATE UNIQUE INDEX attempt_of_letter ON public.attempt USING btree (letter_id, number) WHERE (letter_id IS NOT NULL);
+
+CREATE INDEX attention_outcome_due ON public.attention_outcome USING btree (post_at);
 
 CREATE INDEX corrected_order_by_revision ON public.corrected_order USING btree (revision);
 

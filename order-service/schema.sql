@@ -821,7 +821,9 @@ CREATE TABLE public.row_outcome (
     row_keys text[] DEFAULT '{}'::text[] NOT NULL,
     outcome text,
     due boolean DEFAULT false NOT NULL,
-    changed_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+    changed_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    attention text,
+    attention_due boolean DEFAULT false NOT NULL
 );
 
 -- The accepted rows of the shop's outbox that still hold a secret.
@@ -1052,6 +1054,8 @@ CREATE INDEX outbox_event_retried ON public.outbox_event USING btree (((bucket +
 CREATE UNIQUE INDEX rejected_report_once ON public.rejected_report USING btree (COALESCE(order_number, (order_id)::text), kind, reference) NULLS NOT DISTINCT;
 
 CREATE INDEX rejected_row_of_report ON public.rejected_row USING btree (report_id);
+
+CREATE INDEX row_outcome_attention_due ON public.row_outcome USING btree (changed_at) WHERE attention_due;
 
 CREATE INDEX row_outcome_by_age ON public.row_outcome USING btree (due, changed_at);
 

@@ -13,7 +13,7 @@ create table kabar_outbox (
   processed_at datetime(6),
   due_ms       bigint not null default 0,
   waited_ms    bigint not null default 0,
-  outcome      text,     -- sent, failed, discarded or erased, then a space and the event id
+  outcome      text,     -- sent, failed, discarded, erased or attention, then the event id, and for attention a reason
   index kabar_outbox_due (status, due_ms, id),
   index kabar_outbox_order (status, order_number),
   index kabar_outbox_correction (status, type(10))

@@ -13,7 +13,7 @@ create table kabar_outbox (
   processed_at timestamptz,
   due_ms       bigint not null default 0,
   waited_ms    bigint not null default 0,
-  outcome      text  -- sent, failed, discarded or erased, then a space and the event id
+  outcome      text  -- sent, failed, discarded, erased or attention, then the event id, and for attention a reason
 ) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000, vacuum_index_cleanup = on);
 
 create index kabar_outbox_due on kabar_outbox (status, due_ms, id);

@@ -54,7 +54,7 @@ public final class GivenOrders {
         get(urlPathEqualTo("/orders")).atPriority(9).willReturn(okJson("{\"orders\":[]}")));
     server.stubFor(post(urlPathMatching("/orders/.*/corrections")).willReturn(okJson("{}")));
     server.stubFor(post(urlPathMatching("/emails/.*/recipients")).willReturn(noContent()));
-    server.stubFor(post("/email-outcomes").willReturn(noContent()));
+    server.stubFor(post(urlPathMatching("/email-outcomes(/attention)?")).willReturn(noContent()));
     server.stubFor(
         get(urlPathMatching("/search.*"))
             .atPriority(9)

@@ -6,8 +6,11 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
+import id.kabar.notification.reconciliation.AttentionOutcomes.Attention;
+import id.kabar.notification.reconciliation.FinishedEmails.Outcome;
 import id.kabar.notification.store.QueueStatements;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +41,18 @@ class RestoredOutcomes {
   private static final String FINISH =
       "update outcome_recovery set wanted_at = null, read_on = ledger_server() where wanted_at::text || ledger_server() = :wanted";
 
-  private record Page(List<FinishedEmails.Outcome> outcomes, @Nullable Long next) {}
+  /** order-service 0.5.0 returns no {@code attention}. */
+  private record Page(
+      List<Outcome> outcomes, @Nullable List<Attention> attention, @Nullable Long next) {
+
+    List<Outcome> all() {
+      List<Outcome> all = new ArrayList<>(outcomes);
+      if (attention != null) {
+        attention.forEach(it -> all.add(new Outcome(it.eventId(), "attention " + it.reason())));
+      }
+      return all;
+    }
+  }
 
   private final QueueStatements statements;
   private final TransactionTemplate transaction;
@@ -83,7 +97,7 @@ class RestoredOutcomes {
           _ -> {
             // An email is either in the inbox now, or its trigger will see these outcomes.
             statements.update("lock table inbox in exclusive mode", Map.of());
-            statements.update(STORE, Map.of("outcomes", Rows.of(page.outcomes())));
+            statements.update(STORE, Map.of("outcomes", Rows.of(page.all())));
           });
       after = page.next();
     }

@@ -12,6 +12,7 @@ import static id.kabar.notification.store.GivenStore.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.Erased;
 import id.kabar.notification.orderservice.GivenClient;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 @Tag("sql")
 class ShopOutcomesIT {
+
+  private static final String ATTENTION = "/email-outcomes/attention";
 
   private static final Database database = GivenStore.migratedDatabase();
 
@@ -50,6 +54,7 @@ class ShopOutcomesIT {
 
   private final NewEmail email = receipt();
   private FinishedEmails finished;
+  private AttentionOutcomes attention;
   private RestoredOutcomes restored;
 
   @BeforeEach
@@ -57,15 +62,23 @@ class ShopOutcomesIT {
     orders.start();
     orders.resetAll();
     orders.stubFor(post("/email-outcomes").willReturn(noContent()));
+    orders.stubFor(post(ATTENTION).willReturn(noContent()));
     store.empty();
     store.run(
         """
-        delete from finished_email; delete from restored_outcome; delete from resend;
+        delete from finished_email; delete from restored_outcome; delete from resend; delete from attention_outcome;
         update outcome_recovery set wanted_at = null, read_on = null; update ledger_checkpoint set lost_until = null
         """);
     OrderServiceClient client = GivenClient.with(Map.of("orders.url", orders.baseUrl()));
     TransactionTemplate transaction = store.component(TransactionTemplate.class);
     finished = new FinishedEmails(store.statements, transaction, client);
+    attention =
+        new AttentionOutcomes(
+            store.statements,
+            transaction,
+            client,
+            store.component(DeadLetterRules.class),
+            finished);
     restored =
         new RestoredOutcomes(store.statements, transaction, GivenClient.orders(client), client);
   }
@@ -276,6 +289,198 @@ class ShopOutcomesIT {
     assertThat(posted()).containsOnlyKeys(id(fresh));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"REJECTED", "CREDENTIALS_REFUSED", "OUTCOME_UNKNOWN", "UNEXPECTED"})
+  void deadLetterNeedsAttentionUntilItIsReplayed(Cause cause) {
+    fail(email, cause);
+    assertPostsAttention(cause.name());
+    assertThat(postedAttention()).isEmpty();
+
+    replay();
+
+    assertPostsAttention("cleared");
+    assertThat(store.texts("select event_id from attention_outcome")).isEmpty();
+  }
+
+  @Test
+  void copiesResendsBouncesAndWaitingEmailsGetNoAttention() {
+    NewEmail resend = receipt();
+    send(email);
+    store.texts(
+        "select open_dead_letter(event_id, order_id, 'BOUNCED', '', 1, now(), now(), true) from processed_event");
+    store.run(
+        "insert into resend (event_id, order_id, operator, reason, recipient) values (?, ?, 'a', 'b', 'c')",
+        id(resend),
+        UUID.randomUUID());
+    fail(resend, Cause.REJECTED);
+    fail(GivenStore.shopCopyOf(receipt()), Cause.REJECTED);
+    store.enqueue(receipt());
+
+    assertThat(postedAttention()).isEmpty();
+  }
+
+  /** No transition marks these moments, as for a dead letter from before the upgrade. */
+  @ParameterizedTest
+  @CsvSource({
+    "update dead_letter set redrives = 10, PROVIDER_UNAVAILABLE",
+    "update processed_event set unknown_since = now() - interval '2 days', OUTCOME_UNKNOWN"
+  })
+  void outageNeedsAttentionOnceItsRetriesHaveEnded(String end, String reason) {
+    fail(email, Cause.PROVIDER_UNAVAILABLE);
+    assertThat(postedAttention()).isEmpty();
+
+    store.run(end);
+
+    assertPostsAttention(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "update dead_letter set reason = 'ADDRESS_IN_DOUBT', ADDRESS_IN_DOUBT",
+    "update processed_event set unknown_since = now(), OUTCOME_UNKNOWN",
+    "update processed_event set overridden_unknown_since = now(), OUTCOME_UNKNOWN",
+    "update attention_outcome set post_at = post_at - interval '1 hour', UNEXPECTED"
+  })
+  void attentionIsPostedAgainWithAnotherReasonOrAfterAnHour(String change, String reason) {
+    fail(email, Cause.UNEXPECTED);
+    postedAttention();
+
+    store.run(change);
+
+    assertPostsAttention(reason);
+  }
+
+  @Test
+  void rejectedAttentionIsRepeatedAndDelaysNoFinishedEmail() {
+    NewEmail later = receipt();
+    orders.stubFor(post(ATTENTION).willReturn(okJson("{}").withStatus(404)));
+    fail(email, Cause.REJECTED);
+    assertPostsAttention("REJECTED");
+
+    send(later);
+
+    assertThat(posted()).isEqualTo(Map.of(id(later), "sent"));
+    assertPostsAttention("REJECTED");
+    replay();
+    assertPostsAttention("cleared"); // a failed request may have been applied
+  }
+
+  @Test
+  void discardIsPostedBeforeAttentionIsCleared() {
+    fail(email, Cause.REJECTED);
+    postedAttention();
+    store.texts("select discard_dead_letters(array(select id from dead_letter), 'ani', 'called')");
+
+    attention.post();
+
+    assertThat(orders.getAllServeEvents().reversed())
+        .map(it -> it.getRequest().getUrl())
+        .containsExactly("/email-outcomes", ATTENTION);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "waiting,  OUTCOME_UNKNOWN RECORD_LOST",
+    "claimed,  OUTCOME_UNKNOWN RECORD_LOST",
+    "later,    OUTCOME_UNKNOWN RECORD_LOST",
+    "replayed, OUTCOME_UNKNOWN RECORD_LOST",
+    "rejected, REJECTED",
+    "outage,   PROVIDER_UNAVAILABLE"
+  })
+  void attentionLeavesItsEmailToAPersonAfterARestore(String inBackup, String deadLetter) {
+    switch (inBackup) {
+      case "waiting", "claimed" -> store.enqueue(email);
+      case "rejected", "replayed" -> fail(email, Cause.REJECTED);
+      case "outage" -> fail(email, Cause.PROVIDER_UNAVAILABLE);
+      default -> {}
+    }
+    if (inBackup.equals("claimed")) {
+      store.claimOnly(email);
+    } else if (inBackup.equals("replayed")) {
+      replay();
+    }
+    tableHasAttentionAnd();
+
+    rewind();
+    assertThat(postedAttention()).as("before the table is read").isEmpty();
+    restored.read();
+    store.enqueue(email);
+
+    assertThat(store.texts("select event_id from inbox")).isEmpty();
+    assertThat(
+            store.texts(
+                "select concat_ws(' ', cause, reason) from dead_letter where state = 'OPEN'"))
+        .containsExactly(deadLetter);
+    assertThat(posted()).isEmpty();
+    assertPostsAttention("OUTCOME_UNKNOWN");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sent", "failed", "discarded", "erased"})
+  void finishedOutcomeOfAnotherRowOutranksAttention(String outcome) {
+    store.enqueue(email);
+    tableHasAttentionAnd(outcome);
+
+    rewind();
+    restored.read();
+
+    assertThat(posted()).isEqualTo(Map.of(id(email), outcome));
+  }
+
+  @Test
+  void staleAttentionOfASentEmailIsCorrected() {
+    send(email);
+    posted();
+    tableHasAttentionAnd();
+
+    rewind();
+    restored.read();
+
+    assertThat(posted()).isEqualTo(Map.of(id(email), "sent"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REJECTED", "OUTCOME_UNKNOWN"})
+  void staleAttentionDoesNotUndoAReplayInAnIntactLedger(Cause cause) {
+    fail(email, cause);
+    replay();
+    tableHasAttentionAnd();
+    store.run("update outcome_recovery set wanted_at = now()");
+
+    restored.read();
+
+    store.claimOnly(email);
+    assertPostsAttention("cleared");
+  }
+
+  private static void fail(NewEmail email, Cause cause) {
+    store.enqueue(email);
+    store.deadLetter(store.claimOnly(email), cause);
+  }
+
+  private void replay() {
+    store.texts("select replay_dead_letters(array(select id from dead_letter), 'REPLAY')");
+    store.enqueue(email);
+  }
+
+  private void assertPostsAttention(String reason) {
+    assertThat(postedAttention()).containsExactly(id(email) + " " + reason);
+  }
+
+  private List<String> postedAttention() {
+    attention.post();
+    var requests = orders.findAll(postRequestedFor(urlEqualTo(ATTENTION)));
+    orders.resetRequests();
+    return requests.stream()
+        .flatMap(it -> JsonMapper.shared().readTree(it.getBody()).get("attention").valueStream())
+        .map(
+            it ->
+                it.get("eventId").asString()
+                    + " "
+                    + (it.hasNonNull("reason") ? it.get("reason").asString() : "cleared"))
+        .toList();
+  }
+
   private static void send(NewEmail email) {
     store.enqueue(email);
     store.markSent(store.claimOnly(email));
@@ -298,12 +503,26 @@ class ShopOutcomesIT {
   /** The email's rows are on the second page. */
   private void tableHas(String... outcomes) {
     var rows = Stream.of(outcomes).map(it -> Map.of("eventId", id(email), "outcome", it)).toList();
+    secondPageIs(Map.of("outcomes", rows));
+  }
+
+  private void tableHasAttentionAnd(String... outcomes) {
+    var rows = Stream.of(outcomes).map(it -> Map.of("eventId", id(email), "outcome", it)).toList();
+    secondPageIs(
+        Map.of(
+            "outcomes",
+            rows,
+            "attention",
+            List.of(Map.of("eventId", id(email), "reason", "REJECTED"))));
+  }
+
+  private static void secondPageIs(Map<String, ?> page) {
     table("\"keepsOutcomes\":true");
     orders.stubFor(
         get("/email-outcomes?after=0").willReturn(okJson("{\"outcomes\":[],\"next\":7}")));
     orders.stubFor(
         get("/email-outcomes?after=7")
-            .willReturn(okJson(JsonMapper.shared().writeValueAsString(Map.of("outcomes", rows)))));
+            .willReturn(okJson(JsonMapper.shared().writeValueAsString(page))));
   }
 
   /** Runs the step, and returns the outcomes in its requests. */

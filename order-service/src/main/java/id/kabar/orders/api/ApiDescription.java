@@ -37,7 +37,7 @@ class ApiDescription {
               (path, item) -> {
                 if (OrderPaths.include(path)
                     || path.matches(
-                        "/(events.*|corrected-orders|email-outcomes|rejected-reports|shop-outbox)")) {
+                        "/(events.*|corrected-orders|email-outcomes.*|rejected-reports|shop-outbox)")) {
                   item.readOperations()
                       .forEach(
                           operation ->

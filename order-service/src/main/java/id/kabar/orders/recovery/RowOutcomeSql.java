@@ -11,7 +11,8 @@ public final class RowOutcomeSql {
       insert into row_outcome as o (event_id, row_keys) values (?, array[cast(? as text)])
       on conflict (event_id) do update
       set row_keys = (excluded.row_keys || array_remove(o.row_keys, excluded.row_keys[1]))[1:100],
-          due = o.outcome is not null, changed_at = excluded.changed_at
+          due = o.outcome is not null, attention_due = o.outcome is null and o.attention is not null,
+          changed_at = excluded.changed_at
       """;
 
   public static final String ADD_OUTCOMES =
@@ -22,16 +23,36 @@ public final class RowOutcomeSql {
       set outcome = excluded.outcome, due = o.row_keys <> '{}', changed_at = excluded.changed_at
       """;
 
+  public static final String ADD_ATTENTION =
+      """
+      insert into row_outcome as o (event_id, attention)
+      select distinct on (1) * from unnest(cast(? as uuid[]), cast(? as text[])) order by 1
+      on conflict (event_id) do update
+      set attention = excluded.attention, attention_due = o.row_keys <> '{}', changed_at = excluded.changed_at
+      where o.outcome is null
+      """;
+
+  /** Finished emails come first. The text is null if an email no longer needs a person. */
   public static final String DUE =
       """
-      select event_id, outcome || ' ' || event_id as text, concat(event_id, extract(epoch from changed_at)) as version,
+      select event_id, coalesce(outcome || ' ' || event_id, 'attention ' || event_id || ' ' || nullif(attention, '')) as text,
+             outcome is not null as finished, concat(event_id, extract(epoch from changed_at)) as version,
              cast(split_part(key, '@', 1) as bigint) as id, cast(split_part(key, '@', 2) as bigint) as created_ms
-      from (select * from row_outcome where due order by changed_at limit ?) oldest, unnest(row_keys) key
+      from ((select * from row_outcome where due order by changed_at limit :limit)
+            union all
+            (select * from row_outcome where attention_due and not due order by changed_at limit :limit)
+            limit :limit) oldest, unnest(row_keys) key
       """;
 
   /** An entry that has changed is due again, because this write may have replaced a newer one. */
   public static final String WRITTEN =
-      "update row_outcome set due = concat(event_id, extract(epoch from changed_at)) <> all(?) where event_id = any(?)";
+      """
+      update row_outcome
+      set (due, attention_due) = (
+          select changed and outcome is not null, changed and outcome is null
+          from (select concat(event_id, extract(epoch from changed_at)) <> all(?) as changed) entry)
+      where event_id = any(?)
+      """;
 
   public static final String PRUNE =
       """
@@ -45,9 +66,16 @@ public final class RowOutcomeSql {
 
   public static final String ROWS = "select id from kabar_outbox where id in (:ids)";
 
-  /** After a restore of the shop, another row may have the id. */
+  /**
+   * After a restore of the shop, another row may have the id. After a restore of Kabar, only the
+   * row may show that its email is finished.
+   */
   public static final String WRITE =
-      "update kabar_outbox set outcome = :text where id = :id and EPOCH_MS[created_at] = :createdMs";
+      """
+      update kabar_outbox
+      set outcome = :text
+      where id = :id and EPOCH_MS[created_at] = :createdMs and (:finished or outcome is null or outcome like 'attention %')
+      """;
 
   public static final String PAGE =
       "select id, left(outcome, 99) as text from kabar_outbox where id > :after order by id limit "

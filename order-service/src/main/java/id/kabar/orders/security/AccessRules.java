@@ -68,7 +68,11 @@ class AccessRules {
     routes.requestMatchers("/payments").access(shopOnly(Scope.PAY, Scope.WRITE));
     routes
         .requestMatchers(
-            "/corrections", "/orders/*/corrections", "/emails/*/recipients", "/email-outcomes")
+            "/corrections",
+            "/orders/*/corrections",
+            "/emails/*/recipients",
+            "/email-outcomes",
+            "/email-outcomes/attention")
         .access(shopOnly(Scope.CORRECT, Scope.WRITE));
     routes.requestMatchers("/emails/**").access(shopOnly(Scope.SEND_EMAILS));
     routes.requestMatchers(API).access(shopOnly(Scope.WRITE));

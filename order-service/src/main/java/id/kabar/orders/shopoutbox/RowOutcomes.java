@@ -7,10 +7,12 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +30,32 @@ public class RowOutcomes {
 
   private static final String KIND = "(sent|failed|discarded|erased)";
   private static final String ID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+  private static final String REASON = "[A-Z_]{1,50}";
 
   public record EmailOutcome(
       @NotNull @Pattern(regexp = ID, message = "must be a UUID") String eventId,
       @NotNull @Pattern(regexp = KIND) String outcome) {}
 
-  /** The outcomes of some rows, and the last id of those rows; null if there are none. */
-  public record OutcomePage(List<EmailOutcome> outcomes, @Nullable Long next) {}
+  /** Why an email needs a person. Without a reason, it no longer does. */
+  public record EmailAttention(
+      @NotNull @Pattern(regexp = ID, message = "must be a UUID") String eventId,
+      @Pattern(regexp = REASON) @Nullable String reason) {}
 
-  private record Due(UUID eventId, String text, long id, long createdMs, String version) {}
+  /**
+   * The outcomes of some rows, and the last id of those rows; null if there are none.
+   *
+   * @param attention apart, because version 0.5.0 discards an email whose outcome it does not know
+   */
+  public record OutcomePage(
+      List<EmailOutcome> outcomes, List<EmailAttention> attention, @Nullable Long next) {}
+
+  private record Due(
+      UUID eventId,
+      @Nullable String text,
+      boolean finished,
+      long id,
+      long createdMs,
+      String version) {}
 
   private record Cell(long id, @Nullable String text) {}
 
@@ -58,11 +77,23 @@ public class RowOutcomes {
 
   /** Stores outcomes until their rows are known and the shop's database is available. */
   public void add(List<EmailOutcome> outcomes) {
+    store(
+        RowOutcomeSql.ADD_OUTCOMES,
+        outcomes.stream().map(EmailOutcome::eventId).toArray(String[]::new),
+        outcomes.stream().map(EmailOutcome::outcome).toArray(String[]::new));
+  }
+
+  /** Like {@link #add}, but never replaces the outcome of a finished email. */
+  public void addAttention(List<EmailAttention> emails) {
+    store(
+        RowOutcomeSql.ADD_ATTENTION,
+        emails.stream().map(EmailAttention::eventId).toArray(String[]::new),
+        emails.stream().map(it -> Objects.toString(it.reason(), "")).toArray(String[]::new));
+  }
+
+  private void store(String statement, String[] events, String[] values) {
     if (outbox.isEnabled()) {
-      jdbc.sql(RowOutcomeSql.ADD_OUTCOMES)
-          .param(outcomes.stream().map(EmailOutcome::eventId).toArray(String[]::new))
-          .param(outcomes.stream().map(EmailOutcome::outcome).toArray(String[]::new))
-          .update();
+      jdbc.sql(statement).param(events).param(values).update();
       added = true;
     }
   }
@@ -89,7 +120,8 @@ public class RowOutcomes {
 
   /** Returns whether more may follow. A row that another transaction holds stays due. */
   private boolean writeBatch() {
-    List<Due> due = jdbc.sql(RowOutcomeSql.DUE).param(RowOutcomeSql.BATCH).query(Due.class).list();
+    List<Due> due =
+        jdbc.sql(RowOutcomeSql.DUE).param("limit", RowOutcomeSql.BATCH).query(Due.class).list();
     if (due.isEmpty()) {
       return false;
     }
@@ -128,13 +160,18 @@ public class RowOutcomes {
                     ? shop.sql(RowOutcomeSql.PAGE).param("after", after).query(Cell.class).list()
                     : List.of());
     return new OutcomePage(
-        rows.stream()
-            .map(row -> String.valueOf(row.text()))
-            .filter(text -> text.matches(KIND + " " + ID))
-            .map(text -> text.split(" ", 2))
-            .map(parts -> new EmailOutcome(parts[1], parts[0]))
+        words(rows, KIND + " " + ID).map(it -> new EmailOutcome(it[1], it[0])).toList(),
+        words(rows, "attention " + ID + " " + REASON)
+            .map(it -> new EmailAttention(it[1], it[2]))
             .toList(),
         rows.isEmpty() ? null : rows.getLast().id());
+  }
+
+  private static Stream<String[]> words(List<Cell> rows, String pattern) {
+    return rows.stream()
+        .map(row -> String.valueOf(row.text()))
+        .filter(text -> text.matches(pattern))
+        .map(text -> text.split(" ", 3));
   }
 
   @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)

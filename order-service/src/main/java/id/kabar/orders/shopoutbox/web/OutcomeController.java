@@ -26,11 +26,25 @@ record OutcomeController(RowOutcomes rows) {
 
   record EmailOutcomes(@NotNull @Size(max = 1000) List<RowOutcomes.@Valid EmailOutcome> outcomes) {}
 
+  record AttentionOutcomes(
+      @NotNull @Size(max = 1000) List<RowOutcomes.@Valid EmailAttention> attention) {}
+
   @Operation(summary = "Record the outcomes of emails", description = "For notification-service.")
   @ApiResponse(responseCode = "204", description = "They will be written to their events' rows")
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<Void> addOutcomes(@RequestBody(required = true) @ValidBody EmailOutcomes body) {
     rows.add(body.outcomes());
+    return ResponseEntity.noContent().build();
+  }
+
+  @Operation(
+      summary = "Record which emails need a person",
+      description = "For notification-service.")
+  @ApiResponse(responseCode = "204", description = "Rows without a finished outcome will show it")
+  @PostMapping(path = "/attention", consumes = MediaType.APPLICATION_JSON_VALUE)
+  ResponseEntity<Void> addAttention(
+      @RequestBody(required = true) @ValidBody AttentionOutcomes body) {
+    rows.addAttention(body.attention());
     return ResponseEntity.noContent().build();
   }
 

@@ -20,6 +20,7 @@ import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.RowOutcomes;
+import id.kabar.orders.shopoutbox.RowOutcomes.EmailAttention;
 import id.kabar.orders.shopoutbox.RowOutcomes.EmailOutcome;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.Fault;
@@ -59,6 +60,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -206,7 +208,8 @@ public abstract class ShopOutboxContract {
         .extracting(it -> it.outcome() + " " + it.eventId())
         .containsExactly(
             "failed " + paid, "erased " + requested, "failed " + paid, "failed " + paid);
-    assertThat(outcomes.page(page.next())).isEqualTo(new RowOutcomes.OutcomePage(List.of(), null));
+    assertThat(outcomes.page(page.next()))
+        .isEqualTo(new RowOutcomes.OutcomePage(List.of(), List.of(), null));
   }
 
   @Test
@@ -278,6 +281,103 @@ public abstract class ShopOutboxContract {
     finish(outcomes(kabar), eventId("A", "OrderPaid"), "sent");
 
     assertThat(column("outcome")).containsExactly("sent " + eventId("A", "OrderPaid"));
+  }
+
+  @Test
+  void attentionIsWrittenToEachRowUntilItIsClearedOrTheEmailIsFinished() {
+    insert("payment", "A", PAID);
+    drain();
+    String event = eventId("A", "OrderPaid");
+    String longest = "X".repeat(50);
+    RowOutcomes outcomes = outcomes(kabar);
+
+    needAttention(outcomes, event, "REJECTED");
+    insert("payment", "A", PAID);
+    drain();
+    outcomes.write();
+    assertThat(column("outcome")).hasSize(2).containsOnly("attention " + event + " REJECTED");
+
+    outcomes.addAttention(List.of(new EmailAttention(event, longest)));
+    assertThat(api.sql().queryForList("select 1 from row_outcome where due"))
+        .as("what version 0.5.0 writes")
+        .isEmpty();
+    assertThat(outcomes.page(0).attention()).containsOnly(new EmailAttention(event, longest));
+    assertThat(outcomes.page(0).outcomes()).as("what version 0.5.0 reads").isEmpty();
+
+    needAttention(outcomes, event, null);
+    assertThat(column("outcome")).containsOnlyNulls();
+
+    needAttention(outcomes, event, "REJECTED");
+    outcomes.add(List.of(new EmailOutcome(event, "sent")));
+    needAttention(outcomes, event, "OUTCOME_UNKNOWN");
+    assertThat(column("outcome")).containsOnly("sent " + event);
+    assertThat(api.sql().queryForList("select 1 from row_outcome where due or attention_due"))
+        .isEmpty();
+  }
+
+  @Test
+  void attentionReplacesNoOutcomeThatOnlyTheRowHas() {
+    insert("payment", "A", PAID);
+    drain();
+    String event = eventId("A", "OrderPaid");
+    RowOutcomes outcomes = outcomes(kabar);
+
+    for (String word : List.of("sent ", "failed ", "discarded ", "erased ")) {
+      shop.execute("update kabar_outbox set outcome = '" + word + event + "'");
+      needAttention(outcomes, event, "REJECTED");
+      needAttention(outcomes, event, null);
+
+      assertThat(column("outcome")).containsExactly(word + event);
+    }
+  }
+
+  @Test
+  void queriesOfTheManualFindSentEmailsAndThoseThatNeedAttentionOrAreLate() throws IOException {
+    List<String> finished = List.of("sent", "failed", "discarded", "erased");
+    finished.forEach(key -> insert("email", key, STANDALONE_EMAIL));
+    insert("email", "5-refused", STANDALONE_EMAIL);
+    insert("email", "6-invalid", STANDALONE_EMAIL.replace("@", ""));
+    insert("email", "7-queued", STANDALONE_EMAIL);
+    insert("email", "8-without-order", ORDER_EMAIL);
+    insert("email", "9-blanked", STANDALONE_EMAIL);
+    insert("payment", "10", PAID);
+    shop.execute(
+        "update kabar_outbox set status = 'done', error = 'erased', payload = null where id = 9");
+    shop.execute("update kabar_outbox set created_at = created_at - interval '6' minute");
+    insert("email", "11-new", STANDALONE_EMAIL);
+    drain();
+    RowOutcomes outcomes = outcomes(kabar);
+    finished.forEach(key -> finish(outcomes, eventOfEmail(key), key));
+    needAttention(outcomes, eventOfEmail("5-refused"), "REJECTED");
+
+    List<String> queries =
+        Pattern.compile("```sql\n(select [^;]+);")
+            .matcher(Files.readString(Path.of("../docs/reference/shop-outbox.md")))
+            .results()
+            .map(it -> it.group(1))
+            .map(it -> script().equals("mysql.sql") ? it.replace("now()", "utc_timestamp()") : it)
+            .toList();
+
+    assertThat(queries).hasSize(3);
+    assertThat(column("id"))
+        .filteredOn(id -> firstColumn(queries.get(0).replace("?", id)).contains("sent"))
+        .containsExactly("1");
+    assertThat(firstColumn(queries.get(1))).containsExactlyInAnyOrder("2", "5", "6");
+    assertThat(firstColumn(queries.get(2))).containsExactlyInAnyOrder("7", "8");
+  }
+
+  private List<String> firstColumn(String query) {
+    return connection.inTransaction(
+        _ -> connection.sql(query).query((row, _) -> row.getString(1)).list());
+  }
+
+  private String eventOfEmail(String key) {
+    return api.get("/emails?key=" + prefix + key).text("emails/0/eventId");
+  }
+
+  private static void needAttention(RowOutcomes outcomes, String event, @Nullable String reason) {
+    outcomes.addAttention(List.of(new EmailAttention(event, reason)));
+    outcomes.write();
   }
 
   private RowOutcomes outcomes(Database database) {

@@ -126,6 +126,15 @@ class ShopOutboxOperatorsIT {
     String order = shop.get("/orders?orderNumber=" + number).text("orders/0/id");
     String event = shop.get("/orders/" + order + "/events").text("events/0/eventId");
     String outcome = "{\"eventId\":\"" + event + "\",\"outcome\":\"sent\"}";
+    String attention = "\"attention\":[{\"eventId\":\"" + event + "\",\"reason\":\"REJECTED\"}]";
+
+    assertThat(shop.post("/email-outcomes/attention", "{" + attention + "}").status())
+        .isEqualTo(204);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(shop.get("/email-outcomes").body())
+                    .isEqualTo("{\"outcomes\":[],%s,\"next\":%s}".formatted(attention, row)));
 
     assertThat(
             shop.post("/email-outcomes", "{\"outcomes\":" + Collections.nCopies(500, outcome) + "}")
@@ -134,8 +143,23 @@ class ShopOutboxOperatorsIT {
 
     await().until(() -> TABLE.texts("select outcome from kabar_outbox").contains("sent " + event));
     assertThat(shop.get("/email-outcomes").body())
-        .isEqualTo("{\"outcomes\":[%s],\"next\":%s}".formatted(outcome, row));
+        .isEqualTo("{\"outcomes\":[%s],\"attention\":[],\"next\":%s}".formatted(outcome, row));
     assertThat(backlog().get("keepsOutcomes").asBoolean()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "null",
+        "{}",
+        "{\"eventId\":\"0190a3c2-7b1e-8f04-9c55-2d6e81b7a930\",\"reason\":\"ani@example.com\"}"
+      })
+  void attentionNeedsAnEventIdAndACodeAsItsReason(String entry) {
+    Shop.Response response =
+        shop.post("/email-outcomes/attention", "{\"attention\":[" + entry + "]}");
+
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.text("errors/0/field")).startsWith("attention");
   }
 
   @Test
