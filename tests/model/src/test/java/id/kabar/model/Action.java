@@ -60,6 +60,8 @@ enum Action {
   RESTART_ON_ORIGINAL(Theme.RESTORES, 2),
   /** A row's email is sent and has its outcome. */
   MAIL_ROW(Theme.RESTORES, 2),
+  /** The provider rejects an email, and its row shows that it needs a person. */
+  REJECT_ROW(Theme.RESTORES, 2),
   /** The table is up to date at each loss, and the first recovery has no backup yet. */
   LOSE_SERVER_TWICE(Theme.RESTORES, 1),
   READ_OUTCOMES(Theme.RESTORES, 1),

@@ -16,6 +16,7 @@ final class Guarantees {
   final Brands brands;
   final Messages messages;
   final TableHistory history;
+  final Attention attention;
 
   private final EmailOrder order;
   private final World world;
@@ -36,6 +37,7 @@ final class Guarantees {
     brands = new Brands(world, views);
     messages = new Messages(world, shop, views, ledger);
     history = new TableHistory(world, shop, ledger);
+    attention = new Attention(world, shop, ledger, views, faults);
     privacy = new Privacy(world, shop);
   }
 
@@ -47,18 +49,21 @@ final class Guarantees {
       brands.checkSender(message, report);
       duplicates.check(message, report);
       order.check(message);
+      attention.check(message);
       expiries.check(message, report);
       messages.check(message, report);
       Edits.checkTotal(message, report);
     }
     checked = accepted.size();
     ledger.check();
+    attention.checkAfterStep();
     messages.checkKafka();
   }
 
   void checkAfterRecovery() {
     new NewestReports(world, shop).check();
     history.check();
+    attention.checkAfterRecovery();
     accounts.check();
     expiries.checkAfterRecovery();
     brands.checkNothingWaits();

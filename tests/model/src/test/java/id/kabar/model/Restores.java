@@ -174,6 +174,7 @@ final class Restores {
   private void loseNotifications() {
     world.notifications.returnTo(notifications);
     guarantees.duplicates.noteLedgerLost();
+    guarantees.attention.noteLedgerLost();
     shop.reports().stream()
         .filter(
             each ->
@@ -218,6 +219,7 @@ final class Restores {
         .update();
     world.notifications.jdbc().sql("select declare_restore()").query().singleRow();
     guarantees.duplicates.noteRestoreDeclared();
+    guarantees.attention.noteRestoreDeclared();
     sender.restart();
     startOrderService();
     world.relay.publish();

@@ -108,6 +108,7 @@ final class Run {
       apply(Action.RECONCILE);
       apply(Action.RUN_SCHEDULED_TASKS);
     }
+    guarantees.history.update(); // for the dead letters of the last reconciliation
     guarantees.checkAfterRecovery();
   }
 
@@ -247,6 +248,9 @@ final class Run {
       case READ_OUTCOMES -> guarantees.history.readOutcomes();
       case MAIL_ROW ->
           Sequences.parse("PAY_BY_ROW READ_TABLE SEND UPDATE_TABLE").forEach(this::apply);
+      case REJECT_ROW ->
+          Sequences.parse("PAY_BY_ROW READ_TABLE SEND_AND_BE_REJECTED UPDATE_TABLE")
+              .forEach(this::apply);
       case LOSE_SERVER_TWICE ->
           Sequences.parse("UPDATE_TABLE LOSE_SERVER SEND UPDATE_TABLE LOSE_SERVER")
               .forEach(this::apply);

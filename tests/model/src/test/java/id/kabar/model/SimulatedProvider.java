@@ -34,6 +34,7 @@ final class SimulatedProvider implements EmailProvider {
   private final List<Message> accepted = new ArrayList<>();
   private final Map<EmailName, Fault> faults = new HashMap<>();
 
+  private int rejections;
   private boolean keys;
   private Response next = Response.ACCEPT;
   private Runnable duringCall = () -> {};
@@ -45,6 +46,7 @@ final class SimulatedProvider implements EmailProvider {
   void reset(boolean supportsKeys) {
     accepted.clear();
     faults.clear();
+    rejections = 0;
     next = Response.ACCEPT;
     duringCall = () -> {};
     keys = supportsKeys;
@@ -116,7 +118,7 @@ final class SimulatedProvider implements EmailProvider {
     if (response == Response.REJECT) {
       faults.put(EmailName.parse(email.subject()), Fault.REJECTED);
       throw new EmailNotSent(
-          FailureReport.http(422, null, "invalid content").withHint(FailureKind.REJECTED));
+          FailureReport.http(422, null, nextRejection()).withHint(FailureKind.REJECTED));
     }
     var message =
         new Message(
@@ -127,5 +129,10 @@ final class SimulatedProvider implements EmailProvider {
             clock.instant());
     accepted.add(message);
     return message;
+  }
+
+  /** Limit: three equal rejections in a row would suspend sending, and the model never probes. */
+  private String nextRejection() {
+    return rejections++ % 2 == 0 ? "invalid content" : "invalid subject";
   }
 }

@@ -13,7 +13,7 @@ final class TableHistory {
       """
       select id, split_part(outcome, ' ', 1) as kind, cast(split_part(outcome, ' ', 2) as uuid) as event_id
       from kabar_outbox
-      where outcome is not null
+      where outcome not like 'attention %'
       """;
 
   private record Outcome(long id, String kind, UUID eventId) {}
@@ -32,6 +32,7 @@ final class TableHistory {
   void update() {
     readOutcomes();
     world.notificationService.runScheduled("FinishedEmails");
+    world.notificationService.runScheduled("AttentionOutcomes");
     if (world.link.up) {
       world.orderService.runScheduled("RowOutcomes");
       GivenReader.writeChanges(world.orderService.beans());
