@@ -2,15 +2,12 @@
 
 import base64
 import copy
-import email.policy
 import json
 import logging
 import uuid
 from collections.abc import Iterable
-from email.errors import ObsoleteHeaderDefect
 from typing import Any
 
-import django
 from django.core.mail import EmailMessage
 from django.core.mail.backends.base import BaseEmailBackend
 from django.db import connections, transaction
@@ -19,11 +16,10 @@ from django.utils.crypto import salted_hmac
 from . import conf
 from .fields import UnsupportedEmailError, as_fields
 from .labels import labels_of
+from .mime import as_mime
 from .text import mailbox
 
 INSERT = "insert into kabar_outbox (type, payload) values ('email', %s)"
-MAX_MIME_BYTES = 7 * 1024 * 1024
-MAX_HEADER_BYTES = 256 * 1024
 NEEDS_ANYMAIL = ("template_id", "merge_data", "merge_global_data", "merge_headers", "send_at")
 ANYMAIL_BATCH = ("merge_data", "merge_headers", "merge_metadata")
 
@@ -76,8 +72,7 @@ def _content(message: EmailMessage) -> dict[str, Any]:
     if any(_anymail(message, name) is not None for name in ANYMAIL_BATCH):
         return as_fields(message)  # even an empty one hides the recipients from each other
     try:
-        mime = _mime(message)
-        if len(mime) <= MAX_MIME_BYTES and mime.find(b"\r\n\r\n") < MAX_HEADER_BYTES - 2:
+        if mime := as_mime(message):
             return {"message": {"mime": base64.b64encode(mime).decode()}}
         reason = "its MIME form is too large"
     except Exception as failure:  # Python's parser of headers raises many types, whose text may have an address
@@ -85,18 +80,6 @@ def _content(message: EmailMessage) -> dict[str, Any]:
     fields = as_fields(message)
     logger.warning("Kabar rebuilds an email from its text and files, because %s.", reason)
     return fields
-
-
-def _mime(message: EmailMessage) -> bytes:
-    """Returns what Django's SMTP backend would send."""
-    if django.VERSION < (6,):
-        return bytes(message.message().as_bytes(linesep="\r\n"))
-    mime = message.message(policy=email.policy.SMTP)
-    for header in mime.get_all("To", []) + mime.get_all("Cc", []):
-        for defect in header.defects:
-            if not isinstance(defect, ObsoleteHeaderDefect):
-                raise defect  # a provider would reject the valid recipients' copies too
-    return bytes(mime.as_bytes())
 
 
 def _insert(recipients: Iterable[str], fields: dict[str, Any]) -> None:

@@ -14,7 +14,7 @@ use Symfony\Component\Mime\Part\AbstractPart;
 use Symfony\Component\Mime\Part\DataPart;
 use Symfony\Component\Mime\RawMessage;
 
-/** @internal Takes apart an email that is too large only in its MIME form, so that Kabar can rebuild it. */
+/** @internal Takes apart an email that has no usable MIME form, so that Kabar can rebuild it. */
 final class Fields
 {
     private const KEPT_HEADERS = ['List-Unsubscribe', 'List-Unsubscribe-Post', 'In-Reply-To', 'References'];
@@ -31,7 +31,7 @@ final class Fields
     {
         // Email overrides this method to build a body. A body that was set takes the place of its fields.
         if (!$email instanceof Email || (new ReflectionMethod(Message::class, 'getBody'))->invoke($email)) {
-            throw new LengthException('it is raw, signed or encrypted MIME, and too large');
+            throw new LengthException('it is raw, signed or encrypted MIME, and too large or malformed');
         }
         $texts = ['subject' => self::utf8($email->getSubject() ?? '', null)];
         $files = [];
@@ -65,7 +65,7 @@ final class Fields
             'attachments' => $files,
         ]);
         self::limit(strlen(Outbox::json($fields)), self::MAX_JSON_BYTES, 'bytes as JSON');
-        $logger->warning('Kabar rebuilds an email from its text and files, because its MIME form is too large.');
+        $logger->warning('Kabar rebuilds an email from its text and files: its MIME form is too large or malformed.');
         return $fields;
     }
 

@@ -79,7 +79,7 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
     {
         $mime = new Mime($message);
         try {
-            $content = $mime->fits()
+            $content = $mime->isAcceptable
                 ? ['message' => ['mime' => base64_encode($mime->bytes)]]
                 : Fields::of($message->getOriginalMessage(), $this->getLogger());
         } catch (LengthException $reason) {

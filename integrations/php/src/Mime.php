@@ -22,7 +22,8 @@ final class Mime
     public readonly string $bytes;
     /** @var array<string, string> by the rest of the name, in lower case */
     public readonly array $kabarHeaders;
-    private readonly int $headerBytes;
+    /** Whether Kabar takes these bytes */
+    public readonly bool $isAcceptable;
     private readonly RawMessage $email;
 
     public function __construct(SentMessage $message)
@@ -33,10 +34,11 @@ final class Mime
         }
         $bytes = $message->toString();
         $end = preg_match('/\n\K\r?\n/', $bytes, $blank, PREG_OFFSET_CAPTURE) ? $blank[0][1] : strlen($bytes);
-        $headers = preg_split('/(?<=\n)(?![ \t])/', substr($bytes, 0, $end));
+        $headers = preg_split('/(?<=\n)(?![ \t])/', substr($bytes, 0, $end), flags: PREG_SPLIT_NO_EMPTY);
         $kept = implode(preg_grep(self::REMOVED, $headers, PREG_GREP_INVERT));
-        $this->headerBytes = strlen($kept);
         $this->bytes = substr_replace($bytes, $kept, 0, $end);
+        $this->isAcceptable = strlen($this->bytes) <= self::MAX_BYTES && strlen($kept) <= self::MAX_HEADER_BYTES
+            && !preg_grep('/^[!-9;-~]+[ \t]*:/', $headers, PREG_GREP_INVERT);
 
         $values = [];
         foreach (preg_grep('/^x-kabar-\w+:/i', $headers) as $header) {
@@ -53,11 +55,6 @@ final class Mime
     {
         $header = $email->getHeaders()->get($name);
         return trim($header instanceof UnstructuredHeader ? $header->getValue() : $header?->getBodyAsString() ?? '');
-    }
-
-    public function fits(): bool
-    {
-        return strlen($this->bytes) <= self::MAX_BYTES && $this->headerBytes <= self::MAX_HEADER_BYTES;
     }
 
     /** Transports for HTTP APIs need the email's objects, but an S/MIME body can be read only once. */

@@ -119,6 +119,20 @@ class BackendTest(OutboxCase):
 
         self.assertEqual(mail.outbox[0].extra_headers, {"References": "<a@b>"})
 
+    def test_long_unsubscribe_url_is_not_encoded(self) -> None:
+        url = f"<https://shop.example/leave/{'a' * 90}>"
+
+        self.email(headers={"List-Unsubscribe": url}).send()
+
+        self.assertIn(url.encode(), b64decode(self.rows()[0]["message"]["mime"]))
+
+    def test_headers_that_kabar_would_reject_cost_no_email(self) -> None:
+        for headers in ({"Order Number": "7"}, {f"X-{n}": "x" * 60 for n in range(4000)}):
+            with self.assertLogs("kabar_mail", "WARNING"):
+                self.email(headers=headers).send()
+
+        self.assertEqual([row["message"]["text"] for row in self.rows()], ["Some text"] * 2)
+
     def test_only_the_size_of_the_mime_message_is_limited(self) -> None:
         nested = MIMEMultipart(_subparts=[MIMEText("Text")])
 
@@ -152,15 +166,15 @@ class BackendTest(OutboxCase):
 
         self.assertEqual([report.subject for report in mail.outbox], ["[Django] ERROR: The payment failed"])
 
+    @patch("kabar_mail.backend.as_mime", lambda _: None)
     def test_unsupported_email_goes_to_the_fallback_after_the_commit_only(self) -> None:
         large = ("large.bin", b"x" * 5 * MIB, None)
-        text = ONE_MIB[100:]
         messages = {
-            "bytes of text": self.email(subject="Hi!", body=ONE_MIB[1:], attachments=[large]),
-            "bytes of files": self.email(body=text, attachments=[large, ("small.bin", b"x", None)]),
-            "20 files": self.email(body=text, attachments=[("part.bin", b"x" * 249_000, None)] * 21),
+            "bytes of text": self.email(subject="Hi!", body=ONE_MIB[1:]),
+            "bytes of files": self.email(attachments=[large, ("small.bin", b"x", None)]),
+            "20 files": self.email(attachments=[("small.bin", b"x", None)] * 21),
             "bytes as JSON": self.email(body=("\1" * 63 + "\n") * 16_000, attachments=[large]),
-            "nested MIME": self.email(body=text, attachments=[large, MIMEMultipart(_subparts=[MIMEText("Text")])]),
+            "nested MIME": self.email(attachments=[MIMEMultipart(_subparts=[MIMEText("Text")])]),
         }
         for reason, message in messages.items():
             with self.subTest(reason), self.assertLogs("kabar_mail", "WARNING") as log:

@@ -42,6 +42,13 @@ final class ReleasedTest extends LaravelCase
         $this->assertTrue(['key' => null] + $released === ['key' => null] + $package, 'Only the keys differ');
     }
 
+    public function testHeadersThatKabarWouldRejectCostNoEmail(): void
+    {
+        $this->send(headers: ['X-Note' => str_repeat(str_repeat('x', 63) . ' ', 4096)]);
+
+        $this->assertCount(2, array_column(array_column(parent::rows(), 'message'), 'text'));
+    }
+
     public function testTextBecomesValidUtf8(): void
     {
         $stream = fopen('php://memory', 'w+');

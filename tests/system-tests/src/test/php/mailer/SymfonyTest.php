@@ -130,13 +130,14 @@ final class SymfonyTest extends TestCase
         $this->assertSame([['reference' => 'café'], $rest], [Example::labels($row), Example::mime($row)]);
     }
 
-    public function testTooLargeMimeMessageGoesToTheFallback(): void
+    public function testTooLargeOrMalformedMimeMessageGoesToTheFallback(): void
     {
         $fallback = $this->createMock(TransportInterface::class);
-        $fallback->expects($this->exactly(3))->method('send');
+        $fallback->expects($this->exactly(4))->method('send');
         $transport = new KabarTransport($this->database, 'secret', $fallback, new NullLogger());
         $body = (new Email())->text(str_repeat('x', 500_000))->attach(str_repeat('x', 5_000_000))->getBody();
 
+        $transport->send(new RawMessage("Order Number: 7\n\nHello"), Envelope::create($this->email));
         $transport->send(new Message($this->email->getHeaders(), $body));
         $transport->send(new Email($this->email->getHeaders(), $body));
         $transport->send((new Email($this->email->getHeaders()))->text('Not encrypted yet')->setBody($body));
