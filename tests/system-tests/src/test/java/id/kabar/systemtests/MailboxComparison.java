@@ -67,6 +67,9 @@ record MailboxComparison(Kabar kabar, Mailpit mailbox, Path folder) {
         .containsExactlyInAnyOrderElementsOf(recipients);
 
     String expected = asSubmitted(source(direct, original));
+    if (to.startsWith("symfony")) { // its SMTP client appends an empty line to the message
+      expected = expected.replaceFirst("\r\n\\z", "");
+    }
     if (to.contains("contact")) {
       expected = expected.replace("From: " + VISITOR, "From: Ani Wijaya <shop@toko.example>")
           .replaceFirst("\r\n\r\n", "\r\nReply-To: " + VISITOR + "$0");
