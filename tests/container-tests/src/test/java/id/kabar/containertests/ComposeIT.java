@@ -198,7 +198,8 @@ class ComposeIT {
     IntStream.range(0, 1030)
         .parallel()
         .forEach(key -> shop.sendMessage(key, key < 1000 ? 100_000 : 1_040_000));
-    messages += 1030;
+    IntStream.range(0, 30).parallel().forEach(shop::sendLargestMime);
+    messages += 1060;
 
     drainWithoutACrash(paid);
   }

@@ -1,7 +1,10 @@
 package id.kabar.containertests;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.serviceclient.ServiceClient;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
 /** Places and pays orders at a running order-service. */
@@ -39,6 +42,22 @@ record Shop(ServiceClient orders) {
     orders.post(
         "/emails",
         Map.of("key", key, "to", "customer@example.com", "reference", key, "message", message));
+  }
+
+  /** Nearly 7 MiB of a file, of HTML or of text, depending on the key. */
+  void sendLargestMime(int key) {
+    String type = List.of("application/pdf", "text/html", "text/plain").get(key % 3);
+    String line = "<p>茶 tea <a href=https://toko.example/tea>1</a>\r\n"; // 51 bytes
+    String email = "Subject: Order\r\nContent-Type: " + type + "\r\n\r\n" + line.repeat(143_900);
+    orders.post(
+        "/emails",
+        Map.of(
+            "key",
+            "mime-" + key,
+            "to",
+            "customer@example.com",
+            "message",
+            Map.of("mime", email.getBytes(UTF_8))));
   }
 
   void buy(int count) {
