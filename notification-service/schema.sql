@@ -122,6 +122,11 @@ begin
             unsent_claim = excluded.unsent_claim,
             unknown_since = coalesce(e.unknown_since, excluded.unknown_since),
             unknown_provider = case when e.unknown_since is null then excluded.unknown_provider else e.unknown_provider end,
+            -- A fallback that was not used at once has waited for the account, which may have been the cause.
+            sender_form = case when e.sender_form = 'OWN' or e.unknown_since is not null then e.sender_form
+                               when (select max(at) from attempt where event_id = e.event_id) > now() - interval '1 minute' then e.sender_form
+                               else 'OWN'
+                          end,
             former_bodies = case when e.unknown_since is null then older_version
                                  else e.former_bodies or (older_version and e.attempts = 0) -- a restore left no attempt
                             end,

@@ -17,8 +17,9 @@ with result as materialized (
                            else e.sender_form
                       end,
         last_failure = coalesce(r.detail, e.last_failure),
-        first_failed_at = case when r.cause is null then e.first_failed_at else coalesce(e.first_failed_at, now()) end,
-        last_failed_at = case when r.cause is null then e.last_failed_at else now() end
+        first_failed_at = case when r.cause is null or r.sender_form is not null then e.first_failed_at else coalesce(e.first_failed_at, now()) end,
+        -- An email that changes its sender keeps its turn, also as a probe, so that a fault of the account shows at once.
+        last_failed_at = case when r.cause is null or r.sender_form is not null then e.last_failed_at else now() end
     from result r
     where e.event_id = any(array(select event_id from result))
       and e.event_id = r.event_id
@@ -38,7 +39,8 @@ with result as materialized (
       and not outcome_unknown
 ), retried as (
     update inbox i
-    set (due_at, failures) = (select now() + delay, failures from released r where r.event_id = i.event_id)
+    set (due_at, failures) = (select case when sender_form is null then now() + delay else least(i.since, now()) end, failures
+                              from released r where r.event_id = i.event_id)
     where event_id = any(array(select event_id from released where delay is not null))
 )
 select cause
