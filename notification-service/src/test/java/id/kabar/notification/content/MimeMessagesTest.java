@@ -91,7 +91,10 @@ class MimeMessagesTest {
       any@green.tea.example                | Toko <shop@toko.example>      | any@green.tea.example
       sales@toko.example                   | Toko <shop@toko.example>      | sales@toko.example
       "Ani, A." <ani@example.com>          | "Ani, A." <shop@toko.example> | "Ani, A." <ani@example.com>
-      webmaster@localhost                  | Toko <shop@toko.example>      |
+      Dr: Ani <ani@example.com>            | "Dr: Ani" <shop@toko.example> | "Dr: Ani" <ani@example.com>
+          Ani <ani@example.com                 | Ani <shop@toko.example>       | Ani <ani@example.com>
+          Toko, Inc. <shop@toko.example>       | "Toko, Inc." <shop@toko.example> |
+          webmaster@localhost                  | Toko <shop@toko.example>      |
       ani.@example.com                     | Toko <shop@toko.example>      | "ani."@example.com
       Ani <ani@bücher.example>             | Ani <shop@toko.example>       | Ani <ani@xn--bcher-kva.example>
       Ani <no address>                     | Ani <shop@toko.example>       |
@@ -103,6 +106,24 @@ class MimeMessagesTest {
 
     assertThat(sent.values("From")).containsExactly(from);
     assertThat(sent.value("Reply-To")).isEqualTo(replyTo);
+  }
+
+  @Test
+  void unusableAddressOfAVisitorCanStillBeRead() {
+    assertThat(sent("From: josé@example.com\n").text("X-Original-From"))
+        .isEqualTo("josé@example.com");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a@example.com; b@example.com | 0",
+        "\"A \\\" b@c\" <a@example.com> | 1",
+        "undisclosed-recipients:; | 1"
+      })
+  void keepsCcOnlyBesideAWellFormedTo(String to, int kept) {
+    assertThat(sent("To: " + to + "\nCc: ani@example.com\n").values("Cc")).hasSize(kept);
   }
 
   @Test

@@ -134,6 +134,7 @@ class EmailSenderTest {
   @CsvSource({
     "422, Invalid `reply_to` field",
     "400, Local address ends with dot",
+    "400, Header From must match the authenticated user",
     "403, The from address does not match a verified Sender Identity"
   })
   void rejectedSenderOfAMessageChangesOnlyWithoutAnUnknownOutcome(int status, String text) {

@@ -36,6 +36,9 @@ public final class RawMessage {
   private static final Pattern SIGNED_HEADERS = Pattern.compile("(?:^|;)h=([^;]*)");
   private static final String CRLF = "\r\n";
 
+  /** Jakarta Mail searches the rest of a header for the end of each unclosed bracket. */
+  private static final long MAX_PARSER_STEPS = 10_000_000;
+
   /**
    * One header.
    *
@@ -181,12 +184,17 @@ public final class RawMessage {
 
   /**
    * The addresses of a header, with the members in place of a group. They are not validated, and a
-   * header that cannot be parsed has none.
+   * header that cannot be parsed, or has many hundreds of names, has none.
    */
   public List<InternetAddress> addresses(String name) {
+    String value = String.join(",", values(name));
+    if (value.chars().filter(c -> "<([\":".indexOf(c) >= 0).count() * value.length()
+        > MAX_PARSER_STEPS) {
+      return List.of();
+    }
     List<InternetAddress> found = new ArrayList<>();
     try {
-      for (var each : InternetAddress.parseHeader(String.join(",", values(name)), false)) {
+      for (var each : InternetAddress.parseHeader(value, false)) {
         found.addAll(each.isGroup() ? List.of(each.getGroup(false)) : List.of(each));
       }
       return found;

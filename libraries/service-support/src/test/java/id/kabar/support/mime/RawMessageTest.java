@@ -69,6 +69,12 @@ class RawMessageTest {
   }
 
   @Test
+  void doesNotParseThousandsOfUnclosedBrackets() {
+    assertThat(parse("A: 1").with("To", "a@b.example, " + "(".repeat(5000)).addresses("To"))
+        .isEmpty();
+  }
+
+  @Test
   void namesWhatIsMalformed() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> parse("A: 1\nDear Ani"))

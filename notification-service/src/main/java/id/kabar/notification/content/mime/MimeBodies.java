@@ -52,7 +52,9 @@ final class MimeBodies {
       int before = bodies();
       for (MimeTree child : part.children()) {
         // A text that follows the body is no alternative of it, and must not be hidden as one.
-        add(child, mayBeBody && (type.equals("multipart/alternative") || bodies() == before));
+        add(
+            child,
+            mayBeBody && (type.matches("multipart/(alternative|related)") || bodies() == before));
       }
     }
   }
@@ -84,13 +86,14 @@ final class MimeBodies {
     }
   }
 
-  /** UTF-8 also stands in for ASCII, because a mail client does the same. */
+  /** Reads ASCII and Latin-1 as their supersets, as a mail client does. */
   private static Charset charsetOf(MimeTree part) throws MessagingException {
     String name = part.parameter("charset");
     try {
       return name == null || name.equalsIgnoreCase("us-ascii")
           ? UTF_8
-          : Charset.forName(MimeUtility.javaCharset(name));
+          : Charset.forName(
+              name.equalsIgnoreCase("iso-8859-1") ? "windows-1252" : MimeUtility.javaCharset(name));
     } catch (IllegalArgumentException unknown) {
       RenderWarnings.add("a body has an unknown charset, and was read as UTF-8");
       return UTF_8;

@@ -1,6 +1,7 @@
 package id.kabar.notification.content.mime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.content.templates.RenderWarnings;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -41,6 +43,9 @@ public final class MimeConverter {
   private static final Predicate<String> ONLY_OVER_SMTP =
       Pattern.compile("(?i)sender|x-smtpapi|x-mailgun-variables").asMatchPredicate();
 
+  private static final Pattern CID_URL = Pattern.compile("(?i)cid:[^\\s\"<>]{1,300}");
+
+  private static final int MAX_CID_URLS = 2000;
   private static final int MAX_HEADERS = 50;
   private static final int MAX_HEADER_LENGTH = 996;
   private static final int MAX_SUBJECT_LENGTH = 500;
@@ -75,8 +80,18 @@ public final class MimeConverter {
       RenderWarnings.add("it has only the first address of its Reply-To");
     }
     Email email = email(raw, text, bodies.html);
+    // One pass over the HTML, instead of one for each file.
+    Email urls =
+        email.withHtml(
+            CID_URL
+                .matcher(bodies.html)
+                .results()
+                .limit(MAX_CID_URLS)
+                .map(MatchResult::group)
+                .distinct()
+                .collect(joining(" ")));
     return email.withAttachments(
-        bodies.files.stream().map(file -> ContentIds.inlineIfShown(file, email)).toList());
+        bodies.files.stream().map(file -> ContentIds.inlineIfShown(file, urls)).toList());
   }
 
   /** For a preview or the shop's copy, which get a message that cannot be converted as a file. */
@@ -152,7 +167,7 @@ public final class MimeConverter {
     return kept;
   }
 
-  private static String inAscii(String value) {
+  static String inAscii(String value) {
     try {
       return MimeUtility.encodeText(value.replaceAll("\\p{Cc}+", " "), "UTF-8", null);
     } catch (UnsupportedEncodingException e) {

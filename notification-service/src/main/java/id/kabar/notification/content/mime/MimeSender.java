@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * Gives a MIME message a sender that the shop may use, so that it passes DMARC, and directs replies
@@ -23,6 +24,8 @@ public record MimeSender(
 
   private static final String FROM = "From";
   private static final String REPLY_TO = "Reply-To";
+  private static final String ORIGINAL = "X-Original-";
+  private static final int MAX_NOTED_LENGTH = 500;
 
   public RawMessage applyTo(RawMessage message, SenderForm form) {
     return switch (form) {
@@ -32,16 +35,17 @@ public record MimeSender(
     };
   }
 
-  private RawMessage keeping(Predicate<Mailbox> mayStay, RawMessage message) {
+  private RawMessage keeping(Predicate<Mailbox> mayStay, RawMessage written) {
+    RawMessage message = notingUnusable(REPLY_TO, notingUnusable(FROM, written));
     var from = new AddressHeader(message, FROM);
     List<Mailbox> authors = from.mailboxes();
     List<Mailbox> replyTo = new AddressHeader(message, REPLY_TO).mailboxes();
-    warnOfUnusable(REPLY_TO, replyTo, message);
+
     RawMessage result;
     if (authors.size() == 1 && mayStay.test(authors.getFirst())) {
       result = from.set(authors);
     } else {
-      warnOfUnusable(FROM, authors, message);
+
       String name = from.displayName();
       result = from.set(List.of(name.isEmpty() ? brand : new Mailbox(name, brand.address())));
       if (replyTo.isEmpty()) {
@@ -54,19 +58,27 @@ public record MimeSender(
 
   /** The recipient can still look up the reply address, which may be all that names a visitor. */
   private RawMessage configured(RawMessage message) {
-    RawMessage noted =
-        set(message, "X-Original-Reply-To", new AddressHeader(message, REPLY_TO).mailboxes());
+    List<Mailbox> replyTo = new AddressHeader(message, REPLY_TO).mailboxes();
+    RawMessage noted = replyTo.isEmpty() ? message : set(message, ORIGINAL + REPLY_TO, replyTo);
     return set(
         set(noted, FROM, List.of(brand)),
         REPLY_TO,
         Stream.ofNullable(brandReplyTo).map(Mailbox::parse).toList());
   }
 
-  private static void warnOfUnusable(String header, List<Mailbox> usable, RawMessage message) {
-    if (message.addresses(header).size() > usable.size()) {
-      RenderWarnings.add(
-          "an address in its " + header + " was dropped, because it is invalid or not ASCII");
+  private static RawMessage notingUnusable(String header, RawMessage message) {
+    if (!new AddressHeader(message, header).hasUnusableAddress()) {
+      return message;
     }
+    RenderWarnings.add(
+        "an address in its "
+            + header
+            + " is invalid or not ASCII, and was moved to "
+            + ORIGINAL
+            + header);
+    return message.with(
+        ORIGINAL + header,
+        MimeConverter.inAscii(StringUtils.truncate(message.text(header), MAX_NOTED_LENGTH)));
   }
 
   private static RawMessage set(RawMessage message, String header, List<Mailbox> mailboxes) {

@@ -7,17 +7,38 @@ import id.kabar.support.mime.RawMessage;
 import jakarta.mail.internet.InternetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A header of a message that lists mailboxes, such as {@code From} or {@code Cc}. */
 public record AddressHeader(RawMessage message, String name) {
 
   private static final int MAX_ADDRESS_LENGTH = 254;
   private static final int MAX_NAME_LENGTH = 200;
+  private static final Pattern UNQUOTED_NAME = Pattern.compile("([^\"<>@]*+)<([^<>\\s]++)>?");
 
   /** Those that every mail server can carry, with quotes or Punycode where they need it. */
   public List<Mailbox> mailboxes() {
-    return message.addresses(name).stream().flatMap(AddressHeader::repaired).toList();
+    return written().stream().flatMap(AddressHeader::repaired).toList();
+  }
+
+  /** Whether {@link #mailboxes} omits something. */
+  public boolean hasUnusableAddress() {
+    return message.value(name) != null && mailboxes().size() < Math.max(1, written().size());
+  }
+
+  /**
+   * Applications often join a visitor's name and address without the quotes that the name needs.
+   */
+  private List<Mailbox> written() {
+    Matcher single = UNQUOTED_NAME.matcher(String.join(",", message.values(name)));
+    return single.matches()
+        ? List.of(new Mailbox(shortName(single.group(1)), single.group(2)))
+        : message.addresses(name).stream()
+            .map(it -> new Mailbox(shortName(it.getPersonal()), it.getAddress()))
+            .toList();
   }
 
   public Optional<Mailbox> first() {
@@ -26,11 +47,7 @@ public record AddressHeader(RawMessage message, String name) {
 
   /** The first display name, also that of an unusable address; empty if there is none. */
   public String displayName() {
-    return message.addresses(name).stream()
-        .map(AddressHeader::nameOf)
-        .filter(it -> !it.isEmpty())
-        .findFirst()
-        .orElse("");
+    return written().stream().map(Mailbox::name).filter(it -> !it.isEmpty()).findFirst().orElse("");
   }
 
   /** Whether it needs no repair, and no other parser can find a further address in it. */
@@ -38,8 +55,10 @@ public record AddressHeader(RawMessage message, String name) {
     List<String> values = message.values(name);
     List<String> written =
         message.addresses(name).stream().map(InternetAddress::getAddress).toList();
-    String unquoted = String.join("", values).replaceAll("\"[^\"]*\"", "");
+    String unquoted =
+        String.join("", values).replaceAll("\\\\[\\\\\"]", "").replaceAll("\"[^\"]*\"", "");
     return values.size() <= 1
+        && unquoted.contains(";") == unquoted.contains(":") // a group has both
         && written.equals(mailboxes().stream().map(Mailbox::address).toList())
         && unquoted.chars().filter(c -> c == '@').count() == written.size();
   }
@@ -68,21 +87,20 @@ public record AddressHeader(RawMessage message, String name) {
     return new AddressHeader(message, "To").set(List.of(named)).without("Cc");
   }
 
-  private static Stream<Mailbox> repaired(InternetAddress written) {
-    if (written.getAddress().length() > MAX_ADDRESS_LENGTH) {
+  private static Stream<Mailbox> repaired(Mailbox written) {
+    if (written.address().length() > MAX_ADDRESS_LENGTH) {
       return Stream.empty();
     }
     try {
-      String address = Mailbox.ofAddress(written.getAddress().strip()).address();
-      return Stream.of(new Mailbox(nameOf(written), address)).filter(Mailbox::hasAsciiAddress);
+      String address = Mailbox.ofAddress(written.address().strip()).address();
+      return Stream.of(new Mailbox(written.name(), address)).filter(Mailbox::hasAsciiAddress);
     } catch (IllegalArgumentException beyondRepair) {
       return Stream.empty();
     }
   }
 
-  private static String nameOf(InternetAddress written) {
-    int[] name =
-        RawMessage.decoded(written.getPersonal()).codePoints().limit(MAX_NAME_LENGTH).toArray();
+  private static String shortName(@Nullable String written) {
+    int[] name = RawMessage.decoded(written).codePoints().limit(MAX_NAME_LENGTH).toArray();
     return new String(name, 0, name.length);
   }
 }

@@ -1,5 +1,9 @@
 package id.kabar.notification.provider.mime;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.ContentType;
@@ -74,7 +78,11 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
   /** The decoded name; empty if it is absent or malformed. */
   public String fileName() {
     try {
-      return RawMessage.decoded(part.getFileName());
+      String name = requireNonNullElse(part.getFileName(), "");
+      // Jakarta Mail reads a name in raw UTF-8 as Latin-1.
+      String utf8 = new String(name.getBytes(ISO_8859_1), UTF_8);
+      return RawMessage.decoded(
+          new String(utf8.getBytes(UTF_8), ISO_8859_1).equals(name) ? utf8 : name);
     } catch (MessagingException malformed) {
       return "";
     }
@@ -138,7 +146,10 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
         throw new TooComplex(MAX_DEPTH + " levels of parts");
       }
       List<MimeTree> children = new ArrayList<>();
-      if (firstWord(part.getContentType()).startsWith("multipart/")) {
+      var tree = new MimeTree(part, children);
+      // Browsers upload ZIP files as multipart/x-zip.
+      if (tree.type().startsWith("multipart/")
+          && (tree.parameter("boundary") != null || !tree.isFile())) {
         var multipart =
             new MimeMultipart(new MimePartDataSource(withoutEncoding(part))) {
               @Override
@@ -152,7 +163,7 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
           children.add(parse((MimeBodyPart) multipart.getBodyPart(i), depth + 1));
         }
       }
-      return new MimeTree(part, children);
+      return tree;
     }
 
     /** RFC 2045 forbids encoding a multipart, and decoded parts would bypass the count. */

@@ -19,6 +19,9 @@ public final class SesLinks {
 
   private static final Pattern ANCHOR = Pattern.compile("(?i)<a(?=\\s)");
 
+  /** Only a tag that is long enough for a URL, so that marking cannot even double the size. */
+  private static final Pattern LINK = Pattern.compile("(?i)<a(?=\\s[^<]{14})");
+
   private static final Logger log = LoggerFactory.getLogger(SesLinks.class);
 
   /** RFC 5322. */
@@ -28,7 +31,7 @@ public final class SesLinks {
 
   /** Marks every link of the HTML. SES does not rewrite the text body. */
   public static Email untracked(Email email) {
-    return email.withHtml(marked(email.html(), " "));
+    return email.withHtml(ANCHOR.matcher(email.html()).replaceAll("$0 ses:no-track"));
   }
 
   /** Changes only the HTML bodies, in their own encoding, and nothing in a signed message. */
@@ -65,11 +68,11 @@ public final class SesLinks {
   private static void writeMarked(MimeTree part, ByteArrayOutputStream result)
       throws MessagingException, IOException {
     String html = new String(part.part().getInputStream().readAllBytes(), ISO_8859_1);
-    String marked = marked(html, " ");
-    if (marked.equals(html)) {
+    if (!LINK.matcher(html).find()) {
       part.encodedContent().transferTo(result);
       return;
     }
+    String marked = marked(html, " ");
     try (OutputStream encoder = MimeUtility.encode(result, part.part().getEncoding())) {
       boolean tooLong =
           encoder.equals(result)
@@ -79,6 +82,6 @@ public final class SesLinks {
   }
 
   private static String marked(String html, String separator) {
-    return ANCHOR.matcher(html).replaceAll("$0" + separator + "ses:no-track");
+    return LINK.matcher(html).replaceAll("$0" + separator + "ses:no-track");
   }
 }

@@ -78,13 +78,14 @@ public final class FailureClassifier {
           "domain\\b.{0,60}\\bnot (allowed|authorized|registered)");
 
   /** Amazon SES does not say which header has the address. */
-  private static final Predicate<String> NAMES_ADDRESS_SYNTAX =
+  private static final Predicate<String> NAMES_ADDRESS_HEADER =
       anyOf(
           "illegal (email )?address",
           "local address",
           "domain (contains|ends|starts)",
           "missing (final|domain|local)",
-          "header syntax");
+          "header (syntax|from)",
+          "disallowed as");
 
   private static final Predicate<String> NAMES_SESSION =
       anyOf(
@@ -164,7 +165,8 @@ public final class FailureClassifier {
         report.stage() == Stage.END_OF_DATA || report.stage() == Stage.HTTP_REQUEST;
     return sawHeaders
         && (rejectsSender(report)
-            || (classify(report) == REJECTED && NAMES_ADDRESS_SYNTAX.test(textOf(report))));
+            || (Set.of(ACCOUNT, REJECTED).contains(classify(report))
+                && NAMES_ADDRESS_HEADER.test(textOf(report))));
   }
 
   /** Whether a rejection or deferral names no cause, so that it may concern every email. */

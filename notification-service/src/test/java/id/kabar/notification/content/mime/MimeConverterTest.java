@@ -88,6 +88,20 @@ class MimeConverterTest {
   }
 
   @Test
+  void readsLooselyWrittenMailAsAMailClientDoes() {
+    Email email =
+        convert(
+            multipart(
+                "related",
+                "Content-Type: text/plain; charset=iso-8859-1\nContent-Transfer-Encoding: quoted-printable\n\n5 =80",
+                "Content-Type: text/html\n\n<p>5",
+                "Content-Type: multipart/x-zip\nContent-Disposition: attachment; filename=\"café.zip\"\n\na"));
+
+    assertThat(List.of(email.text(), email.html())).containsExactly("5 €", "<p>5");
+    assertThat(email.attachments()).extracting(Attachment::name).containsExactly("café.zip");
+  }
+
+  @Test
   void shortensLongReferencesInTheMiddle() {
     Email email =
         convert("References: <first@a>" + "\n <middle@a>".repeat(200) + " <last@a>\n\nHalo");

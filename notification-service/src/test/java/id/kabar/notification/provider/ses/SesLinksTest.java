@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SesLinksTest {
 
-  private static final String HTML = "Content-Type: text/html\n\n<a href=x>";
+  private static final String HTML = "Content-Type: text/html\n\n<a href=http://a.b>";
 
   @ParameterizedTest
   @CsvSource({
-    "8bit, <a href=é>, <a ses:no-track href=é>",
-    "quoted-printable, '<=\na href=3D=E9>', <a ses:no-track href=3D=E9>",
-    "base64, 'PGEgaHJlZj14Pg==\n', 'PGEgc2VzOm5vLXRyYWNrIGhyZWY9eD4=\n'"
+    "8bit, <a href=http://é.b>, <a ses:no-track href=http://é.b>",
+    "quoted-printable, '<=\na href=3Dhttp://=E9.b>', <a ses:no-track href=3Dhttp://=E9.b>",
+    "base64, 'PGEgaHJlZj1odHRwOi8vYS5iPg==\n', 'PGEgc2VzOm5vLXRyYWNrIGhyZWY9aHR0cDovL2EuYj4=\n'"
   })
   void changesOnlyTheHtmlBodyInItsOwnEncoding(String encoding, String written, String marked) {
     String message =
@@ -25,7 +25,7 @@ class SesLinksTest {
                 "mixed",
                 multipart(
                     "alternative",
-                    "\n<a text",
+                    "\n<a href=http://text>",
                     "Content-Type: text/html\nContent-Transfer-Encoding: "
                         + encoding
                         + "\n\n"
@@ -38,10 +38,17 @@ class SesLinksTest {
 
   @Test
   void makesNoLineTooLong() {
-    assertThat(untracked(HTML + "<a href=x>".repeat(98)).lines())
+    assertThat(untracked(HTML + "<a href=http://a.b>".repeat(50)).lines())
         .allMatch(line -> line.length() <= 998)
         .filteredOn(line -> line.startsWith("ses:no-track "))
-        .hasSize(99);
+        .hasSize(51);
+  }
+
+  @Test
+  void marksNoTagThatIsTooShortForALink() {
+    String tags = "Content-Type: text/html\n\n" + "<a ".repeat(100) + "\n";
+
+    assertThat(untracked(tags)).isEqualTo(tags);
   }
 
   @Test
