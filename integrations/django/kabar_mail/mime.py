@@ -34,4 +34,6 @@ def as_mime(message: EmailMessage) -> bytes | None:
                 if not isinstance(defect, ObsoleteHeaderDefect):
                     raise defect  # Python would write another address, or encode it
         content = mime.as_bytes(policy=_Policy(linesep="\r\n"))
+    if b"\0" in content:
+        raise ValueError("A binary file is not encoded, so its line ends have changed.")
     return content if len(content) <= MAX_BYTES and content.find(b"\r\n\r\n") < MAX_HEADER_BYTES - 2 else None

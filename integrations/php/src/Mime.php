@@ -38,6 +38,7 @@ final class Mime
         $kept = implode(preg_grep(self::REMOVED, $headers, PREG_GREP_INVERT));
         $this->bytes = substr_replace($bytes, $kept, 0, $end);
         $this->isAcceptable = strlen($this->bytes) <= self::MAX_BYTES && strlen($kept) <= self::MAX_HEADER_BYTES
+            && count(preg_grep('/^content-type:/i', $headers)) <= 1
             && !preg_grep('/^[!-9;-~]+[ \t]*:/', $headers, PREG_GREP_INVERT);
 
         $values = [];

@@ -119,6 +119,14 @@ class BackendTest(OutboxCase):
 
         self.assertEqual(mail.outbox[0].extra_headers, {"References": "<a@b>"})
 
+    def test_text_file_in_utf16_stays_intact(self) -> None:
+        content = "a\nb".encode("utf-16-le")
+
+        with self.assertLogs("kabar_mail", "WARNING"):
+            self.email(attachments=[("a.csv", content, "text/csv")]).send()
+
+        self.assertEqual(b64decode(self.rows()[0]["attachments"][0]["content"]), content)
+
     def test_long_unsubscribe_url_is_not_encoded(self) -> None:
         url = f"<https://shop.example/leave/{'a' * 90}>"
 

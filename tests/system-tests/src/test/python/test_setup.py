@@ -30,6 +30,10 @@ class SetupTest(OutboxCase):
         rows = connections["sqlite"].cursor().execute("select type, status from kabar_outbox").fetchall()
         self.assertEqual((rows, failed_checks()), ([("email", "waiting")], ["kabar_mail.E004"]))
 
+    def test_fallback_that_only_prints_fails_a_check(self) -> None:
+        with override_settings(KABAR_FALLBACK_BACKEND="django.core.mail.backends.console.EmailBackend"):
+            self.assertIn("kabar_mail.E005", failed_checks())
+
     def test_wrong_setting_fails_a_check(self) -> None:
         self.assertEqual(failed_checks(), [])
         for setting, value, code in (

@@ -145,6 +145,15 @@ final class SymfonyTest extends TestCase
         $this->assertSame([], $this->rows());
     }
 
+    public function testSecondContentTypeDoesNotGarbleTheEmail(): void
+    {
+        $this->email->text('Hello')->html('<p>Hello')->getHeaders()->addTextHeader('Content-Type', 'text/html');
+
+        (new KabarTransport($this->database, 'secret', null, new NullLogger()))->send($this->email);
+
+        $this->assertSame('<p>Hello', $this->rows()[0]['message']['html']);
+    }
+
     public function testFallbackGetsTheWholeStreamAndNoneOfKabarsHeaders(): void
     {
         $sent = null;
