@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** integrations/php, integrations/django and 0.5.0's files, on the real frameworks and databases. */
+/**
+ * integrations/php, integrations/django and 0.5.0's files, on the real frameworks and databases.
+ */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
 class MailTransportsIT {
@@ -50,14 +52,14 @@ class MailTransportsIT {
   void laravelSendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) throws Exception {
     try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
       ExampleDatabase database = ExampleDatabase.on(server, "shop");
-sellDespiteKills(kabar, MailingShop.laravel(database, environment(database)));
+      sellDespiteKills(kabar, MailingShop.laravel(database, environment(database)));
     }
   }
 
   @Test
   void djangoSendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) throws Exception {
-ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "django");
-sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
+    ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "django");
+    sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
   }
 
   private static void sellDespiteKills(Kabar kabar, MailingShop shop) {
@@ -76,7 +78,10 @@ sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
   void rulesHoldOnPostgresAndTheirEmailsArriveAsWritten(Kabar kabar) throws Exception {
     ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "transports");
     runFrameworkTests(database);
-    database.owner().execute("grant select, insert, update, delete on kabar_outbox to " + database.reader().user());
+    database
+        .owner()
+        .execute(
+            "grant select, insert, update, delete on kabar_outbox to " + database.reader().user());
     // Read now, because Kabar erases some payloads.
     List<JsonNode> valid =
         database
@@ -112,14 +117,18 @@ sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
     List<JsonNode> firstOfEachKey =
         valid.stream().filter(row -> keys.add(row.required("key").asString())).toList();
     assertThat(kabar.provider().acceptedInAll() - earlierEmails).isEqualTo(firstOfEachKey.size());
-    assertThat(firstOfEachKey).filteredOn(row -> "receipt".equals(row.path("kind").asString("")))
-        .singleElement().satisfies(row -> assertHasLogoAndInvoice(emailsOf(row, kabar).getFirst()));
     assertThat(firstOfEachKey)
+        .filteredOn(row -> "receipt".equals(row.path("kind").asString("")))
+        .singleElement()
+        .satisfies(row -> assertHasLogoAndInvoice(emailsOf(row, kabar).getFirst()));
+    Path parsed = folder.resolve("rows.json");
+    JsonMapper.shared().writeValue(parsed, firstOfEachKey);
+    run(Map.of(), python(), PYTHON.resolve("read_mime.py").toString(), parsed.toString());
+    assertThat(JsonMapper.shared().readTree(parsed).values())
         .hasSizeGreaterThan(40)
         .allSatisfy(
             row ->
-                assertThat(emailsOf(row, kabar))
-                    .anySatisfy(email -> assertAsWritten(email, row)));
+                assertThat(emailsOf(row, kabar)).anySatisfy(email -> assertAsWritten(email, row)));
   }
 
   private static List<JsonNode> emailsOf(JsonNode row, Kabar kabar) {
@@ -129,13 +138,16 @@ sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
 
   private static void assertHasLogoAndInvoice(JsonNode email) {
     assertThat(email.required("html").asString())
-        .contains("Dear Sari 🌸,", "src=\"cid:" + email.requiredAt("/attachments/0/contentId").asString());
+        .contains(
+            "Dear Sari 🌸,",
+            "src=\"cid:" + email.requiredAt("/attachments/0/contentId").asString());
     assertThat(email.required("attachments").toString()).contains("image/png", "invoice.pdf");
   }
 
   private static void assertAsWritten(JsonNode email, JsonNode row) throws Exception {
     if (row.required("message").has("mime")) {
-      return; // MailboxComparison checks the bytes of this form
+      assertConverted(email, row.requiredAt("/message/mime"));
+      return;
     }
     for (String part : List.of("subject", "text", "html")) {
       if (row.required("message").has(part)) {
@@ -144,13 +156,29 @@ sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
     }
     List<String> written = new ArrayList<>();
     for (JsonNode file : row.path("attachments")) {
-      byte[] content = Base64.getDecoder().decode(file.required("content").asString());
-      String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-      written.add(hash + file.path("contentId").asString(""));
+      written.add(sha256(file.required("content")) + file.path("contentId").asString(""));
     }
     assertThat(email.path("attachments"))
         .map(file -> file.required("sha256").asString() + file.path("contentId").asString(""))
         .isEqualTo(written);
+  }
+
+  /** The stub is an HTTP API here. {@link MailboxComparison} checks the bytes over SMTP. */
+  private static void assertConverted(JsonNode email, JsonNode parsed) throws Exception {
+    parsed
+        .required("fields")
+        .forEachEntry(
+            (name, text) ->
+                assertThat(email.required(name).asString())
+                    .isEqualToNormalizingWhitespace(text.asString()));
+    for (JsonNode file : parsed.required("files")) {
+      assertThat(email.path("attachments").findValuesAsString("sha256")).contains(sha256(file));
+    }
+  }
+
+  private static String sha256(JsonNode base64) throws Exception {
+    byte[] content = Base64.getDecoder().decode(base64.asString());
+    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
   }
 
   /** Each migration creates the table anew, and the tests then use the second one. */
