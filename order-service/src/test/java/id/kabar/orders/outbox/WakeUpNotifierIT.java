@@ -49,7 +49,13 @@ class WakeUpNotifierIT {
 
   @BeforeAll
   static void aDatabase() {
-    database = TestPostgres.shared().freshDatabase("notifier", "order_service");
+    Database fresh = TestPostgres.shared().freshDatabase("notifier", "order_service");
+    // The URL overrides the notifier's two seconds, after which a slow login loses a notification.
+    String url =
+        fresh.jdbcUrl()
+            + (fresh.jdbcUrl().contains("?") ? "&" : "?")
+            + "loginTimeout=60&connectTimeout=60&socketTimeout=60";
+    database = new Database(url, fresh.user(), fresh.password());
   }
 
   @AfterEach
@@ -67,7 +73,7 @@ class WakeUpNotifierIT {
       for (int commit = 0; commit < 200; commit++) {
         notifier.committed();
       }
-      commitUntil(notifier, () -> listener.received() > 0);
+      await().untilAsserted(() -> assertThat(listener.received()).isPositive());
       int before = listener.received();
 
       notifier.committed();
@@ -91,8 +97,8 @@ class WakeUpNotifierIT {
   void survivesTheEndOfItsConnection() throws SQLException {
     WakeUpNotifier notifier = notifier(true);
     try (Listener listener = new Listener()) {
-      commitUntil(notifier, () -> listener.received() > 0);
-      double lostBefore = lost();
+      notifier.committed();
+      await().untilAsserted(() -> assertThat(listener.received()).isEqualTo(1));
 
       TestPostgres.shared()
           .admin()
@@ -102,7 +108,7 @@ class WakeUpNotifierIT {
                   + databaseName()
                   + "'");
 
-      commitUntil(notifier, () -> lost() > lostBefore);
+      commitUntil(notifier, () -> lost() > 0);
       int before = listener.received();
       commitUntil(notifier, () -> listener.received() > before);
     }
@@ -147,8 +153,9 @@ class WakeUpNotifierIT {
     WakeUpNotifier other = notifier(database, settings(true), others);
     try (Listener listener = new Listener()) {
       disabled.committed();
-      commitUntil(other, () -> listener.received() > 0);
+      other.committed();
 
+      await().untilAsserted(() -> assertThat(listener.received()).isEqualTo(1));
       assertThat(sent()).isZero();
     }
   }
@@ -178,7 +185,7 @@ class WakeUpNotifierIT {
     return notifier;
   }
 
-  /** Repeats the commit, because a notification is lost if its login takes two seconds. */
+  /** Repeats the commit, because a connection ends asynchronously, and its notification is lost. */
   private static void commitUntil(WakeUpNotifier notifier, Callable<Boolean> condition) {
     await()
         .until(
