@@ -1,12 +1,12 @@
 package id.kabar.systemtests;
 
 import static id.kabar.systemtests.Kabar.RELAY;
+import static id.kabar.systemtests.Script.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.OnlyInProof;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -106,13 +106,5 @@ class ChaosIT {
         .containsSubsequence(
             "Payments have begun", "could not confirm that " + effect, "FAIL " + script)
         .doesNotContain("PASS", "Effect:");
-  }
-
-  static Run chaos(Kabar kabar, String script, String orders)
-      throws IOException, InterruptedException {
-    Run run = Script.run(kabar, "chaos/" + script, "--on", "local", "--orders", orders);
-    kabar.stack().adoptOthers(); // what the script has started
-    System.out.println(run.output());
-    return run;
   }
 }

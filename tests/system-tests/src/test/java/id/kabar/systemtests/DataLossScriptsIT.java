@@ -26,7 +26,7 @@ class DataLossScriptsIT {
   @ParameterizedTest
   @ValueSource(strings = {"kafka-drop-records", "notifications-db-restore"})
   void lostDataIsRecovered(String script) throws Exception {
-    Run run = ChaosIT.chaos(kabar, script, "5");
+    Run run = Script.chaos(kabar, script, "5");
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())

@@ -60,4 +60,12 @@ final class Script {
       Files.delete(output);
     }
   }
+
+  static Run chaos(Kabar kabar, String script, String orders)
+      throws IOException, InterruptedException {
+    Run run = run(kabar, "chaos/" + script, "--on", "local", "--orders", orders);
+    kabar.stack().adoptOthers(); // what the script has started
+    System.out.println(run.output());
+    return run;
+  }
 }
