@@ -1,11 +1,13 @@
 package id.kabar.notification.content;
 
 import com.samskivert.mustache.MustacheException;
+import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.NumberOrder;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.store.FailureReason;
 import java.util.Currency;
@@ -37,8 +39,12 @@ class EmailRenderer {
   }
 
   Email render(EmailKind kind, EventData event) {
+    return render(kind, event, RequestForm.FIRST);
+  }
+
+  Email render(EmailKind kind, EventData event, RequestForm form) {
     return render(
-        kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)));
+        kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)), form);
   }
 
   /** The shop reads its copy in its own language. */
@@ -47,6 +53,11 @@ class EmailRenderer {
   }
 
   Email render(EmailKind kind, EventData event, Templates.Selection selection) {
+    return render(kind, event, selection, RequestForm.FIRST);
+  }
+
+  private Email render(
+      EmailKind kind, EventData event, Templates.Selection selection, RequestForm form) {
     EmailTemplate template = selection.template();
     if (event.isRequested()
         && !event.has("secret")
@@ -56,6 +67,7 @@ class EmailRenderer {
           "the request lacks \"secret\": true, which example.json has, so support can read this email");
     }
     Map<String, Object> context = context(kind, event, template, selection.branding());
+    context.put(DerivedBodies.FORMER, form.formerBodies());
     Object given = context.getOrDefault("data", "");
     context.put("data", ExpectedData.of(given, template));
     try {

@@ -86,8 +86,8 @@ class MessageEmailsTest {
     assertThat(email.text().length()).isBetween(100_000, 1_200_000);
     assertThat(warnings.list())
         .containsExactly(
-            "its derived text ends after 100000 HTML elements",
-            "its derived text omits the links after the first 1 MiB");
+            "its derived text omits the links after the first 1 MiB",
+            "its derived text ends after 100000 HTML elements");
   }
 
   @Test

@@ -1,13 +1,16 @@
 package id.kabar.notification.content.templates;
 
-import org.jsoup.parser.Parser;
-import org.jsoup.parser.StreamParser;
+import java.util.Map;
 
-/** The body that a message lacks. The same input always yields the same result. */
+/**
+ * The body that an email lacks. The same input always yields the same result. With {@code former},
+ * it is the result of version 0.5.0, mistakes included, so that a request of that version can be
+ * repeated under its idempotency key.
+ */
 public final class DerivedBodies {
 
-  /** Unclosed tags are repeated in every later paragraph, so the input's size is no bound. */
-  private static final int MAX_ELEMENTS = 100_000;
+  /** The key of {@code former} in the context of a template. */
+  public static final String FORMER = "-former";
 
   private DerivedBodies() {}
 
@@ -15,17 +18,11 @@ public final class DerivedBodies {
     return textOf(html, false);
   }
 
-  /**
-   * The visible text and the links; empty if there are none. One document at a time, because its
-   * tree takes many times its size.
-   */
-  public static synchronized String textOf(String html, boolean former) {
-    try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
-      if (parser.stream().limit(MAX_ELEMENTS).count() == MAX_ELEMENTS) {
-        RenderWarnings.add("its derived text ends after " + MAX_ELEMENTS + " HTML elements");
-      }
-      return TextFromHtml.text(parser.document().body());
-    }
+  /** The visible text and the links; empty if there are none. */
+  public static String textOf(String html, boolean former) {
+    var text = new PlainText(former);
+    VisibleNodes.visit(html, text, /* whole= */ former);
+    return text.result();
   }
 
   public static String htmlOf(String text) {
@@ -34,6 +31,10 @@ public final class DerivedBodies {
 
   /** The text with its line breaks, and with its URLs as links. */
   public static String htmlOf(String text, boolean former) {
-    return "<div dir=\"auto\">" + TextInLayout.html(text) + "</div>";
+    return "<div dir=\"auto\">" + TextInLayout.html(text, former) + "</div>";
+  }
+
+  static boolean isFormer(Map<String, Object> context) {
+    return Boolean.TRUE.equals(context.get(FORMER));
   }
 }

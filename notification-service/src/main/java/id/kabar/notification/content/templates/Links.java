@@ -9,11 +9,16 @@ import org.springframework.web.util.UriUtils;
 /** Where a link begins and ends, and how a value continues one without changing its host. */
 public final class Links {
 
-  /** Ends a link in running text, also in scripts that put no space after it. */
+  /** The scripts that put no space after a link, as the content of a character class. */
+  static final String UNSPACED =
+      "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}";
+
+  /** Ends a link in running text. The first lookahead saves ASCII text the search for scripts. */
   static final Pattern END =
       Pattern.compile(
-          "[\\s<>\"\\p{Z}]|[\\p{P}&&\\P{ASCII}&&\\P{Pd}]|(?<=[\\p{Alnum},;!)\\]])(?=[\\p{IsHan}\\p{IsHiragana}"
-              + "\\p{IsKatakana}\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]++(?![/?]))");
+          "[\\s<>\"]|(?=\\P{ASCII})(?:\\p{Z}|[\\p{P}&&\\P{Pd}]|(?<=[\\p{Alnum},;!)\\]])(?=["
+              + UNSPACED
+              + "]++(?![/?])))");
 
   private static final Pattern HTTP_URL =
       Pattern.compile("(?i)https?://[^\\s\\p{Cntrl}/][^\\p{Cntrl}]*");

@@ -4,7 +4,6 @@ import com.samskivert.mustache.Template;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.web.util.HtmlUtils;
 
@@ -27,9 +26,8 @@ record TextInLayout(Template subject, Template text, Template layout) {
   private static final String NO_LINK = ":" + BREAK + "//";
 
   /** Follows a value, so that a final period or bracket of it stays in the link. Not shown. */
-  private static final String KEEP = "\1";
+  static final String KEEP = "\1";
 
-  private static final Pattern URL = Pattern.compile("(?i)https?://[^\0]*[\\w/=#&%\1-]");
   private static final Pattern MAY_END_LINK = Pattern.compile("[\\P{ASCII}<>\"]+");
   private static final Pattern SPACES = Pattern.compile("(?m)^ | (?= )");
 
@@ -66,18 +64,17 @@ record TextInLayout(Template subject, Template text, Template layout) {
   String execute(Map<String, Object> context) {
     Map<String, Object> around = new HashMap<>(context);
     around.put(SUBJECT, subject.execute(context).strip());
-    around.put(TEXT, html(text.execute(context).strip()));
+    around.put(TEXT, html(text.execute(context).strip(), DerivedBodies.isFormer(context)));
     around.put("customerName", ""); // the text has its own greeting, or none
     return layout.execute(around);
   }
 
-  static String html(String marked) {
-    String text = Links.END.matcher(marked).replaceAll(BREAK + "$0");
+  static String html(String text, boolean former) {
     var html = new StringBuilder();
-    Matcher url = URL.matcher(text);
+    var url = new LinkFinder(text, former);
     int position = 0;
     while (url.find()) {
-      String link = escape(url.group());
+      String link = escape(text.substring(url.start(), url.end()));
       html.append(escape(text.substring(position, url.start())))
           .append("<a href=\"" + link + "\" style=\"color:inherit\">" + link + "</a>");
       position = url.end();
