@@ -55,6 +55,8 @@ CREATE FUNCTION public.attachment_bytes(payload bytea, type text, fixed_bytes js
     LANGUAGE sql STABLE
     RETURN (SELECT (sum(sizes.bytes))::bigint AS sum FROM (SELECT max((found.found[1])::bigint) AS max FROM regexp_matches(encode(attachment_bytes.payload, 'escape'::text), '"attachmentBytes"\s*:\s*([0-9]{1,10})'::text, 'g'::text) found(found) WHERE (POSITION(('\x226174746163686d656e74427974657322'::bytea) IN (attachment_bytes.payload)) > 0) UNION ALL SELECT max((jsonb_each_text.value)::bigint) AS max FROM jsonb_each_text(attachment_bytes.fixed_bytes) jsonb_each_text(key, value) WHERE ((jsonb_each_text.key = attachment_bytes.type) OR (attachment_bytes.type IS NULL))) sizes(bytes));
 
+COMMENT ON FUNCTION public.attachment_bytes(payload bytea, type text, fixed_bytes jsonb) IS 'Only versions up to 0.5.0 call this function.';
+
 CREATE FUNCTION public.awaits_redrive(state text, cause text, redrives integer, max_redrives integer) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN ((state = 'OPEN'::text) AND (cause = 'PROVIDER_UNAVAILABLE'::text) AND (redrives < max_redrives));
@@ -358,6 +360,15 @@ begin
 		array(select id from dead_letter where event_id = any(events)), 'notification-service', 'the email expired', withdrawn => true);
 end $$;
 
+CREATE FUNCTION public.fill_inbox_columns() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    select * into new.priority, new.expires_at, new.file_size, new.message_size, new.branded, new.confidential
+    from read_payload(new.payload, new.type);
+    return new;
+end $$;
+
 -- Emails whose records a restore may have lost, with the earliest time at which each can have been queued.
 CREATE TABLE public.unrecorded_event (
     event_id uuid NOT NULL,
@@ -384,6 +395,8 @@ begin
 exception when data_exception or statement_too_complex then
 	return false;
 end $$;
+
+COMMENT ON FUNCTION public.is_branded_email(type text, payload bytea) IS 'Only versions up to 0.5.0 call this function.';
 
 CREATE FUNCTION public.is_reported_failure(cause text) RETURNS boolean
     LANGUAGE sql IMMUTABLE
@@ -537,6 +550,8 @@ CREATE FUNCTION public.message_bytes(payload bytea) RETURNS bigint
     LANGUAGE sql IMMUTABLE
     RETURN CASE WHEN (POSITION(('\x226d657373616765427974657322'::bytea) IN (payload)) > 0) THEN ("substring"(encode(payload, 'escape'::text), '"messageBytes"\s*:\s*([0-9]{1,10})'::text))::bigint ELSE NULL::bigint END;
 
+COMMENT ON FUNCTION public.message_bytes(payload bytea) IS 'Only versions up to 0.5.0 call this function.';
+
 CREATE FUNCTION public.move_to_dead_letters(entry public.processed_event, cause text, detail text, reopen boolean) RETURNS boolean
     LANGUAGE plpgsql
     AS $$
@@ -685,6 +700,38 @@ CREATE FUNCTION public.possibly_sent_since(event uuid, occurred_at timestamp wit
                WHERE reconciliation.only_row), (now() - '7 days'::interval))
          END));
 END;
+
+CREATE FUNCTION public.read_payload(payload bytea, type text, OUT priority text, OUT expires_at timestamp with time zone, OUT file_size bigint, OUT message_size bigint, OUT branded boolean, OUT confidential boolean) RETURNS record
+    LANGUAGE plpgsql IMMUTABLE
+    AS $_$
+declare
+    size constant text := '^[0-9]{1,10}$';
+    event record;
+begin
+    priority := 'ORDINARY';
+    branded := false;
+    confidential := false;
+    if position('"emailId"' in payload) + position('"attachmentBytes"' in payload) + position('"brand"' in payload) = 0 then
+        return; -- saves parsing most events of orders
+    end if;
+    begin
+        -- PostgreSQL rejects the escapes of NUL and of an unpaired surrogate, even in a field that is not read.
+        select * into event
+        from json_to_record(regexp_replace(convert_from(payload, 'UTF8'), '\\u(000|[dD][[:xdigit:]]{2})', '\\u002', 'g')::json)
+            as fields ("emailId" text, "attachmentBytes" json, "messageBytes" json, brand text, bulk json, private json);
+    exception when data_exception or statement_too_complex then
+        return;
+    end;
+    expires_at := email_expiry(payload);
+    file_size := substring(event."attachmentBytes"::text from size);
+    message_size := case when event."emailId" is not null then substring(event."messageBytes"::text from size) end;
+    priority := case when is_secret_email(payload) then 'SECRET'
+                     when message_size is not null and event.bulk::text = 'true' then 'BULK'
+                     else 'ORDINARY'
+                end;
+    branded := (type like 'id.kabar.%' and event.brand is not null) is true;
+    confidential := (priority = 'SECRET' or (message_size > 0 and event.private::text = 'true')) is true;
+end $_$;
 
 CREATE FUNCTION public.reason_of_older_version(cause text, detail text) RETURNS text
     LANGUAGE sql IMMUTABLE
@@ -1219,7 +1266,13 @@ CREATE TABLE public.inbox (
     sequence integer,
     follows uuid,
     copy_of uuid,
-    large boolean DEFAULT false NOT NULL
+    large boolean DEFAULT false NOT NULL,
+    priority text DEFAULT 'ORDINARY'::text NOT NULL,
+    expires_at timestamp with time zone,
+    file_size bigint,
+    message_size bigint,
+    branded boolean DEFAULT false NOT NULL,
+    confidential boolean DEFAULT false NOT NULL
 )
 WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0.1');
 
@@ -1622,11 +1675,19 @@ CREATE INDEX inbox_by_email ON public.inbox USING btree (public.requested_email_
 
 CREATE INDEX inbox_by_expiry ON public.inbox USING btree (public.email_expiry(payload)) WHERE (public.email_expiry(payload) IS NOT NULL);
 
+COMMENT ON INDEX public.inbox_by_expiry IS 'Only versions up to 0.5.0 use this index.';
+
+CREATE INDEX inbox_by_lane ON public.inbox USING btree (priority, large, (due_at AT TIME ZONE 'UTC'::text));
+
 CREATE INDEX inbox_by_type_and_time ON public.inbox USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), since) WHERE (NOT reported);
 
 CREATE INDEX inbox_due ON public.inbox USING btree (due_at, large);
 
+CREATE INDEX inbox_expiring ON public.inbox USING btree (expires_at) WHERE (expires_at IS NOT NULL);
+
 CREATE INDEX inbox_large_due ON public.inbox USING btree (due_at) WHERE large;
+
+COMMENT ON INDEX public.inbox_large_due IS 'Only versions up to 0.5.0 use this index.';
 
 CREATE INDEX inbox_of_job ON public.inbox USING btree (job_id) WHERE (job_id IS NOT NULL);
 
@@ -1634,7 +1695,11 @@ CREATE INDEX inbox_of_order ON public.inbox USING btree (order_id, arrived);
 
 CREATE INDEX inbox_ordinary_due ON public.inbox USING btree (due_at) WHERE ((NOT large) AND (public.is_secret_email(payload) IS NOT TRUE));
 
+COMMENT ON INDEX public.inbox_ordinary_due IS 'Only versions up to 0.5.0 use this index.';
+
 CREATE INDEX inbox_secret_due ON public.inbox USING btree (due_at, large) WHERE public.is_secret_email(payload);
+
+COMMENT ON INDEX public.inbox_secret_due IS 'Only versions up to 0.5.0 use this index.';
 
 CREATE INDEX processed_event_by_type_and_time ON public.processed_event USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), COALESCE(received_at, created_at)) WHERE (owner IS NULL);
 
@@ -1685,6 +1750,8 @@ CREATE TRIGGER count_inserted AFTER INSERT ON public.expected_event REFERENCING 
 CREATE TRIGGER count_updated_from AFTER UPDATE ON public.expected_event REFERENCING OLD TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION public.count_expected_events('-1');
 
 CREATE TRIGGER count_updated_to AFTER UPDATE ON public.expected_event REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION public.count_expected_events('1');
+
+CREATE TRIGGER fill_inbox_columns BEFORE INSERT OR UPDATE OF payload ON public.inbox FOR EACH ROW EXECUTE FUNCTION public.fill_inbox_columns();
 
 CREATE TRIGGER note_finished_email AFTER INSERT OR UPDATE OF state ON public.dead_letter FOR EACH ROW WHEN (((new.event_id IS NOT NULL) AND ((new.state = 'DISCARDED'::text) OR public.is_reported_failure(new.cause)))) EXECUTE FUNCTION public.note_finished_email();
 

@@ -42,9 +42,8 @@ public class Claims {
 
   private static final Logger log = LoggerFactory.getLogger(Claims.class);
 
-  private static final String CLAIM_SMALL = claimStatement(Lane.SMALL);
-  private static final String CLAIM_LARGE = claimStatement(Lane.LARGE);
-  private static final String ANY_DUE = "select min(due_at) <= now() from inbox";
+  private static final String CLAIM = SqlFile.read(Claims.class, "claim.sql");
+  private static final String DUE_LANES = SqlFile.read(Claims.class, "due-lanes.sql");
   private static final String UNTRIED_DUE_AT = SqlFile.read(Claims.class, "untried-due-at.sql");
   private static final String MARK_MAY_BE_SENT = SqlFile.read(Claims.class, "mark-may-be-sent.sql");
 
@@ -119,15 +118,13 @@ public class Claims {
             settings.redrive().allowedAttempts());
   }
 
-  /** With the lane as a parameter, a generic plan could not use the index of the large lane. */
-  private static String claimStatement(Lane lane) {
-    return SqlFile.read(Claims.class, "claim.sql")
-        .replace(":large", String.valueOf(lane == Lane.LARGE));
-  }
-
-  /** Much cheaper than a claim that finds nothing. */
-  public boolean isAnyDue() {
-    return statements.query(ANY_DUE, Map.of(), (row, _) -> row.getBoolean(1)).getFirst();
+  /** The lanes that have a due email. Much cheaper than a claim that finds nothing. */
+  public Set<Lane> dueLanes() {
+    return Set.copyOf(
+        statements.query(
+            DUE_LANES,
+            Map.of(),
+            (row, _) -> Lane.of(row.getBoolean("large"), row.getBoolean("bulk"))));
   }
 
   /**
@@ -208,6 +205,8 @@ public class Claims {
     parameters.put("claim", token);
     parameters.put("lifetime", request.lifetime().toString());
     parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
+    parameters.put("large", request.lane().isLarge());
+    parameters.put("bulk", request.lane().isBulk());
     parameters.put("mode", mode.name());
     parameters.put("fallback", fallback == null ? "" : fallback.identity());
     parameters.put("withoutAttachments", fallback != null && !fallback.supportsAttachments());
@@ -225,7 +224,7 @@ public class Claims {
       parameters.put("secretsTurn", secretsTurn.getOrDefault(request.lane(), true));
       List<Inspected> rows =
           statements.query(
-              request.lane() == Lane.LARGE ? CLAIM_LARGE : CLAIM_SMALL,
+              CLAIM,
               parameters,
               (row, _) ->
                   new Inspected(

@@ -1,10 +1,27 @@
 package id.kabar.notification.inbox;
 
 /**
- * One of the inbox's two queues, so that a backlog of large emails does not delay the others. Every
- * email enters the small lane; a claim moves a large one without claiming it.
+ * One of the inbox's queues, so that a backlog of large or bulk emails does not delay the others.
+ * Every email enters a small lane; a claim moves a large one without claiming it.
  */
 public enum Lane {
   SMALL,
-  LARGE
+  LARGE,
+  SMALL_BULK,
+  LARGE_BULK;
+
+  public static Lane of(boolean large, boolean bulk) {
+    if (bulk) {
+      return large ? LARGE_BULK : SMALL_BULK;
+    }
+    return large ? LARGE : SMALL;
+  }
+
+  public boolean isLarge() {
+    return this == LARGE || this == LARGE_BULK;
+  }
+
+  public boolean isBulk() {
+    return this == SMALL_BULK || this == LARGE_BULK;
+  }
 }

@@ -15,11 +15,7 @@ class OrderServiceDiagnostic implements Diagnostic {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final String SECRET_WAITS =
-      """
-      select exists (select from inbox where is_secret_email(payload))
-          or exists (select from inbox where message_bytes(payload) > 0 and position('"private"' in payload) > 0)
-      """;
+  private static final String SECRET_WAITS = "select exists (select from inbox where confidential)";
 
   private final OrderServiceClient orders;
   private final JdbcClient jdbc;

@@ -9,9 +9,9 @@ import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +47,7 @@ class Claimer {
   /** The lanes that may hold due emails that are not claimed. */
   private final Set<Lane> backlog = ConcurrentHashMap.newKeySet();
 
+  private final BulkTurns bulkTurns = new BulkTurns();
   private long idlePolls;
 
   Claimer(
@@ -70,7 +71,7 @@ class Claimer {
     this.claimLifetime = providers.claimLifetime();
   }
 
-  /** New emails are in the small lane. The next poll finds those that a claim has moved. */
+  /** The next poll finds the bulk emails, and the large ones that a claim has moved. */
   void onEnqueued() {
     backlog.add(Lane.SMALL);
   }
@@ -78,37 +79,62 @@ class Claimer {
   /** Picks up what time and other instances have changed. */
   void poll() {
     sending.refresh();
-    if (claims.isAnyDue()) {
-      backlog.addAll(EnumSet.allOf(Lane.class));
-    } else if (!rateLimit.isEnabled() && ++idlePolls % POLLS_PER_IDLE_CLAIM == 0) {
+    backlog.clear();
+    backlog.addAll(claims.dueLanes());
+    if (backlog.isEmpty() && !rateLimit.isEnabled() && ++idlePolls % POLLS_PER_IDLE_CLAIM == 0) {
       backlog.add(Lane.SMALL);
     }
   }
 
   /** Returns whether any email was claimed. */
   boolean claimDue() {
+    // The result of a probe may allow the next one.
+    List<Lane> afterProbe =
+        !backlog.isEmpty()
+                && sending.status().mode() == SendingMode.SUSPENDED
+                && !dispatcher.isIdle()
+            ? List.copyOf(backlog)
+            : List.of();
     boolean claimed = false;
-    for (Lane lane : lanes.inTurn()) {
-      if (backlog.remove(lane)) {
-        claimed |= claimDue(lane);
+    for (Lane lane : lanes.inTurn(/* bulk= */ true)) {
+      while (claimDue(lane, bulkTurns.owedTo(lane, backlog.contains(Lane.LARGE)))) {
+        claimed = true;
       }
     }
+    for (Lane lane : lanes.inTurn(/* bulk= */ false)) {
+      claimed |= claimDue(lane, Integer.MAX_VALUE);
+    }
+    bulkTurns.endBatch();
+    for (Lane lane : lanes.inTurn(/* bulk= */ true)) {
+      claimed |= hasUnusedTurns(lane) && claimDue(lane, Integer.MAX_VALUE);
+    }
+    backlog.addAll(afterProbe);
     return claimed;
   }
 
-  private boolean claimDue(Lane lane) {
+  private boolean claimDue(Lane lane, int turns) {
+    if (turns == 0 || !backlog.remove(lane)) {
+      return false;
+    }
     return switch (sending.status().mode()) {
       case ACTIVE ->
           withCapacity(
-              lane, routes.primary(), limit -> claimForPrimary(lane, limit, claims::claim));
-      case PROBING -> claimProbe(lane, claims::claimProbe) || claimForFallback(lane);
-      case SUSPENDED -> {
-        if (!dispatcher.isIdle()) {
-          backlog.add(lane); // the result of a probe may allow the next one
-        }
-        yield claimProbe(lane, claims::claimUntriedProbe) || claimForFallback(lane);
-      }
+              lane, turns, routes.primary(), limit -> claimForPrimary(lane, limit, claims::claim));
+      case PROBING -> claimProbe(lane, claims::claimProbe) || claimForFallback(lane, turns);
+      case SUSPENDED ->
+          claimProbe(lane, claims::claimUntriedProbe) || claimForFallback(lane, turns);
     };
+  }
+
+  /** Whether no other email waits for the capacity that a bulk lane would take. */
+  private boolean hasUnusedTurns(Lane bulk) {
+    if (backlog.contains(Lane.SMALL)) {
+      return false;
+    }
+    return !backlog.contains(Lane.LARGE)
+        || (!bulk.isLarge()
+            && lanes.room(Lane.LARGE, routes.activeFallback().orElseGet(routes::primary).limit())
+                == 0);
   }
 
   private boolean claimProbe(Lane lane, Function<ClaimRequest, List<ClaimedEmail>> claim) {
@@ -127,11 +153,12 @@ class Claimer {
         : dispatch(lane, claim.apply(request(lane, limit)), limit);
   }
 
-  private boolean claimForFallback(Lane lane) {
+  private boolean claimForFallback(Lane lane, int turns) {
     Route fallback = routes.activeFallback().orElse(null);
     return fallback != null
         && withCapacity(
             lane,
+            turns,
             fallback,
             limit ->
                 dispatch(
@@ -140,16 +167,17 @@ class Claimer {
                     limit));
   }
 
-  private boolean withCapacity(Lane lane, Route route, Predicate<Integer> claim) {
+  private boolean withCapacity(Lane lane, int turns, Route route, Predicate<Integer> claim) {
     int capacity = Math.min(dispatcher.freeCapacity(route), lanes.room(lane, route.limit()));
     if (capacity == 0) {
       backlog.add(lane); // the next result frees capacity
       return false;
     }
-    return claim.test(capacity);
+    return claim.test(Math.min(capacity, turns));
   }
 
   private boolean dispatch(Lane lane, List<ClaimedEmail> emails, int limit) {
+    emails.forEach(bulkTurns::onClaimed);
     dispatcher.dispatch(emails);
     if (emails.size() == limit) {
       backlog.add(lane);
@@ -172,6 +200,7 @@ class Claimer {
               }
               return new Scheduled(emails, rateLimit.reserve(emails.size()));
             });
+    scheduled.emails().forEach(bulkTurns::onClaimed);
     dispatcher.dispatch(scheduled.emails(), scheduled.delay(), rateLimit.interval());
     return !scheduled.emails().isEmpty();
   }

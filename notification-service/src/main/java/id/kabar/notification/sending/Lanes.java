@@ -7,7 +7,9 @@ import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.springframework.stereotype.Component;
 
@@ -26,15 +28,17 @@ class Lanes {
 
   private static final Duration LARGE_CALL = SelectedProvider.MAX_UPLOAD_TIME.plusSeconds(10);
 
-  /** The sizes of the claimed emails of both lanes that have attachments. */
+  /** The sizes of the claimed emails of all lanes that have attachments. */
   private final List<Long> sizes = new ArrayList<>();
+
+  /** By whether the emails are bulk. */
+  private final Map<Boolean, Long> smallSinceLarge = new HashMap<>();
 
   private int largeEmails;
   private long largeBytes;
-  private int smallSinceLarge;
 
   static Duration downloadTimeout(Lane lane) {
-    return lane == Lane.LARGE ? Downloads.LARGE_TIMEOUT : Downloads.SMALL_TIMEOUT;
+    return lane.isLarge() ? Downloads.LARGE_TIMEOUT : Downloads.SMALL_TIMEOUT;
   }
 
   /**
@@ -42,18 +46,17 @@ class Lanes {
    * suspects the clock: two minutes, or twice the ordinary lifetime.
    */
   static Duration claimLifetime(Lane lane, Duration ordinary) {
-    if (lane == Lane.SMALL) {
+    if (!lane.isLarge()) {
       return ordinary;
     }
     return (ordinary.compareTo(LARGE_CALL) > 0 ? ordinary : LARGE_CALL)
         .plus(Downloads.LARGE_TIMEOUT);
   }
 
-  /** The order in which the lanes get the free capacity. */
-  synchronized List<Lane> inTurn() {
-    return smallSinceLarge < SMALL_PER_LARGE
-        ? List.of(Lane.SMALL, Lane.LARGE)
-        : List.of(Lane.LARGE, Lane.SMALL);
+  /** The order in which the two bulk lanes, or the two others, get the free capacity. */
+  synchronized List<Lane> inTurn(boolean bulk) {
+    boolean largeFirst = smallSinceLarge.getOrDefault(bulk, 0L) >= SMALL_PER_LARGE;
+    return List.of(Lane.of(largeFirst, bulk), Lane.of(!largeFirst, bulk));
   }
 
   /**
@@ -61,7 +64,7 @@ class Lanes {
    * are claimed one at a time, because their size is known only afterwards.
    */
   synchronized int room(Lane lane, int permits) {
-    if (lane == Lane.SMALL) {
+    if (!lane.isLarge()) {
       return Integer.MAX_VALUE;
     }
     return largeBytes < MAX_LARGE_BYTES && largeEmails < Math.max(1, permits / 2) ? 1 : 0;
@@ -79,14 +82,12 @@ class Lanes {
     if (email.attachmentBytes() != null) {
       sizes.add(email.attachmentBytes());
     }
-    if (email.lane() == Lane.LARGE) {
+    if (email.lane().isLarge()) {
       largeEmails++;
       largeBytes += bytes(email);
-      smallSinceLarge = 0;
-    } else if (email.probe()) { // a small email that always fails must not be the only probe
-      smallSinceLarge = SMALL_PER_LARGE;
-    } else {
-      smallSinceLarge = Math.min(SMALL_PER_LARGE, smallSinceLarge + 1);
+      smallSinceLarge.remove(email.lane().isBulk());
+    } else { // a small email that always fails must not be the only probe
+      smallSinceLarge.merge(email.lane().isBulk(), email.probe() ? SMALL_PER_LARGE : 1L, Long::sum);
     }
   }
 
@@ -94,7 +95,7 @@ class Lanes {
     if (email.attachmentBytes() != null) {
       sizes.remove(email.attachmentBytes());
     }
-    if (email.lane() == Lane.LARGE) {
+    if (email.lane().isLarge()) {
       largeEmails--;
       largeBytes -= bytes(email);
     }

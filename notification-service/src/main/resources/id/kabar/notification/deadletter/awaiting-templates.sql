@@ -4,6 +4,6 @@ from dead_letter_status(
 where redrives_automatically
   and state = 'OPEN' and reason = 'TEMPLATES_MISSING'
   and (coalesce(type, 'id.kabar.OrderPaid.v1') = any(cast(:types as text[]))
-       or (select message_bytes(payload) from dead_letter where id = status.id) is not null)
+       or (select (read_payload(payload, email_type)).message_size from dead_letter where id = status.id) is not null)
   and last_failed_at + least(redrives, 60) * interval '10 seconds' <= now() -- another instance may still lack the files
 order by id

@@ -4,12 +4,12 @@ with ledger as materialized (
 ), waiting as materialized (
     select event_id
     from inbox i
-    where email_expiry(payload) <= now() and (select verified from ledger)
+    where expires_at <= now() and (select verified from ledger)
       and not exists (
           select from processed_event
           where event_id = i.event_id and claim_is_live(claim_expires_at, cast(:lifetime as interval))
           offset 0)
-    order by email_expiry(payload)
+    order by expires_at
     limit :limit
     for update skip locked
 ), failed as materialized ( -- not a bounce: that email was sent

@@ -47,11 +47,21 @@ class LanesIT {
           {}                                                         | 300000 | LARGE | 300000
           {"attachmentBytes": 150000}                                | 150000 | LARGE | 300000
           {"data":{"attachmentBytes":1},"attachmentBytes":300000}    |        | LARGE | 300000
-          {"messageBytes": 100000}                                   |        | SMALL | 100000
-          {"messageBytes": 150000, "attachmentBytes": 150000}        |        | LARGE | 300000
+          {"data":{"attachmentBytes":300000}}                        |        | SMALL |
+          {"emailId":1,"data":{"messageBytes":300000}}               |        | SMALL |
+          {"emailId":1,"messageBytes": 100000}                       |        | SMALL | 100000
+          {"emailId":1,"messageBytes":150000,"attachmentBytes":150000} |      | LARGE | 300000
+          {"emailId":1,"messageBytes":1,"bulk":true}                 |   | SMALL_BULK | 1
+          {"emailId":1,"messageBytes":300000,"bulk":true}            |   | LARGE_BULK | 300000
+          {"emailId":1,"messageBytes":1,"data":{"bulk":true}}        |        | SMALL | 1
+          {"messageBytes":1,"bulk":true,"brand":"of a plugin"}       |        | SMALL |
+          {"data":["\\u0000\\ud800",1e999999],"attachmentBytes":1}   |        | SMALL | 1
+          {"attachmentBytes":99999999999999999999,"brand":[]}        |        | SMALL |
+          ["attachmentBytes"]                                        |        | SMALL |
           é \\u0000 "attachmentBytes": x                             |        | SMALL |
           """)
-  void allAttachmentsTogetherDecideTheLane(String payload, Long fixed, Lane lane, Long bytes) {
+  void topLevelFieldsAndFixedAttachmentsDecideTheLane(
+      String payload, Long fixed, Lane lane, Long bytes) {
     enqueue(payload, receipt());
     Map<String, Long> fixedBytes =
         fixed == null ? Map.of("other", 1L << 20) : Map.of(EmailKinds.RECEIPT_TYPE, fixed);
@@ -60,6 +70,9 @@ class LanesIT {
         .singleElement()
         .returns(lane, ClaimedEmail::lane)
         .returns(bytes, ClaimedEmail::attachmentBytes);
+    assertThat(store.claims.dueLanes()).isEmpty();
+    store.expireClaims();
+    assertThat(store.claims.dueLanes()).containsExactly(lane);
   }
 
   @Test
@@ -120,7 +133,7 @@ class LanesIT {
   @ParameterizedTest
   @CsvSource({"true, true, 1", "false, true, 0", "true, false, 0"})
   void fallbackClaimsAMessageOnlyIfItCanSendAny(boolean inline, boolean brands, int claimed) {
-    enqueue("{\"messageBytes\":1}", receipt());
+    enqueue("{\"emailId\":1,\"messageBytes\":1}", receipt());
 
     assertThat(store.claims.claimForFallback(upTo(10), provider("custom", true, inline, brands)))
         .hasSize(claimed);

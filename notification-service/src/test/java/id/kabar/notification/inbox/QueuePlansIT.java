@@ -127,19 +127,50 @@ class QueuePlansIT {
   @Test
   void claimFindsAReceiptWithoutReadingAFloodOfSecrets() {
     planOnEmptyTables(() -> store.claims.claim(upTo(2)));
-    store.run(
-        """
-        insert into inbox (event_id, order_id, since, due_at, type, payload, headers)
-        select gen_random_uuid(), gen_random_uuid(), now(), now() - n * interval '1 ms', 'type', convert_to(?, 'UTF8'), '[]'
-        from generate_series(1, 20000) n
-        """,
-        SecretTurnsIT.SECRET);
+    flood(SecretTurnsIT.SECRET);
     store.enqueue(GivenStore.receipt(), GivenStore.receipt(), GivenStore.receipt());
 
     // A claim inspects as many emails of each kind as it may claim.
     assertReadsAtMost(
         4 * MAX_BUFFERS_PER_EMAIL, () -> assertThat(store.claims.claim(upTo(2))).hasSize(2));
     assertThat(store.texts("select event_id from processed_event where type <> 'type'")).hasSize(3);
+
+    store.enqueue(
+        GivenStore.receipt(), GivenStore.receipt(), GivenStore.receipt(), GivenStore.receipt());
+    ReleasedClaim.claimOne(store); // planning reads buffers too
+    assertReadsAtMost(
+        4 * MAX_BUFFERS_PER_EMAIL,
+        () -> assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void claimFindsAReceiptWithoutReadingANewsletter(boolean withStatisticsOfReceipts) {
+    Runnable poll =
+        () -> {
+          store.claims.dueLanes();
+          store.claims.claim(upTo(1));
+        };
+    planOnEmptyTables(poll);
+    store.enqueue(Stream.generate(GivenStore::receipt).limit(500).toArray(NewEmail[]::new));
+    if (withStatisticsOfReceipts) {
+      store.run("analyze inbox");
+    }
+    poll.run();
+    flood("{\"emailId\":1,\"messageBytes\":1,\"bulk\":true}");
+
+    assertReadsAtMost(2 * MAX_BUFFERS_PER_EMAIL, poll);
+    assertThat(store.texts("select event_id from processed_event where type <> 'type'")).hasSize(4);
+  }
+
+  private void flood(String payload) {
+    store.run(
+        """
+        insert into inbox (event_id, order_id, since, due_at, type, payload, headers)
+        select gen_random_uuid(), gen_random_uuid(), now(), now() - n * interval '1 ms', 'type', convert_to(?, 'UTF8'), '[]'
+        from generate_series(1, 20000) n
+        """,
+        payload);
   }
 
   @Test

@@ -9,9 +9,11 @@ import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +87,71 @@ class TransitionsIT {
                 Stream.concat(Stream.of(stale), current.stream()).toList(), "smtp"))
         .hasSize(2)
         .containsExactlyInAnyOrderElementsOf(current);
+  }
+
+  @Test
+  void configuredSenderOutlastsADeadLetter() {
+    ClaimedEmail first = store.claimOnly(email);
+    assertThat(first.form()).isEqualTo(RequestForm.FIRST);
+
+    store.results.retryLater(
+        List.of(Retry.withConfiguredSender(first, GivenStore.failure(Cause.REJECTED))));
+    ClaimedEmail second = store.claims.claim(upTo(1)).getFirst();
+    store.deadLetter(second, Cause.REJECTED);
+    store.texts("select replay_dead_letters(array(select id from dead_letter))");
+    store.enqueue(email);
+
+    assertThat(second.failures()).isZero();
+    assertThat(store.claimOnly(email).form())
+        .isEqualTo(second.form())
+        .isEqualTo(new RequestForm(true, false));
+  }
+
+  @Test
+  void formerBodiesLastAsLongAsTheUnknownOutcomeOfTheReleasedVersion() {
+    assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
+    store.expireClaims();
+    for (Cause cause : List.of(Cause.OUTCOME_UNKNOWN, Cause.PROVIDER_UNAVAILABLE, Cause.REJECTED)) {
+      ClaimedEmail repeated = store.claimOnly(email);
+      assertThat(repeated.form().formerBodies()).isTrue();
+      store.retry(repeated, cause);
+    }
+
+    store.run("update processed_event set unknown_since = null");
+
+    assertThat(store.claimOnly(email).form().formerBodies()).isFalse();
+  }
+
+  @Test
+  void laterClaimOfTheReleasedVersionDoesNotChangeTheBodies() {
+    store.retry(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
+    assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
+    store.expireClaims();
+
+    assertThat(store.claimOnly(email).form().formerBodies()).isFalse();
+  }
+
+  @Test
+  void upgradeKeepsTheBodiesAndTheSizeOfAnEmailInFlight() {
+    Database database = TestPostgres.shared().freshDatabase("store", "notification_service");
+    var flyway =
+        Flyway.configure().dataSource(database.jdbcUrl(), database.user(), database.password());
+    flyway.target("430").load().migrate();
+    try (var upgraded = new GivenStore(database)) {
+      upgraded.run(
+          "insert into inbox (event_id, order_id, since, due_at, payload, headers) values (?, ?, now(), now(), convert_to(?, 'UTF8'), '[]')",
+          id(email),
+          id(email),
+          "{\"emailId\":1,\"messageBytes\":7}");
+      ReleasedClaim.claimOne(upgraded);
+
+      flyway.target("latest").load().migrate();
+      upgraded.expireClaims();
+
+      assertThat(upgraded.claimOnly(email))
+          .returns(true, claimed -> claimed.form().formerBodies())
+          .returns(7L, ClaimedEmail::attachmentBytes);
+    }
   }
 
   @Test

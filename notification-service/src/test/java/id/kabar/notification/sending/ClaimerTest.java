@@ -1,20 +1,32 @@
 package id.kabar.notification.sending;
 
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.inbox.ClaimRequest;
+import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,11 +40,12 @@ class ClaimerTest {
   private final SendingState sending = mock(RETURNS_DEEP_STUBS);
   private final Routes routes = mock(RETURNS_DEEP_STUBS);
   private final RateLimit rateLimit = mock();
+  private final Lanes lanes = new Lanes();
   private final Claimer claimer =
       new Claimer(
           claims,
           dispatcher,
-          new Lanes(),
+          lanes,
           mock(),
           sending,
           routes,
@@ -43,6 +56,7 @@ class ClaimerTest {
   @BeforeEach
   void sendingIsActive() {
     when(sending.status().mode()).thenReturn(SendingMode.ACTIVE);
+    when(routes.activeFallback()).thenReturn(Optional.empty());
     when(routes.primary().limit()).thenReturn(8);
     when(dispatcher.freeCapacity(any())).thenReturn(8);
   }
@@ -56,7 +70,7 @@ class ClaimerTest {
           false, 3,  0
           """)
   void claimsAtEveryPollIfAnEmailIsDueAndOtherwiseRarely(boolean due, int small, int large) {
-    when(claims.isAnyDue()).thenReturn(due);
+    when(claims.dueLanes()).thenReturn(due ? Set.of(Lane.values()) : Set.of());
 
     pollSixtyTimes();
 
@@ -71,6 +85,81 @@ class ClaimerTest {
     pollSixtyTimes();
 
     verify(rateLimit, never()).slotsWithin(any());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # lanes with a backlog,            turns per poll, rate limit, bulk of 100
+          SMALL SMALL_BULK,                  1,  false, 10
+          SMALL SMALL_BULK,                  20, false, 10
+          SMALL SMALL_BULK,                  5,  true,  10
+          SMALL LARGE_BULK,                  1,  true,  10
+          SMALL LARGE_BULK,                  20, false, 10
+          LARGE SMALL_BULK,                  3,  true,  10
+          LARGE LARGE_BULK,                  20, false, 10
+          SMALL LARGE SMALL_BULK LARGE_BULK, 3,  true,  10
+          SMALL_BULK LARGE_BULK,             7,  true,  100
+          """)
+  void bulkGetsOneTurnInTenAndAllUnusedTurns(String due, int turns, boolean limited, int bulk) {
+    when(rateLimit.isEnabled()).thenReturn(limited);
+    Set<Lane> backlog = Stream.of(due.split(" ", -1)).map(Lane::valueOf).collect(toSet());
+
+    List<Lane> served = serve(backlog, turns, 120).subList(20, 120);
+
+    assertThat(served).containsAll(backlog).filteredOn(Lane::isBulk).hasSize(bulk);
+  }
+
+  @Test
+  void neitherBulkNorOtherEmailsSaveUpTurns() {
+    serve(Set.of(Lane.SMALL), 1, 50);
+    assertThat(serve(Set.of(Lane.SMALL, Lane.SMALL_BULK), 1, 2)).contains(Lane.SMALL);
+
+    serve(Set.of(Lane.SMALL_BULK), 10, 50);
+    assertThat(serve(Set.of(Lane.SMALL, Lane.SMALL_BULK), 1, 10))
+        .startsWith(Lane.SMALL)
+        .endsWith(Lane.SMALL_BULK);
+  }
+
+  @Test
+  void largeNewsletterLeavesMemoryToOtherLargeEmails() {
+    assertThat(
+            serve(Set.of(Lane.SMALL, Lane.LARGE, Lane.LARGE_BULK), 50, 600).stream()
+                .filter(Lane::isLarge)
+                .limit(10))
+        .containsOnlyOnce(Lane.LARGE_BULK);
+  }
+
+  /** Polls endless backlogs until that many emails are claimed, and returns their lanes. */
+  private List<Lane> serve(Set<Lane> backlog, int turnsPerPoll, int emails) {
+    var free = new AtomicInteger();
+    List<ClaimedEmail> served = new ArrayList<>();
+    when(claims.dueLanes()).thenReturn(backlog);
+    when(rateLimit.slotsWithin(any())).thenAnswer(_ -> free.get());
+    doAnswer(_ -> rateLimit.isEnabled() ? 100 : free.get()).when(dispatcher).freeCapacity(any());
+    doAnswer(
+            call -> {
+              ClaimRequest request = call.getArgument(0);
+              var claimed =
+                  Collections.nCopies(
+                      request.limit(), GivenEmails.withFile(request.lane(), 1, null));
+              claimed.forEach(lanes::onClaimed);
+              served.addAll(claimed);
+              free.addAndGet(-claimed.size());
+              return claimed;
+            })
+        .when(claims)
+        .claim(any());
+    while (served.size() < emails) {
+      int before = served.size();
+      free.set(turnsPerPoll);
+      claimer.poll();
+      assertThat(Stream.generate(claimer::claimDue).takeWhile(claimed -> claimed).count())
+          .isPositive();
+      served.subList(before, served.size()).forEach(lanes::onFinished);
+    }
+    return served.stream().map(ClaimedEmail::lane).toList();
   }
 
   private void pollSixtyTimes() {

@@ -49,7 +49,7 @@ class LanesTest {
   void largeEmailsGetEveryTenthOfScarceSlots() {
     List<Lane> served = new ArrayList<>();
     for (int slot = 0; slot < 100; slot++) {
-      served.add(lanes.inTurn().getFirst());
+      served.add(lanes.inTurn(false).getFirst());
       lanes.onClaimed(GivenEmails.withFile(served.getLast(), 1, null));
     }
 

@@ -1,0 +1,30 @@
+package id.kabar.notification.inbox;
+
+import id.kabar.notification.store.GivenStore;
+import id.kabar.support.database.SqlFile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The claim statement of version 0.5.0, for a provider with idempotency keys. */
+final class ReleasedClaim {
+
+  private static final String SQL =
+      SqlFile.read(ReleasedClaim.class, "/released/33e5667-claim.sql").replace(":large", "false");
+
+  private ReleasedClaim() {}
+
+  /** Returns the status of each email that it has inspected. */
+  static List<String> claimOne(GivenStore store) {
+    Map<String, Object> parameters =
+        new HashMap<>(
+            Map.of("mode", "ACTIVE", "seen", 0L, "dueFrom", "-infinity", "maxSmallBytes", 204_800));
+    List.of("limit", "window", "maxRedrives").forEach(name -> parameters.put(name, 1));
+    List.of("lifetime", "maxWait").forEach(name -> parameters.put(name, "1 hour"));
+    List.of("fixedBytes", "keyWindows").forEach(name -> parameters.put(name, "{}"));
+    List.of("claim", "sendingThrough", "fallback").forEach(name -> parameters.put(name, "smtp"));
+    List.of("withoutAttachments", "withoutBrands", "withoutMessages", "secretsTurn")
+        .forEach(name -> parameters.put(name, false));
+    return store.statements.query(SQL, parameters, (row, _) -> row.getString("status"));
+  }
+}

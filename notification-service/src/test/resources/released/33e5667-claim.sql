@@ -1,0 +1,94 @@
+-- Locks the emails of one lane that have been due longest, decides the status of each, and claims those that are ready.
+-- Secret emails and the others take turns, and either may use all turns.
+with due as materialized (
+    with permitted as materialized (
+        select from provider_permission
+        where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
+          and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
+    ), secret as (
+        select *
+        from inbox
+        where is_secret_email(payload) and due_at between cast(:dueFrom as timestamptz) and now()
+          and large = :large -- replaced by a literal
+          and exists (select from permitted)
+        order by due_at
+        limit :window
+        for update skip locked
+    ), ordinary as (
+        select *
+        from inbox
+        where is_secret_email(payload) is not true and due_at between cast(:dueFrom as timestamptz) and now()
+          and large = :large and exists (select from permitted)
+        order by due_at
+        limit :window
+        for update skip locked
+    )
+    select *,
+           case when :fixedBytes <> '{}' or position('"attachmentBytes"' in payload) > 0 -- saves the call
+                then attachment_bytes(payload, type, cast(:fixedBytes as jsonb))
+           end as attachment_bytes
+    from (select *, true as secret from secret union all select *, false from ordinary) locked
+), inspected as materialized (
+    select i.*, size.bytes, p.claim_expires_at, p.last_failed_at,
+           case when p.state in ('SENT', 'ERASED') then 'FINISHED'
+                when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
+                when email_expiry(i.payload) <= now() then 'EXPIRED'
+                when not i.large and size.bytes > :maxSmallBytes then 'LARGE'
+                when :withoutAttachments and i.attachment_bytes is not null then 'BLOCKED'
+                when :withoutBrands and p.unknown_since is null and is_branded_email(i.type, i.payload) then 'BLOCKED'
+                when :withoutMessages and p.unknown_since is null and message_bytes(i.payload) is not null then 'BLOCKED'
+                when :mode = 'FALLBACK' and p.unknown_since is not null
+                     and p.unknown_provider is distinct from :fallback then 'BLOCKED'
+                when p.unknown_since <= (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour') -- its row may say "discarded"
+                     and idempotency_key_is_valid(p.unknown_since, p.unknown_provider, cast(:keyWindows as json)) then 'BLOCKED'
+                when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
+                                             i.since, cast(:maxWait as interval), :maxRedrives) then 'BLOCKED'
+                else 'READY'
+           end as status
+    from due i
+    cross join lateral (
+        select coalesce(i.attachment_bytes + message_bytes(i.payload), i.attachment_bytes, message_bytes(i.payload))) size (bytes)
+    left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
+), probe as ( -- one probe at a time across all instances
+    update provider
+    set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
+    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes'
+                     when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
+          end
+      and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
+    returning true
+), ready as materialized (
+    select *,
+           2 * row_number() over (partition by secret order by last_failed_at nulls first, due_at)
+             - (secret = :secretsTurn)::int as turn
+    from inspected
+    where status = 'READY' and (:mode in ('ACTIVE', 'FALLBACK') or exists (select from probe))
+    order by case when :mode in ('PROBE', 'UNTRIED_PROBE') then last_failed_at end nulls first, turn
+    limit :limit
+), postponed as ( -- so that the next claim does not read them again
+    update inbox i
+    set due_at = (select case status when 'HELD' then claim_expires_at
+                                     else now() + least(greatest((now() - since) / 8, interval '200 ms'), interval '15 s')
+                         end
+                  from inspected where event_id = i.event_id)
+    where event_id = any(array(select event_id from inspected where status in ('HELD', 'BLOCKED', 'EXPIRED')))
+), moved as (
+    update inbox
+    set large = true
+    where event_id = any(array(select event_id from inspected where status = 'LARGE'))
+), removed as (
+    delete from inbox
+    where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
+)
+(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, bytes as attachment_bytes, secret,
+        unknown_since, unknown_provider, unknown_attempts,
+        (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
+        idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
+ from ready
+ join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
+   on c.event = event_id
+ order by turn)
+union all
+select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null, null
+from inspected
+where status <> 'READY'
