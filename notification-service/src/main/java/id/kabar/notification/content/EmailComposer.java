@@ -149,7 +149,7 @@ public class EmailComposer {
     Optional<Outgoing> email =
         stored.content() instanceof Content.Message message
             ? messages.compose(json, message, original, form)
-            : Optional.of(renderer.render(kind, event));
+            : Optional.of(renderer.render(kind, event, form));
     return email.map(
         it ->
             confidential && it instanceof Email built

@@ -38,10 +38,6 @@ class EmailRenderer {
     this.templates = templates;
   }
 
-  Email render(EmailKind kind, EventData event) {
-    return render(kind, event, RequestForm.FIRST);
-  }
-
   Email render(EmailKind kind, EventData event, RequestForm form) {
     return render(
         kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)), form);

@@ -5,6 +5,7 @@ import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
@@ -102,7 +103,11 @@ public final class GivenContent {
   }
 
   Email email(Envelope event) {
+    return email(event, RequestForm.FIRST);
+  }
+
+  Email email(Envelope event, RequestForm form) {
     var data = new EventData(EventJson.parse(event.data()));
-    return renderer.render(kinds.of(event.type(), data), data);
+    return renderer.render(kinds.of(event.type(), data), data, form);
   }
 }

@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ final class GivenKind {
 
   final GivenContent content;
   List<String> warnings = List.of();
+  RequestForm form = RequestForm.FIRST;
 
   /** Takes names of files and their contents in turn. */
   GivenKind(Path folder, String... files) throws IOException {
@@ -47,7 +49,7 @@ final class GivenKind {
         found.during(
             () ->
                 content.email(
-                    content.kinds.read(EmailKinds.REQUESTED_TYPE, event.getBytes(UTF_8))));
+                    content.kinds.read(EmailKinds.REQUESTED_TYPE, event.getBytes(UTF_8)), form));
     warnings = found.list();
     return email;
   }

@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.net.URI;
@@ -260,6 +262,19 @@ class LinksTest {
       assertThat(hrefs(kind.email(Map.of(example.group(2), example.group(3)))))
           .containsExactly(example.group(4));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, café, $19⁹⁹", "true, caf, $1999"})
+  void onlyAnAttemptOfTheReleasedVersionKeepsItsDerivedParts(
+      boolean former, String path, String price) throws IOException {
+    var text = new GivenKind(folder.resolve("text"), "body.txt", "https://s.example/café");
+    var html = new GivenKind(folder.resolve("html"), "body.html", "$19<sup>99</sup>");
+    text.form = new RequestForm(SenderForm.OWN, former);
+    html.form = text.form;
+
+    assertThat(hrefs(text.email("{}"))).containsExactly("https://s.example/" + path);
+    assertThat(html.email("{}").text()).startsWith(price);
   }
 
   @Test

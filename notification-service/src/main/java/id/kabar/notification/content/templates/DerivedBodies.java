@@ -14,19 +14,11 @@ public final class DerivedBodies {
 
   private DerivedBodies() {}
 
-  public static String textOf(String html) {
-    return textOf(html, false);
-  }
-
   /** The visible text and the links; empty if there are none. */
   public static String textOf(String html, boolean former) {
     var text = new PlainText(former);
     VisibleNodes.visit(html, text, /* whole= */ former);
     return text.result();
-  }
-
-  public static String htmlOf(String text) {
-    return htmlOf(text, false);
   }
 
   /** The text with its line breaks, and with its URLs as links. */
