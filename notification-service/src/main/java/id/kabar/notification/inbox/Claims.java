@@ -244,9 +244,12 @@ public class Claims {
       if (rows.size() < window) {
         break;
       }
+      int skipped = (int) rows.stream().filter(row -> row.email() == null).count();
       boolean onlyLarge = rows.stream().allMatch(row -> row.status().equals("LARGE"));
       window =
-          Math.max(request.limit(), onlyLarge ? WIDE_WINDOW : Math.min(4 * window, WIDE_WINDOW));
+          Math.max(
+              request.limit(),
+              onlyLarge ? WIDE_WINDOW : Math.min(4 * Math.min(window, skipped), WIDE_WINDOW));
     }
     if (request.sendingThrough() != null) {
       checkpoints.noteClaimed(claimed.size());

@@ -1,7 +1,6 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
@@ -122,7 +121,7 @@ class ProviderCalls {
 
     /** The stored size also covers a converted MIME message whose bodies have megabytes. */
     private Duration timeLimit() {
-      Long stored = claimed.lane() == Lane.LARGE ? claimed.attachmentBytes() : null;
+      Long stored = claimed.lane().isLarge() ? claimed.attachmentBytes() : null;
       return Collections.max(
           List.of(
               route.provider().maxCallTime(email),

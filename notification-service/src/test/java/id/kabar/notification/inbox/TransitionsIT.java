@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
@@ -95,16 +96,17 @@ class TransitionsIT {
     assertThat(first.form()).isEqualTo(RequestForm.FIRST);
 
     store.results.retryLater(
-        List.of(Retry.withConfiguredSender(first, GivenStore.failure(Cause.REJECTED))));
+        List.of(
+            Retry.withSender(first, GivenStore.failure(Cause.REJECTED), SenderForm.CONFIGURED)));
     ClaimedEmail second = store.claims.claim(upTo(1)).getFirst();
-    store.deadLetter(second, Cause.REJECTED);
+    store.deadLetter(second, Cause.OUTCOME_UNKNOWN);
     store.texts("select replay_dead_letters(array(select id from dead_letter))");
     store.enqueue(email);
 
     assertThat(second.failures()).isZero();
     assertThat(store.claimOnly(email).form())
         .isEqualTo(second.form())
-        .isEqualTo(new RequestForm(true, false));
+        .isEqualTo(new RequestForm(SenderForm.CONFIGURED, false));
   }
 
   @Test
