@@ -8,7 +8,6 @@ import id.kabar.notification.event.Content;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.Order;
-import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RequestedEmail;
@@ -51,8 +50,7 @@ public class DeadLetterSummaries {
 
   /** What to search a mail server's log for; only for an unknown outcome of this event. */
   public @Nullable String messageId(DeadLetter deadLetter) {
-    DeadLetterSummary known = fromPayload(deadLetter);
-    return (lacksMessageId(known) ? of(deadLetter) : known).messageId();
+    return fromPayload(deadLetter).messageId();
   }
 
   DeadLetterSummary of(DeadLetter deadLetter) {
@@ -83,10 +81,6 @@ public class DeadLetterSummaries {
   private DeadLetterSummary lookUp(DeadLetterSummary known, UUID event, UUID aggregate) {
     String type = known.letter().type(); // null once the ledger has pruned the email
     boolean requested = EmailKinds.isRequested(type);
-    String messageId =
-        lacksMessageId(known)
-            ? lookUpMessageId(known.letter(), event, aggregate)
-            : known.messageId();
     // order-service does not know the id of a resend, which is stored under its aggregate's id.
     RequestedEmail email =
         requested || type == null
@@ -100,7 +94,7 @@ public class DeadLetterSummaries {
           email.orderId() == null,
           email.orderNumber(),
           MaskedAddress.of(email.to()),
-          messageId);
+          known.messageId());
     }
     Order order = orders.order(aggregate);
     return new DeadLetterSummary(
@@ -110,15 +104,13 @@ public class DeadLetterSummaries {
         false,
         order.orderNumber(),
         requested ? null : MaskedAddress.of(order.customerEmail()),
-        messageId);
+        known.messageId());
   }
 
   private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
     StoredEvent event = StoredEvent.of(queries.content(deadLetter.id()).payload());
     String address = event.text("customerEmail");
     boolean requested = event.uuid("emailId") != null;
-    boolean withheld = OrderService.WITHHELD.equals(address);
-    UUID eventId = deadLetter.eventId();
     String type =
         requested
             ? EmailKinds.qualifiedType(EmailKinds.REQUESTED_TYPE, event.text("kind"))
@@ -129,41 +121,24 @@ public class DeadLetterSummaries {
         requested ? event.text("key") : null,
         event.isStandalone(),
         event.text("orderNumber"),
-        address == null || withheld ? null : MaskedAddress.of(address),
-        eventId == null
-                || !needsMessageId(deadLetter)
-                || (withheld && event.content() instanceof Content.Mime)
-            ? null
-            : sentMessageId(eventId, type, event));
+        address == null || address.equals(OrderService.WITHHELD) ? null : MaskedAddress.of(address),
+        messageId(deadLetter, event.content(), kinds.brandOf(type, event)));
   }
 
   /** A repeated report was mailed under the id of the other event, if at all. */
-  private static boolean needsMessageId(DeadLetter deadLetter) {
-    return deadLetter.cause() == Cause.OUTCOME_UNKNOWN
-        && deadLetter.reason() != FailureReason.REPORTED_AGAIN;
-  }
-
-  /** An event without personal fields does not have the Message-ID that the shop has written. */
-  private static boolean lacksMessageId(DeadLetterSummary summary) {
-    return summary.messageId() == null && needsMessageId(summary.letter());
-  }
-
-  private String lookUpMessageId(DeadLetter deadLetter, UUID eventId, UUID aggregate) {
-    StoredEvent complete =
-        orders.events(aggregate).stream()
-            .filter(each -> eventId.equals(each.eventId()))
-            .map(OrderEvent::stored)
-            .findFirst()
-            .orElseGet(() -> StoredEvent.of(queries.content(deadLetter.id()).payload())); // a copy
-    return sentMessageId(eventId, EmailKinds.REQUESTED_TYPE, complete);
-  }
-
-  private String sentMessageId(UUID eventId, String type, StoredEvent event) {
-    if (event.content() instanceof Content.Mime mime && mime.messageId() != null) {
+  private @Nullable String messageId(
+      DeadLetter deadLetter, Content content, @Nullable String brand) {
+    UUID eventId = deadLetter.eventId();
+    if (eventId == null
+        || deadLetter.cause() != Cause.OUTCOME_UNKNOWN
+        || deadLetter.reason() == FailureReason.REPORTED_AGAIN) {
+      return null;
+    }
+    if (content instanceof Content.Mime mime && mime.messageId() != null) {
       return mime.messageId();
     }
     return templates
-        .sender(kinds.brandOf(type, event))
+        .sender(brand)
         .map(from -> Mailbox.parse(from).messageId(eventId))
         .orElse("<" + eventId + "@");
   }

@@ -6,13 +6,10 @@ import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.orderservice.OrderService;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What an operator sees of the unknown outcomes after a restore, and closes as arrived. */
@@ -34,15 +31,12 @@ class UnknownOutcomesIT extends RunningService {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void mimeMessageShowsItsOwnIdAlsoIfTheEventWithholdsIt(boolean withheld) {
+  @Test
+  void mimeMessageShowsItsOwnId() {
     var email = GivenRequestedEmail.mime("ani@example.com");
     email.event.put("messageId", "<1@app>");
     ORDERS.requested(email);
-    if (withheld) {
-      email.event.put("customerEmail", OrderService.WITHHELD).remove("messageId");
-    }
+
     records()
         .send(
             null,
