@@ -8,6 +8,7 @@ import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.TextRepair;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.support.mime.References;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -153,7 +154,7 @@ class MessageReader implements FieldReader<NewMessage> {
           HEADERS.stream().filter(header.getKey()::equalsIgnoreCase).findAny().orElse(null);
       String value = WHITESPACE.matcher(header.getValue().stringValue("")).replaceAll(" ").strip();
       if ("References".equals(name)) {
-        value = withoutMiddle(value);
+        value = References.shortened(value, MAX_HEADER);
       }
       if (name == null) {
         warn.accept("were dropped, except for " + String.join(", ", HEADERS));
@@ -164,16 +165,6 @@ class MessageReader implements FieldReader<NewMessage> {
       }
     }
     return kept;
-  }
-
-  /** Mail clients find a thread by its first id and its latest ones. */
-  private static String withoutMiddle(String references) {
-    if (references.length() <= MAX_HEADER) {
-      return references;
-    }
-    String first = references.substring(0, references.indexOf('>') + 1);
-    int latest = references.indexOf('<', references.length() - (MAX_HEADER - first.length() - 1));
-    return latest < 0 ? first : first + " " + references.substring(latest);
   }
 
   /** PHP encodes an empty map as an array. */
