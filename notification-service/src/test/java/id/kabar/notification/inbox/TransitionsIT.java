@@ -95,9 +95,7 @@ class TransitionsIT {
     ClaimedEmail first = store.claimOnly(email);
     assertThat(first.form()).isEqualTo(RequestForm.FIRST);
 
-    store.results.retryLater(
-        List.of(
-            Retry.withSender(first, GivenStore.failure(Cause.REJECTED), SenderForm.CONFIGURED)));
+    fallBack(first);
     ClaimedEmail second = store.claims.claim(upTo(1)).getFirst();
     store.deadLetter(second, Cause.OUTCOME_UNKNOWN);
     store.texts("select replay_dead_letters(array(select id from dead_letter))");
@@ -107,6 +105,40 @@ class TransitionsIT {
     assertThat(store.claimOnly(email).form())
         .isEqualTo(second.form())
         .isEqualTo(new RequestForm(SenderForm.CONFIGURED, false));
+  }
+
+  @Test
+  void configuredSenderKeepsItsTurnAndEndsWithItsOwnRejection() {
+    ClaimedEmail first = store.claimOnly(email);
+    NewEmail later = GivenStore.receipt();
+    store.enqueue(later);
+
+    fallBack(first);
+    ClaimedEmail second = store.claims.claim(upTo(1)).getFirst();
+    store.markSent(store.claimOnly(later));
+    store.retry(second, Cause.CREDENTIALS_REFUSED);
+
+    assertThat(second.form().sender()).isEqualTo(SenderForm.CONFIGURED);
+    assertThat(store.claimOnly(email).form()).isEqualTo(RequestForm.FIRST);
+  }
+
+  @Test
+  void configuredSenderOutlastsAWaitOnlyAfterAnUnknownOutcome() {
+    fallBack(store.claimOnly(email));
+    store.run("update attempt set at = at - interval '2 minutes'");
+    ClaimedEmail afterWait = store.claimOnly(email);
+    assertThat(afterWait.form().sender()).isEqualTo(SenderForm.OWN);
+
+    fallBack(afterWait);
+    store.retry(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
+    store.run("update attempt set at = at - interval '2 minutes'");
+    assertThat(store.claimOnly(email).form().sender()).isEqualTo(SenderForm.CONFIGURED);
+  }
+
+  private void fallBack(ClaimedEmail claimed) {
+    store.results.retryLater(
+        List.of(
+            Retry.withSender(claimed, GivenStore.failure(Cause.REJECTED), SenderForm.CONFIGURED)));
   }
 
   @Test
