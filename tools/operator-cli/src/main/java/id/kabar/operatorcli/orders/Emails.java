@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
     name = "emails",
     description = {
       "List recent emails, newest first, or those that need attention.",
-      "`kabar order` shows the history for a value of the column ORDER OR KEY."
+      "`kabar order` shows the emails for a value of the column ORDER OR KEY."
     })
 public final class Emails implements Runnable {
 

@@ -73,6 +73,7 @@ public final class Order implements Runnable {
   @Mixin private ResendRequest request = new ResendRequest();
 
   private boolean foundByNumber;
+  private JsonNode searched = MissingNode.getInstance();
 
   /** The emails whose key equals the number of the order that was found. */
   private List<JsonNode> namesakes = List.of();
@@ -171,7 +172,11 @@ public final class Order implements Runnable {
       }
     }
     JsonNode found = search(service);
-    return sharesReference(found) ? found : service.get(pathOf(found, service) + options);
+    searched = found;
+    // The JSON of a single email is its history, also beside rejected reports.
+    return sharesReference(found) && found.path("emails").size() > 1
+        ? found
+        : service.get(pathOf(found, service) + options);
   }
 
   /** An order that Kabar knows only by the shop's messages usually has several. */
@@ -271,8 +276,8 @@ public final class Order implements Runnable {
   }
 
   private void printWithNamesakes(JsonNode order) {
-    if (sharesReference(order)) {
-      FoundList.print(order);
+    if (sharesReference(searched)) {
+      FoundList.print(searched);
       return;
     }
     print(order);
