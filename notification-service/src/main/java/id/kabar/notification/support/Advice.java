@@ -42,7 +42,9 @@ record Advice(String summary, List<EmailAction> actions) {
       }
       if (email.isPrivate() && suitable(situation, email).contains(EmailAction.CORRECT_ADDRESS)) {
         return failure
-            + "; a private message goes to no other address, so correct a wrong one in the shop and request a new email there.";
+            + (suitable(situation, email).getFirst() == EmailAction.SEND_AGAIN
+                ? "; send it again, or if the address is wrong, correct it in the shop and request a new email there instead."
+                : "; a private message goes to no other address, so correct a wrong one in the shop and request a new email there.");
       }
       return situation.isRejection() && email.wasCorrectedSince()
           ? "It did not reach the old address, and has not been sent to the corrected one yet."
