@@ -53,7 +53,8 @@ final class Packages {
             "Description-Content-Type: text/markdown",
             "",
             Files.readString(source.resolve("README.md")));
-    String format = "Wheel-Version: 1.0\nGenerator: kabar\nRoot-Is-Purelib: true\nTag: py3-none-any\n";
+    String format =
+        "Wheel-Version: 1.0\nGenerator: kabar\nRoot-Is-Purelib: true\nTag: py3-none-any\n";
 
     Map<String, byte[]> files = read(source, "kabar_mail/.*\\.(py|sql|typed)");
     files.put(info + "licenses/LICENSE", license);

@@ -35,15 +35,32 @@ record MailboxComparison(Kabar kabar, Mailpit mailbox, Path folder) {
 
   void verify() throws IOException, InterruptedException {
     ShopDatabase shop = ShopDatabase.of(kabar.stack());
-    String url = shop.url().replace("jdbc:postgresql://", "postgresql://postgres:" + shop.password() + "@");
+    String url =
+        shop.url().replace("jdbc:postgresql://", "postgresql://postgres:" + shop.password() + "@");
     Map<String, String> environment = MailerPackages.install(folder).environment(url, folder);
-    run(Map.of(), openssl(), "req", "-x509", "-newkey=rsa:2048", "-nodes", "-subj=/CN=Toko Sari",
-        "-keyout=" + folder.resolve("key.pem"), "-out=" + folder.resolve("certificate.pem"));
+    run(
+        Map.of(),
+        openssl(),
+        "req",
+        "-x509",
+        "-newkey=rsa:2048",
+        "-nodes",
+        "-subj=/CN=Toko Sari",
+        "-keyout=" + folder.resolve("key.pem"),
+        "-out=" + folder.resolve("certificate.pem"));
 
     try (Mailpit direct = new Mailpit(folder)) {
       String port = Integer.toString(direct.smtpPort());
-      run(environment, MailingShop.python(), MailingShop.PYTHON.resolve("both_ways.py").toString(), port);
-      run(environment, MailingShop.php(), MailingShop.PHP.resolve("both-ways.php").toString(), port);
+      run(
+          environment,
+          MailingShop.python(),
+          MailingShop.PYTHON.resolve("both_ways.py").toString(),
+          port);
+      run(
+          environment,
+          MailingShop.php(),
+          MailingShop.PHP.resolve("both-ways.php").toString(),
+          port);
       patiently("no row waits").until(() -> !shop.hasWaitingRows());
       for (String framework : List.of("django", "symfony")) {
         for (String name : CASES) {
@@ -56,11 +73,15 @@ record MailboxComparison(Kabar kabar, Mailpit mailbox, Path folder) {
   private void compare(Mailpit direct, String to) throws IOException, InterruptedException {
     JsonNode original = direct.messagesTo(to).getFirst();
     List<String> recipients =
-        Stream.of("To", "Cc", "Bcc").flatMap(it -> original.path(it).findValuesAsString("Address").stream()).toList();
+        Stream.of("To", "Cc", "Bcc")
+            .flatMap(it -> original.path(it).findValuesAsString("Address").stream())
+            .toList();
     List<String> copies =
         patiently("each recipient has the email to " + to)
             .until(() -> mailbox.messagesTo(to), all -> all.size() >= recipients.size())
-            .stream().map(it -> source(mailbox, it)).toList();
+            .stream()
+            .map(it -> source(mailbox, it))
+            .toList();
     assertThat(copies)
         .map(copy -> copy.replaceFirst("(?s).*?\\sfor <(.*?)>.*", "$1"))
         .as("the envelope recipients")
@@ -71,8 +92,10 @@ record MailboxComparison(Kabar kabar, Mailpit mailbox, Path folder) {
       expected = expected.replaceFirst("\r\n\\z", "");
     }
     if (to.contains("contact")) {
-      expected = expected.replace("From: " + VISITOR, "From: Ani Wijaya <shop@toko.example>")
-          .replaceFirst("\r\n\r\n", "\r\nReply-To: " + VISITOR + "$0");
+      expected =
+          expected
+              .replace("From: " + VISITOR, "From: Ani Wijaya <shop@toko.example>")
+              .replaceFirst("\r\n\r\n", "\r\nReply-To: " + VISITOR + "$0");
     }
     for (String copy : copies) {
       assertThat(copy).containsOnlyOnce("X-Kabar-");
@@ -80,7 +103,13 @@ record MailboxComparison(Kabar kabar, Mailpit mailbox, Path folder) {
     }
     if (to.contains("signed")) {
       Path file = Files.writeString(folder.resolve("signed.eml"), copies.getFirst(), ISO_8859_1);
-      run(Map.of(), openssl(), "smime", "-verify", "-in=" + file, "-CAfile=" + folder.resolve("certificate.pem"));
+      run(
+          Map.of(),
+          openssl(),
+          "smime",
+          "-verify",
+          "-in=" + file,
+          "-CAfile=" + folder.resolve("certificate.pem"));
     }
   }
 

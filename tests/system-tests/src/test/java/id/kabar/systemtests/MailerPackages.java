@@ -25,11 +25,26 @@ record MailerPackages(Path folder) {
     String python = MailingShop.python();
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     run(Map.of(), java, "release/src/build/Packages.java", ".", folder.toString());
-    run(Map.of(), python, "-m", "pip", "--isolated", "install", "--no-index", "--no-deps",
-        "--find-links=" + folder.resolve("django"), "--target=" + folder.resolve("site-packages"), "kabar-mail");
+    run(
+        Map.of(),
+        python,
+        "-m",
+        "pip",
+        "--isolated",
+        "install",
+        "--no-index",
+        "--no-deps",
+        "--find-links=" + folder.resolve("django"),
+        "--target=" + folder.resolve("site-packages"),
+        "kabar-mail");
     Files.writeString(folder.resolve("composer.json"), APPLICATION);
-    run(Map.of("COMPOSER_HOME", folder.resolve("home").toString(), "COMPOSER_DISABLE_NETWORK", "1"),
-        composer, "--no-interaction", "--working-dir=" + folder, "require", "kabar/mailer");
+    run(
+        Map.of("COMPOSER_HOME", folder.resolve("home").toString(), "COMPOSER_DISABLE_NETWORK", "1"),
+        composer,
+        "--no-interaction",
+        "--working-dir=" + folder,
+        "require",
+        "kabar/mailer");
     return new MailerPackages(folder);
   }
 
@@ -43,7 +58,8 @@ record MailerPackages(Path folder) {
         "DATABASE_URL", databaseUrl);
   }
 
-  static void run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
+  static void run(Map<String, String> environment, String... command)
+      throws IOException, InterruptedException {
     Run run = Script.run(environment, List.of(command));
     assertThat(run.code()).as(run.output()).isZero();
   }

@@ -10,13 +10,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A shop that writes its own receipts, with a copy to its staff, and sends them through a
- * mailer package. Odd orders have no key, so a key cannot hide a second row. Even orders
- * have one, and their webhook is handled twice.
+ * A shop that writes its own receipts, with a copy to its staff, and sends them through a mailer
+ * package. Odd orders have no key, so a key cannot hide a second row. Even orders have one, and
+ * their webhook is handled twice.
  *
  * @param installation from {@link MailerPackages#environment}
  */
-record MailingShop(String name, List<String> command, ExampleDatabase database, Map<String, String> installation)
+record MailingShop(
+    String name, List<String> command, ExampleDatabase database, Map<String, String> installation)
     implements ExampleShop {
 
   static final Path PHP = LaravelShop.SOURCES.resolve("mailer");
@@ -35,7 +36,10 @@ record MailingShop(String name, List<String> command, ExampleDatabase database, 
   }
 
   private static MailingShop withTables(
-      String name, List<String> command, ExampleDatabase database, Map<String, String> installation) {
+      String name,
+      List<String> command,
+      ExampleDatabase database,
+      Map<String, String> installation) {
     database.owner().execute("create table orders (number varchar(40) primary key, total int)");
     database.owner().execute("create table rollbacks (number varchar(40))");
     return new MailingShop(name + "-mail", command, database, installation);
