@@ -129,9 +129,10 @@ class ApiAccessIT {
                     of("ani@example.com"))
                 .map(token -> shop.post("/email-outcomes", body, token).status()))
         .containsExactly(204, 403, 403);
+    String cleared = "{\"attention\": [{\"eventId\": \"" + UUID.randomUUID() + "\"}]}";
     assertThat(Stream.of("orders:correct orders:all", "emails:send orders:read orders:all"))
         .map(scopes -> token(scopes, Map.of()))
-        .map(token -> shop.post("/email-outcomes/attention", "{\"attention\":[]}", token).status())
+        .map(token -> shop.post("/email-outcomes/attention", cleared, token).status())
         .containsExactly(204, 403);
     assertThat(shop.get("/email-outcomes", of("ani@example.com")).status()).isEqualTo(403);
   }
