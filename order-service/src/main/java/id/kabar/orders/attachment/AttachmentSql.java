@@ -6,6 +6,8 @@ public final class AttachmentSql {
   /** The first position of a {@link MessageForm}. Those of files are lower. */
   public static final int MESSAGE = 100;
 
+  public static final int MIME = 101;
+
   static final String STORE =
       """
       insert into attachment (event_id, position, aggregate_id, name, content_type, size, sha256, content, content_id, bulk)

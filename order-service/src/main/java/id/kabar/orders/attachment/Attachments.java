@@ -133,7 +133,7 @@ public class Attachments {
     return jdbc.sql(AttachmentSql.SUMMARY)
         .param("eventId", eventId)
         .param("message", AttachmentSql.MESSAGE)
-        .param("mime", MessageForm.MIME.position)
+        .param("mime", AttachmentSql.MIME)
         .query(Summary.class)
         .single();
   }

@@ -10,7 +10,7 @@ public enum MessageForm {
   /** A subject and bodies. */
   FIELDS(AttachmentSql.MESSAGE, MediaType.APPLICATION_JSON_VALUE),
   /** A finished email. */
-  MIME(AttachmentSql.MESSAGE + 1, "message/rfc822");
+  MIME(AttachmentSql.MIME, "message/rfc822");
 
   final int position;
   final String contentType;

@@ -101,5 +101,23 @@ final class FormerAddressSql {
       where email_id = :id
       """;
 
+  static final String MIME_HEADERS =
+      """
+      select event_id, substring(content for position(decode('0d0a0d0a', 'hex') in content)) as headers
+      from attachment
+      where (aggregate_id = :id or event_id = (select event_id from email_request where id = :id))
+        and position = :mime and content is not null
+      order by event_id
+      for update
+      """;
+
+  static final String OVERWRITE_MIME_HEADERS =
+      """
+      update attachment
+      set content = overlay(content placing :headers from 1),
+          sha256 = encode(sha256(overlay(content placing :headers from 1)), 'hex')
+      where event_id = :eventId and position = :mime and content is not null
+      """;
+
   private FormerAddressSql() {}
 }

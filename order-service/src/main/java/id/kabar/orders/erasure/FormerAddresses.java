@@ -85,6 +85,8 @@ record FormerAddresses(JdbcClient jdbc) {
       responses += jdbc.sql(FormerAddressSql.RESPONSES).params(values).update();
       jdbc.sql(FormerAddressSql.ORDER_OR_EMAIL).params(values).update();
     }
+    // Also after an earlier erasure, because the shop may still write the address into messages.
+    all.forEach(found -> new MimeRecipients(jdbc, address).eraseFrom(found.subject().id()));
     return new Kept(stored.size(), events, responses, ids(all.stream()));
   }
 

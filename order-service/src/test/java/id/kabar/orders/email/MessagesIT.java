@@ -241,6 +241,21 @@ class MessagesIT {
   }
 
   @Test
+  void erasingAFormerAddressOverwritesOnlyItAmongTheRecipientsOfAMimeMessage() {
+    String written =
+        "Subject: é $1\r\nto: x" + customer + ",\r\n Ani <%s>\r\n%s\r\nTo: " + customer + "\r\n";
+    Response email =
+        send("'reference': 7, " + mime(written.formatted(customer.toUpperCase(Locale.ROOT), "")));
+    shop.report("/emails/" + email.text("id") + "/recipients", "{'to': 'budi@example.com'}");
+
+    shop.post("/erasures/former-only", "{\"address\": \"" + customer + "\"}", Shop.operator());
+
+    String erased = "x".repeat(customer.length());
+    assertThat(mimeOf(email).body())
+        .isEqualTo(written.formatted(erased, "X-Kabar-Envelope-To: " + erased + "\r\n"));
+  }
+
+  @Test
   void largestMimeMessageFitsInARequestAndARow() {
     String largest =
         ("Subject: a\n\n" + ("x".repeat(75) + "?\n").repeat(100_000))
