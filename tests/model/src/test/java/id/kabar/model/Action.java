@@ -183,6 +183,14 @@ enum Action {
   MESSAGE_FOR_ORDER(Theme.REQUESTS, 2),
   /** The same key with other content. */
   MESSAGE_REWRITTEN(Theme.REQUESTS, 2),
+  /** Here and below, the message is a whole email. */
+  MIME_PRIVATE(Theme.REQUESTS, 1),
+  MIME_BULK(Theme.REQUESTS, 1),
+  MIME_SECRET(Theme.REQUESTS, 1),
+  MIME_WITH_REFERENCE(Theme.REQUESTS, 2),
+  MIME_BCC_COPY(Theme.REQUESTS, 2),
+  MIME_FOR_ORDER(Theme.REQUESTS, 3),
+  MIME_REWRITTEN(Theme.REQUESTS, 1),
   /** Of a brand that has no folder before {@link #ADD_BRAND}. */
   PAY_FOR_NEW_BRAND(Theme.REQUESTS, 2),
   ADD_BRAND(Theme.REQUESTS, 1),

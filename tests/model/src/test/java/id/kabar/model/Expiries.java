@@ -74,11 +74,12 @@ final class Expiries {
   /** Limit: it searches the tables, because no route could prove this. */
   private void checkStores(Report report) {
     String token = tokenOf(report);
+    List<String> traces = Stream.concat(Stream.of(token), MimeMessages.base64Of(report)).toList();
     // The scheduled tasks have run within this time.
     boolean deleted = isExpired(report, world.time.instant().minusSeconds(60));
     List<String> tables =
         Stream.of(world.shopDatabase, world.orders, world.notifications)
-            .flatMap(database -> database.tablesWith(List.of(token)).stream())
+            .flatMap(database -> database.tablesWith(traces).stream())
             .toList();
     Guarantee.SECRET_IS_KEPT.require(
         deleted

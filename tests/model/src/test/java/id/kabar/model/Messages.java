@@ -58,18 +58,19 @@ final class Messages {
     return report;
   }
 
-  /** Repeats the key of a message that Kabar has, with other content. */
-  void rewrite(Step step, Consumer<Report> entrance) {
+  /** Repeats the key of a message that Kabar has, with other content in the given form. */
+  void rewrite(Step step, boolean asMime, Consumer<Report> entrance) {
     step.pick(all().reversed().stream().filter(each -> each.state == State.RECORDED).toList())
         .ifPresent(
             report -> {
-              Object first = report.body.put("message", contentOf(report, "second"));
-              entrance.accept(report);
-              report.body.put("message", first);
+              Map<String, Object> first = Map.copyOf(report.body);
+              report.body.put("message", contentOf(report, "second"));
+              entrance.accept(asMime ? MimeMessages.write(report, "second", "bulk") : report);
+              report.body.putAll(first);
             });
   }
 
-  private static Map<String, String> contentOf(Report report, String version) {
+  static Map<String, String> contentOf(Report report, String version) {
     String text = tokenOf(report) + " " + version + " {{data.name}}";
     return Map.of(
         "subject", report.email + "/" + text, "text", text, "html", "<p>" + text + "</p>");
@@ -95,7 +96,7 @@ final class Messages {
     Email email = message.content();
     Guarantee.MESSAGE_ARRIVES_AS_WRITTEN.require(
         Map.of("subject", email.subject(), "text", email.text(), "html", email.html())
-                .equals(report.body.get("message"))
+                .equals(contentOf(report, "first"))
             && email.attachments().stream()
                 .map(file -> new String(file.content(), UTF_8))
                 .toList()
@@ -107,6 +108,8 @@ final class Messages {
     Guarantee.MESSAGE_STAYS_PRIVATE.require(
         !isPrivate(report) || email.to().equals(report.text("to")),
         () -> report + " went to " + email.to());
+    MimeMessages.check(
+        message, report, !world.relay.eventsOf(report.email).contains(message.key()));
   }
 
   void checkKafka() {

@@ -61,7 +61,16 @@ final class Privacy {
                     each,
                     each.type == Report.Type.ERASURE
                         ? Set.of()
-                        : Set.of("kabar_outbox", "dead_letter")));
+                        : tablesThatRegainAFormerAddress(each.customer)));
+  }
+
+  /** Limit: it also returns with a MIME message that Kabar may have recorded after the erasure. */
+  private Set<String> tablesThatRegainAFormerAddress(Customer customer) {
+    return shop.sharingAnAddressWith(customer).stream()
+            .flatMap(each -> each.reports.stream())
+            .anyMatch(MimeMessages::isMime)
+        ? Set.of("kabar_outbox", "dead_letter", "attachment")
+        : Set.of("kabar_outbox", "dead_letter");
   }
 
   /** Limit: it searches the tables of all three databases, because no route could prove this. */
@@ -83,6 +92,7 @@ final class Privacy {
       data.addAll(List.of(customer.marker(), customer.mailbox("friend")));
       data.addAll(customer.addresses());
       data.addAll(customer.redirects.keySet());
+      customer.reports.stream().flatMap(MimeMessages::base64Of).forEach(data::add);
     } else {
       data.add(erasure.text("address"));
     }

@@ -212,13 +212,27 @@ final class Run {
       case REQUEST_SECRET_BY_INVALID_ROW ->
           entrances.insertInvalid(guarantees.expiries.secret(true, step));
       case MESSAGE_PRIVATE -> reportForNewCustomer(step, guarantees.messages::write);
-      case MESSAGE_SECRET ->
-          entrances.report(
-              Messages.withContent(guarantees.expiries.secret(step.target() == 2, step)));
+      case MESSAGE_SECRET -> entrances.report(secretMessage(step));
       case MESSAGE_WITH_REFERENCE -> reportForNewCustomer(step, guarantees.messages::withReference);
       case MESSAGE_TO_STAFF -> reportForNewCustomer(step, guarantees.messages::toStaff);
       case MESSAGE_FOR_ORDER -> report(step, Customer::hasOrder, guarantees.messages::write);
-      case MESSAGE_REWRITTEN -> guarantees.messages.rewrite(step, entrances::report);
+      case MESSAGE_REWRITTEN -> guarantees.messages.rewrite(step, false, entrances::report);
+      case MIME_PRIVATE ->
+          reportForNewCustomer(step, each -> MimeMessages.of(guarantees.messages.write(each)));
+      case MIME_BULK ->
+          reportForNewCustomer(
+              step, each -> MimeMessages.withBulkHeader(guarantees.messages.write(each)));
+      case MIME_SECRET -> entrances.report(MimeMessages.withBulkHeader(secretMessage(step)));
+      case MIME_WITH_REFERENCE ->
+          reportForNewCustomer(
+              step, each -> MimeMessages.withBulkHeader(guarantees.messages.withReference(each)));
+      case MIME_BCC_COPY ->
+          reportForNewCustomer(
+              step, each -> MimeMessages.bccCopy(guarantees.messages.withReference(each)));
+      case MIME_FOR_ORDER ->
+          report(
+              step, Customer::hasOrder, each -> MimeMessages.of(guarantees.messages.write(each)));
+      case MIME_REWRITTEN -> guarantees.messages.rewrite(step, true, entrances::report);
       case REPEAT_REPORTS -> pick(step, _ -> true).ifPresent(this::repeatReports);
       case READ_TABLE -> entrances.readTable();
       case READ_TABLE_WHILE_SENDING -> entrances.readTableWhile(() -> sender.send(Response.ACCEPT));
@@ -375,6 +389,10 @@ final class Run {
 
   private void reportForNewCustomer(Step step, Function<Customer, Report> commit) {
     entrances.report(commit.apply(shop.newCustomer(step.target() == 2)));
+  }
+
+  private Report secretMessage(Step step) {
+    return Messages.withContent(guarantees.expiries.secret(step.target() == 2, step));
   }
 
   private void pay() {

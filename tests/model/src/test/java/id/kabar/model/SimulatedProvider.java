@@ -1,12 +1,16 @@
 package id.kabar.model;
 
 import id.kabar.model.Faults.Fault;
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
-import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.provider.Stage;
+import id.kabar.support.mime.RawMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Records every email that it accepts. With idempotency keys, it keeps each for a day. */
-final class SimulatedProvider implements EmailProvider {
+final class SimulatedProvider implements RawEmailProvider {
 
   private static final Duration KEY_LIFETIME = Duration.ofDays(1);
 
@@ -28,7 +32,9 @@ final class SimulatedProvider implements EmailProvider {
     LOST
   }
 
-  record Message(String id, UUID key, EmailName email, Email content, Instant at) {}
+  /** {@code mime} is null unless the email came in that format. */
+  record Message(
+      String id, UUID key, EmailName email, Email content, RawMessage mime, Instant at) {}
 
   private final Clock clock;
   private final List<Message> accepted = new ArrayList<>();
@@ -97,6 +103,16 @@ final class SimulatedProvider implements EmailProvider {
 
   @Override
   public String send(UUID key, Email email) {
+    return receive(key, email, null);
+  }
+
+  @Override
+  public String sendRaw(UUID key, RawEmail email, Handover handover) {
+    handover.begin();
+    return receive(key, MimeConverter.forStaff(email), email.message());
+  }
+
+  private String receive(UUID key, Email email, RawMessage mime) {
     duringCall.run();
     Response response = next;
     next = Response.ACCEPT;
@@ -105,7 +121,7 @@ final class SimulatedProvider implements EmailProvider {
             .filter(each -> keys && each.key().equals(key))
             .filter(each -> each.at().plus(KEY_LIFETIME).isAfter(clock.instant()))
             .findFirst()
-            .orElseGet(() -> accept(key, email, response));
+            .orElseGet(() -> accept(key, email, mime, response));
     if (response == Response.LOST) {
       faults.put(message.email(), Fault.CALL_INTERRUPTED);
       throw new EmailNotSent(
@@ -114,7 +130,7 @@ final class SimulatedProvider implements EmailProvider {
     return message.id();
   }
 
-  private Message accept(UUID key, Email email, Response response) {
+  private Message accept(UUID key, Email email, RawMessage mime, Response response) {
     if (response == Response.REJECT) {
       faults.put(EmailName.parse(email.subject()), Fault.REJECTED);
       throw new EmailNotSent(
@@ -126,6 +142,7 @@ final class SimulatedProvider implements EmailProvider {
             key,
             EmailName.parse(email.subject()),
             email,
+            mime,
             clock.instant());
     accepted.add(message);
     return message;
