@@ -93,7 +93,8 @@ class RollingUpgradeIT {
   /** {@link UpgradeIT} covers the messages that wait in the released version's inbox. */
   @Test
   void eitherVersionSendsTheMessagesOfTheOtherOnceAndUnchanged(@TempDir Path templates)
-      throws IOException {
+      throws IOException, SQLException {
+    Path today = Checkout.find().sources();
     Path note = Files.createDirectories(templates.resolve("en/note"));
     Files.writeString(note.resolve("subject.txt"), "From the template");
     Files.writeString(note.resolve("body.txt"), "It needs no data.");
@@ -105,6 +106,8 @@ class RollingUpgradeIT {
     stack.wipe();
     stack.start();
     try (Kabar kabar = new Kabar(stack)) {
+      var mime = new MimeBesideRelease(kabar);
+      mime.assertReleasedOrderServiceRejectsThem();
       requestNotes(kabar, "before");
       assertNotesArrive(kabar, "before");
 
@@ -115,24 +118,41 @@ class RollingUpgradeIT {
       Kabar.patiently("four emails in the inbox")
           .until(() -> notifications.get("/provider").required("waiting").asInt() == 4);
 
-      stack.with(ORDER_SERVICE, Checkout.find().sources()).with(NOTIFICATION_SERVICE, released);
-      List<ServerProcess> exchanged =
-          List.of(stack.instance(Kabar.ORDER_SERVICE), stack.instance(Kabar.NOTIFICATION));
-      ServerProcess.stopAll(exchanged);
-      exchanged.forEach(ServerProcess::launch);
-      exchanged.forEach(ServerProcess::awaitReady);
+      exchange(stack, today, released);
       assertThat(kabar.provider().acceptedInAll()).isEqualTo(4);
       kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "the exchange"));
+      mime.requestBesideReleasedNotificationService();
       requestNotes(kabar, "after");
 
       assertNotesArrive(kabar, "waiting");
       assertNotesArrive(kabar, "after");
+
+      mime.letTwoExpire();
+      exchange(stack, released, today);
+      mime.assertReleasedOrderServiceRemovesTheirContent();
+      requestNotes(kabar, "back");
+      assertNotesArrive(kabar, "back");
+      assertThat(kabar.provider().acceptedInAll()).isEqualTo(16);
+
+      stack.with(ORDER_SERVICE, today).instance(Kabar.ORDER_SERVICE).stop();
+      stack.start(Kabar.ORDER_SERVICE);
+      mime.assertTheOthersArrive();
       kabar.awaitConsumed();
-      assertThat(kabar.provider().acceptedInAll()).isEqualTo(12);
-      assertThat(kabar.provider().latest(12))
+      int all = 16 + MimeBesideRelease.KEPT.size();
+      assertThat(kabar.provider().acceptedInAll()).isEqualTo(all);
+      assertThat(kabar.provider().latest(all))
           .as("requests that the provider recognized as duplicates")
           .allMatch(email -> email.required("repeats").asInt() == 0);
     }
+  }
+
+  private static void exchange(LocalStack stack, Path orders, Path notifications) {
+    stack.with(ORDER_SERVICE, orders).with(NOTIFICATION_SERVICE, notifications);
+    List<ServerProcess> exchanged =
+        List.of(stack.instance(Kabar.ORDER_SERVICE), stack.instance(Kabar.NOTIFICATION));
+    ServerProcess.stopAll(exchanged);
+    exchanged.forEach(ServerProcess::launch);
+    exchanged.forEach(ServerProcess::awaitReady);
   }
 
   private static void requestNotes(Kabar kabar, String batch) {
