@@ -69,6 +69,7 @@ final class MimeBesideRelease {
       patiently("no subject or body of " + name)
           .until(() -> kabar.databases().columnsWith("content-" + name), List::isEmpty);
     }
+    erase("secret"); // its event still has the real expiry, and would wait for that hour
     assertThat(
             kabar
                 .shop()
