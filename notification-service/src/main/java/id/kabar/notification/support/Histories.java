@@ -59,7 +59,7 @@ class Histories {
     this.summaries = summaries;
   }
 
-  /** Whoever may act on an email may see its subject. */
+  /** A role that may act on an email may see its subject. */
   OrderHistory afterAction(UUID subjectId) {
     return find(subjectId, false, true).orElseThrow();
   }

@@ -181,7 +181,7 @@ class MailTransportsIT {
     return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
   }
 
-  /** Each migration creates the table anew, and the tests then use the second one. */
+  /** Each migration creates the table again, and the tests then use the second one. */
   private void runFrameworkTests(ExampleDatabase database) throws Exception {
     Map<String, String> environment = environment(database);
     database.owner().execute("drop table kabar_outbox");
