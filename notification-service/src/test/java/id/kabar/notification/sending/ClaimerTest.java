@@ -103,10 +103,10 @@ class ClaimerTest {
           SMALL_BULK LARGE_BULK,             7,  true,  100
           """)
   void bulkGetsOneTurnInTenAndAllUnusedTurns(String due, int turns, boolean limited, int bulk) {
-    when(rateLimit.isEnabled()).thenReturn(limited);
+
     Set<Lane> backlog = Stream.of(due.split(" ", -1)).map(Lane::valueOf).collect(toSet());
 
-    List<Lane> served = serve(backlog, turns, 120).subList(20, 120);
+    List<Lane> served = serve(backlog, turns, 120, limited).subList(20, 120);
 
     assertThat(served).containsAll(backlog).filteredOn(Lane::isBulk).hasSize(bulk);
   }
@@ -133,11 +133,16 @@ class ClaimerTest {
 
   /** Polls endless backlogs until that many emails are claimed, and returns their lanes. */
   private List<Lane> serve(Set<Lane> backlog, int turnsPerPoll, int emails) {
+    return serve(backlog, turnsPerPoll, emails, false);
+  }
+
+  private List<Lane> serve(Set<Lane> backlog, int turnsPerPoll, int emails, boolean limited) {
+    when(rateLimit.isEnabled()).thenReturn(limited);
     var free = new AtomicInteger();
     List<ClaimedEmail> served = new ArrayList<>();
     when(claims.dueLanes()).thenReturn(backlog);
     when(rateLimit.slotsWithin(any())).thenAnswer(_ -> free.get());
-    doAnswer(_ -> rateLimit.isEnabled() ? 100 : free.get()).when(dispatcher).freeCapacity(any());
+    doAnswer(_ -> limited ? 100 : free.get()).when(dispatcher).freeCapacity(any());
     doAnswer(
             call -> {
               ClaimRequest request = call.getArgument(0);

@@ -106,15 +106,15 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
   /** A range of the parsed array, which knows its offsets. */
   public static final class Slice extends SharedByteArrayInputStream {
 
-    private final int start;
+    private final int first;
 
-    private Slice(byte[] message, int start, int end) {
-      super(message, start, Math.max(0, end - start));
-      this.start = start;
+    private Slice(byte[] message, int first, int end) {
+      super(message, first, Math.max(0, end - first));
+      this.first = first;
     }
 
     public int start() {
-      return start;
+      return first;
     }
 
     public int end() {
@@ -123,15 +123,15 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
 
     @Override
     public InputStream newStream(long from, long to) {
-      return new Slice(buf, start + (int) from, to == -1 ? count : start + (int) to);
+      return new Slice(buf, first + (int) from, to == -1 ? count : first + (int) to);
     }
 
     private int bytesBeforeEmptyLine() {
-      int i = start;
-      while (i < count && !(buf[i] == '\r' && (i == start || buf[i - 1] == '\n'))) {
+      int i = first;
+      while (i < count && !(buf[i] == '\r' && (i == first || buf[i - 1] == '\n'))) {
         i++;
       }
-      return i - start;
+      return i - first;
     }
   }
 
