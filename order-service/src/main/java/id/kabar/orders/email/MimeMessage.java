@@ -7,6 +7,7 @@ import id.kabar.support.mime.RawMessage;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,20 +39,31 @@ public record MimeMessage(
 
   /** Whom a Cc or Bcc copy is about: the first valid address of To, unless To has the recipient. */
   public Optional<EmailAddress> customerOfCopyTo(@Nullable EmailAddress recipient) {
-    List<EmailAddress> named =
-        mime.addresses("To").stream().flatMap(it -> ifValid(it.getAddress())).toList();
+    List<EmailAddress> named = addresses("To").toList();
     return recipient != null && named.stream().anyMatch(recipient::isSameMailbox)
         ? Optional.empty()
         : named.stream().findFirst();
+  }
+
+  private Stream<EmailAddress> addresses(String header) {
+    return mime.addresses(header).stream().flatMap(it -> ifValid(it.getAddress()));
   }
 
   private static Stream<EmailAddress> ifValid(String address) {
     return Stream.ofNullable(new Fields().read("To", address, EmailAddress::readStored));
   }
 
-  /** The stored bytes. By their recipient, notification-service detects a change of address. */
-  byte[] bytesFor(@Nullable EmailAddress to) {
+  /**
+   * The stored bytes. By their recipient, notification-service detects a change of address. An
+   * email that names an erased address loses its recipients, so it is sent with only the current
+   * one in To.
+   */
+  byte[] bytesFor(@Nullable EmailAddress to, Predicate<EmailAddress> erased) {
     RawMessage kept = mime.without(NOT_STORED.asMatchPredicate());
+    Stream<EmailAddress> named = Stream.of("To", "Cc").flatMap(this::addresses);
+    if (Stream.concat(Stream.ofNullable(to), named).anyMatch(erased)) {
+      return kept.without("To").without("Cc").toBytes();
+    }
     return (to == null ? kept : kept.with(RawMessage.ENVELOPE_TO, to.forMailServers().value()))
         .toBytes();
   }

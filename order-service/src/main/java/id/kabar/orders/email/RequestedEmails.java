@@ -147,7 +147,9 @@ class RequestedEmails {
     publisher.append(
         email.toEvent(order),
         origin,
-        (email.isErased(order) || (request.isSecret() && expired)) ? null : request.content());
+        (email.isErased(order) || (request.isSecret() && expired))
+            ? null
+            : request.content(address -> order != null && order.hasErased(address)));
     return AcceptedEmail.of(email, order, warnings);
   }
 

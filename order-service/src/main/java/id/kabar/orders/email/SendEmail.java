@@ -13,6 +13,7 @@ import id.kabar.orders.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -153,11 +154,11 @@ record SendEmail(
   }
 
   /** What is stored beside the event. */
-  @Nullable NewAttachments content() {
-    return message == null ? attachments : NewAttachments.of(stored(message), attachments);
+  @Nullable NewAttachments content(Predicate<EmailAddress> erased) {
+    return message == null ? attachments : NewAttachments.of(stored(message, erased), attachments);
   }
 
-  NewAttachments.Message stored(NewMessage given) {
+  NewAttachments.Message stored(NewMessage given, Predicate<EmailAddress> erased) {
     Visibility visibility = Visibility.of(isSecret(), isPrivate());
     String subject = visibility.isConfidential() ? null : given.subject();
     // Some applications add List-Unsubscribe to every email, also to receipts and secrets.
@@ -167,7 +168,7 @@ record SendEmail(
           new NewAttachments.Message(MessageForm.FIELDS, it.json(), subject, null, bulk);
       case MimeMessage it ->
           new NewAttachments.Message(
-              MessageForm.MIME, it.bytesFor(to), subject, it.mime().messageId(), bulk);
+              MessageForm.MIME, it.bytesFor(to, erased), subject, it.mime().messageId(), bulk);
     };
   }
 

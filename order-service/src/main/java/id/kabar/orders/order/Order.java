@@ -397,6 +397,11 @@ public class Order implements Persistable<UUID> {
     return recipient.original().mailbox();
   }
 
+  /** Whether this is a former mailbox that was erased alone. */
+  public boolean hasErased(EmailAddress address) {
+    return recipient.hasOnlyDigestOf(address, identity().salt());
+  }
+
   /** Whether this is or was the order's mailbox. True for every address once it is erased. */
   public boolean hasHad(EmailAddress address) {
     return recipient.matches(address, identity().salt());

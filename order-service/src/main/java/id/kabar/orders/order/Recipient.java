@@ -36,6 +36,10 @@ record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
                     || ErasedAddress.matches(digest.stored(), each, salt));
   }
 
+  boolean hasOnlyDigestOf(EmailAddress address, String salt) {
+    return !isErased() && matches(address, salt) && all().noneMatch(address::isSameMailbox);
+  }
+
   Recipient correctedTo(EmailAddress address) {
     return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList());
   }

@@ -256,6 +256,22 @@ class MessagesIT {
   }
 
   @Test
+  void laterMimeMessageDoesNotBringAnErasedFormerAddressBack() {
+    shop.report(
+        "/payments",
+        "{'orderNumber': '%s', 'customerEmail': '%s', 'totalAmount': 5}",
+        key,
+        customer);
+    shop.report("/corrections", "{'orderNumber': '%s', 'customerEmail': 'budi@example.com'}", key);
+    shop.post("/erasures/former-only", "{\"address\": \"" + customer + "\"}", Shop.operator());
+
+    Response email =
+        send("'orderNumber': '" + key + "', " + mime("To: " + customer + "\nSubject: a\n\nb"));
+
+    assertThat(mimeOf(email).body()).isEqualTo("Subject: a\r\n\r\nb\r\n");
+  }
+
+  @Test
   void largestMimeMessageFitsInARequestAndARow() {
     String largest =
         ("Subject: a\n\n" + ("x".repeat(75) + "?\n").repeat(100_000))

@@ -145,7 +145,7 @@ class MimeReaderTest {
 
   private static NewAttachments.Message stored(String fields) {
     SendEmail request = read(fields);
-    return request.stored(request.message());
+    return request.stored(request.message(), _ -> false);
   }
 
   private static SendEmail read(String fields) {

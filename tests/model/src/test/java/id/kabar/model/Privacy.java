@@ -61,16 +61,7 @@ final class Privacy {
                     each,
                     each.type == Report.Type.ERASURE
                         ? Set.of()
-                        : tablesThatRegainAFormerAddress(each.customer)));
-  }
-
-  /** Limit: it also returns with a MIME message that Kabar may have recorded after the erasure. */
-  private Set<String> tablesThatRegainAFormerAddress(Customer customer) {
-    return shop.sharingAnAddressWith(customer).stream()
-            .flatMap(each -> each.reports.stream())
-            .anyMatch(MimeMessages::isMime)
-        ? Set.of("kabar_outbox", "dead_letter", "attachment")
-        : Set.of("kabar_outbox", "dead_letter");
+                        : Set.of("kabar_outbox", "dead_letter")));
   }
 
   /** Limit: it searches the tables of all three databases, because no route could prove this. */
