@@ -29,6 +29,9 @@ public final class MimeReader {
   private static final Pattern USUAL_HEADER =
       Pattern.compile("(?i)From|To|Cc|Bcc|Subject|Date|Message-ID|MIME-Version|Content-Type");
 
+  /** As a shell's echo writes it. The whole email would pass for one header. */
+  private static final Pattern ESCAPED_LINE_END = Pattern.compile(".*\\\\n(\\\\r)?\\\\n");
+
   private static final Pattern BASE64 = Pattern.compile("[\\w+/-]{16}[\\w+/=\\r\\n-]*");
 
   private MimeReader() {}
@@ -72,7 +75,9 @@ public final class MimeReader {
           RawMessage.parse(
               skipped == 0 ? bytes : Arrays.copyOfRange(bytes, skipped, bytes.length),
               MAX_HEADER_BYTES);
-      if (email.names().stream().anyMatch(USUAL_HEADER.asMatchPredicate())) {
+      if (email.names().size() == 1 && ESCAPED_LINE_END.matcher(start).lookingAt()) {
+        fault = "it has a backslash and an n in place of each line end";
+      } else if (email.names().stream().anyMatch(USUAL_HEADER.asMatchPredicate())) {
         return new MimeMessage(email);
       }
     } catch (IllegalArgumentException malformed) {

@@ -66,6 +66,7 @@ class MimeReaderTest {
         arguments(mime("\n<html>z0ne"), "it is HTML"),
         arguments(mime("%PDF-1.7\nz0ne"), "it is a PDF"),
         arguments(mime("U3ViamVjdDogejBuZQoKYQ=="), "encoded twice"),
+        arguments(mime("Subject: a\\n\\nz0ne\n"), "in place of each line end"),
         arguments(mime("Code: z0ne"), "does not start with headers"),
         arguments(mime("Subject: a\nDear z0ne"), "an empty line must precede the body"),
         arguments(mime("To: z0ne\n".repeat(30_000)), "within 262144 bytes"));
