@@ -54,7 +54,8 @@ final class SmtpEndpoint implements AutoCloseable {
             .authenticationHandlerFactory(
                 new EasyAuthenticationHandlerFactory((user, password, context) -> {}))
             .maxMessageSize(LargeEmails.MAX_BYTES)
-            .messageHandlerFactory(_ -> new Transaction())
+            .messageHandlerFactory(
+                context -> new Transaction(((org.subethamail.smtp.server.Session) context)::quit))
             .build();
   }
 
@@ -70,7 +71,7 @@ final class SmtpEndpoint implements AutoCloseable {
     }
   }
 
-  private void receive(String to, byte[] data) throws RejectException {
+  private void receive(String to, byte[] data, Runnable hangUp) throws RejectException {
     Optional<Fault> fault = faults.striking(to);
     if (fault.isPresent() && fault.get().preventsDelivery()) {
       reject(fault.get());
@@ -88,6 +89,9 @@ final class SmtpEndpoint implements AutoCloseable {
       throw new DropConnectionException(421, "Shutting down");
     }
     if (fault.isPresent() && !fault.get().mode().isOnlySlow()) {
+      if (fault.get().mode() != Fault.Mode.STATUS) {
+        hangUp.run(); // a 421 would state that the email was not accepted
+      }
       reject(fault.get());
     }
   }
@@ -190,7 +194,12 @@ final class SmtpEndpoint implements AutoCloseable {
   /** One SMTP transaction. A message's size is unknown in advance, so large ones take turns. */
   private final class Transaction implements MessageHandler {
 
+    private final Runnable hangUp;
     private String to = "";
+
+    Transaction(Runnable hangUp) {
+      this.hangUp = hangUp;
+    }
 
     @Override
     public void from(String sender) {}
@@ -210,7 +219,7 @@ final class SmtpEndpoint implements AutoCloseable {
         if (data.transferTo(OutputStream.nullOutputStream()) > 0) {
           throw new RejectException(552, "5.3.4 An email must not exceed 16 MiB");
         }
-        receive(to, message);
+        receive(to, message, hangUp);
       }
       return null;
     }

@@ -43,6 +43,9 @@ class SmtpEndpointTest {
       assertThatThrownBy(() -> send(port)).hasMessageContaining("451");
       caller.givenFault("{'mode': 'status', 'status': 422}");
       assertThatThrownBy(() -> send(port)).hasMessageContaining("554");
+      caller.givenFault("{'mode': 'reset', 'afterAccepting': true}");
+      assertThatThrownBy(() -> send(port)).hasMessageNotContaining("421");
+      assertThat(caller.inbox("?key=event-1").get("accepted").asInt()).isEqualTo(3);
     }
   }
 
