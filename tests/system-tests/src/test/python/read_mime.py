@@ -1,6 +1,7 @@
 """Replaces each MIME message in a JSON file of rows by the bodies and files that Python's parser finds in it."""
 
 import email
+import email.message
 import email.policy
 import json
 import sys
@@ -9,11 +10,21 @@ from pathlib import Path
 from typing import Any
 
 
+def text_of(part: email.message.EmailMessage) -> str:
+    try:
+        return str(part.get_content())
+    except LookupError:  # Kabar reads an unknown charset as UTF-8
+        part.set_param("charset", "utf-8")
+        return str(part.get_content())
+
+
 def as_fields(mime: bytes) -> dict[str, Any]:
     message: Any = email.message_from_bytes(mime, policy=email.policy.default)
     bodies = {"text": message.get_body(["plain"]), "html": message.get_body(["html"])}
-    fields = {name: part.get_content() for name, part in bodies.items() if part} | {"subject": message["Subject"] or ""}
+    fields = {name: text_of(part) for name, part in bodies.items() if part} | {"subject": message["Subject"] or ""}
     files = [part.get_payload(decode=True) for part in message.iter_attachments()]
+    if "html" not in fields and len(fields.get("text", "")) > 1024 * 1024:
+        files.append(fields.pop("text").encode())  # an API gets the whole of so long a text as a file
     return {
         "fields": {name: text for name, text in fields.items() if text.strip()},
         "files": [b64encode(content).decode() for content in files if content],
