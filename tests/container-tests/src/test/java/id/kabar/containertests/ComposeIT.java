@@ -198,8 +198,22 @@ class ComposeIT {
     IntStream.range(0, 1030)
         .parallel()
         .forEach(key -> shop.sendMessage(key, key < 1000 ? 100_000 : 1_040_000));
-    IntStream.range(0, 30).parallel().forEach(shop::sendLargestMime);
-    messages += 1060;
+    messages += 1030;
+
+    drainWithoutACrash(paid);
+  }
+
+  @Test
+  @Order(1) // with the JVM options as delivered
+  @OnlyInProof(
+      name = "containers",
+      coveredBy = {"MessagesIT", "LanesIT"})
+  void backlogOfTheLargestMimeMessagesFitsTheMemoryLimits() {
+    int paid = stack.verdict().figures().payments();
+
+    stack.run(List.of("stop", "notification-service"));
+    IntStream.range(0, 30).parallel().forEach(stack.shop()::sendLargestMime);
+    messages += 30;
 
     drainWithoutACrash(paid);
   }
