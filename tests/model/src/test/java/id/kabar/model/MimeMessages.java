@@ -15,36 +15,6 @@ final class MimeMessages {
 
   private static final String ARCHIVE = "archive@example.com";
 
-  private static final String EMAIL =
-      """
-      From: webmaster@localhost
-      To: %s
-      Cc: sales@example.com
-      Bcc: %s
-      Subject: %s
-      Date: Tue, 1 Dec 2026 10:00:00 +0700
-      Message-ID: <%sid-%s@shop.example>
-      Precedence: %s
-      Content-Type: multipart/mixed; boundary=files
-
-      --files
-      Content-Type: multipart/alternative; boundary=bodies
-
-      --bodies
-
-      %s
-      --bodies
-      Content-Type: text/html
-
-      %s
-      --bodies--
-      --files
-      Content-Disposition: attachment; filename=%s.txt
-
-      %s
-      --files--
-      """;
-
   /** The headers that may differ from those written. */
   private static final List<String> ADAPTED =
       List.of("From", "To", "Cc", "Bcc", "Date", "Message-ID", "X-Kabar-Event-Id");
@@ -71,17 +41,45 @@ final class MimeMessages {
     Map<String, String> content = Messages.contentOf(report, version);
     Customer customer = report.customer;
     String email =
-        EMAIL.formatted(
-            customer.address(),
-            ARCHIVE,
-            content.get("subject"),
-            customer.marker(),
-            report.position(),
-            precedence,
-            content.get("text"),
-            content.get("html"),
-            Expiries.tokenOf(report),
-            customer.marker());
+        """
+      From: webmaster@localhost
+      To: %s
+      Cc: sales@example.com
+      Bcc: %s
+      Subject: %s
+      Date: Tue, 1 Dec 2026 10:00:00 +0700
+      Message-ID: <%sid-%s@shop.example>
+      Precedence: %s
+      Content-Type: multipart/mixed; boundary=files
+
+      --files
+      Content-Type: multipart/alternative; boundary=bodies
+
+      --bodies
+
+      %s
+      --bodies
+      Content-Type: text/html
+
+      %s
+      --bodies--
+      --files
+      Content-Disposition: attachment; filename=%s.txt
+
+      %s
+      --files--
+      """
+            .formatted(
+                customer.address(),
+                ARCHIVE,
+                content.get("subject"),
+                customer.marker(),
+                report.position(),
+                precedence,
+                content.get("text"),
+                content.get("html"),
+                Expiries.tokenOf(report),
+                customer.marker());
     report.body.remove("attachments");
     report.body.put(
         "message", Map.of("mime", Base64.getEncoder().encodeToString(email.getBytes(UTF_8))));
