@@ -20,13 +20,13 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replays rows that the plugin of examples/woocommerce and that of 0.4.0 wrote in WooCommerce
+ * Replays rows that the plugin of integrations/woocommerce and that of 0.4.0 wrote in WooCommerce
  * 10.7.0. Each file is the output of {@code select type, payload from kabar_outbox order by id}.
  */
 @WholeService
 class WooCommerceExampleIT {
 
-  private static final Path EXAMPLE = Path.of("../examples/woocommerce");
+  private static final Path EXAMPLE = Path.of("../integrations/woocommerce");
 
   /** Shops still run the plugin of 0.4.0, which reports orders. */
   private static final Path REPORTS = Path.of("src/test/resources/woocommerce-rows.tsv");
