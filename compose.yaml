@@ -53,7 +53,7 @@ services:
     image: kabar/email-stub:0.6.0
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
-      EMAIL_STUB_JOURNAL: /data/journal # keeps emails and idempotency keys across restarts
+      EMAIL_STUB_JOURNAL: /data/journal # keeps the idempotency keys across restarts, but not the emails' content
     volumes: ["email-stub:/data"]
     networks: [provider]
     ports: ["127.0.0.1:${EMAIL_STUB_PORT:-8089}:8089"]

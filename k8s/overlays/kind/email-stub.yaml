@@ -26,7 +26,7 @@ spec:
           image: kabar/email-stub:0.6.0
           ports:
             - {name: http, containerPort: 8089}
-          env: # the journal keeps emails and idempotency keys across restarts
+          env: # the journal keeps the idempotency keys across restarts, but not the emails' content
             - {name: EMAIL_STUB_JOURNAL, value: /data/journal}
           startupProbe:
             httpGet: &healthy {path: /__admin/health, port: http}

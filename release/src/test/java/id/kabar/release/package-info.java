@@ -1,4 +1,4 @@
-/** Tries what a user does who has just heard of Kabar: install it and have one order mailed. */
+/** Tests the release archive: its installation, and backup, upgrade and restore on one server. */
 @NullMarked
 package id.kabar.release;
 

@@ -1,6 +1,6 @@
 /**
- * What all services share: who may operate them, from where, and how a customer's address is found
- * in stored data. What an operator can do is in the services.
+ * Authenticates the operators of all services, and finds a customer's address in stored data. The
+ * operators' routes are in the services.
  */
 @NullMarked
 package id.kabar.operators;

@@ -1,4 +1,8 @@
-/** The event as it arrives. What is made of it lives elsewhere. */
+/**
+ * The values that the other packages read from an event: its ids and type ({@code Envelope}), its
+ * payload ({@code StoredEvent}), what its email is made from ({@code Content}), and the report
+ * behind it ({@code ReportKey}). The package {@code content} composes the email.
+ */
 @NullMarked
 package id.kabar.notification.event;
 

@@ -1,4 +1,4 @@
-/** Detects that the ledger went back in time, and puts the affected emails in doubt. */
+/** Detects that the ledger has lost records, and marks the emails that may have been sent. */
 @NullMarked
 package id.kabar.notification.ledger;
 

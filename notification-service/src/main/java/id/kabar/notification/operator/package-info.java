@@ -1,4 +1,7 @@
-/** Who may use the operators' port, and how errors look on it. What can be done lives elsewhere. */
+/**
+ * Sign-in, sessions, roles and error responses of the operator port. The routes for emails and dead
+ * letters are in {@code support}.
+ */
 @NullMarked
 package id.kabar.notification.operator;
 

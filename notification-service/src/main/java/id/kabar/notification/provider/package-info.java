@@ -1,6 +1,6 @@
 /**
- * The interface of email providers, and one subpackage per protocol. A provider reports what
- * happened; the package {@code delivery} decides what follows.
+ * The interface of email providers, and one subpackage per protocol. A provider reports the result
+ * of a call; {@code sending.failure} decides what follows.
  */
 @NullMarked
 package id.kabar.notification.provider;

@@ -1,6 +1,6 @@
 /**
- * Collects what providers know about emails, from webhooks and message searches. The formats are in
- * {@code provider}, the state changes in {@code store}.
+ * Collects delivery reports from webhooks and message searches. The formats are in {@code
+ * provider}, and {@code inbox.Results} changes the emails' states.
  */
 @NullMarked
 package id.kabar.notification.webhooks;

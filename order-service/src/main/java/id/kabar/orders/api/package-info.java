@@ -1,6 +1,7 @@
 /**
- * The manners of the HTTP API, whatever it is about: bounded bodies, headers, and every refusal an
- * application/problem+json of a stable type.
+ * What all routes share: limits on bodies and concurrent requests, the reading, repair and
+ * validation of JSON fields ({@code RequestReader}), and errors as application/problem+json with a
+ * stable type ({@code Problem}). The controllers are in the features' packages.
  */
 @NullMarked
 package id.kabar.orders.api;

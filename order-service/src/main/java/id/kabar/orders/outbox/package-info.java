@@ -1,7 +1,7 @@
 /**
- * Takes events in the transaction of the change they tell of. It knows nothing of orders and
- * nothing of Kafka: moving committed events there is the business of outbox-relay, and of another
- * process.
+ * Appends an event to {@code outbox_event} in the caller's transaction ({@code Outbox}), and wakes
+ * the relays after the commit ({@code WakeUpNotifier}). outbox-relay publishes the events to Kafka.
+ * The shop's own table belongs to {@code shopoutbox}.
  */
 @NullMarked
 package id.kabar.orders.outbox;

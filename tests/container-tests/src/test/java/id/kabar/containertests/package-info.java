@@ -1,7 +1,6 @@
 /**
- * Runs the images as {@code compose.yaml} and the manifests in {@code k8s} say, and holds the
- * manifests against what the services and Kubernetes really know. What needs a Docker engine or
- * kubectl is skipped where there is none, with a sentence that says so.
+ * Runs the images as {@code compose.yaml} and {@code k8s} configure them, and validates the
+ * manifests. A test is skipped with a message if it lacks Docker or kubectl.
  */
 @NullMarked
 package id.kabar.containertests;

@@ -1,6 +1,6 @@
 /**
- * Journeys and crashes on the real processes of the local stack. Each test leaves a whole stack and
- * a clean history behind.
+ * End-to-end and crash tests on the processes of the local stack. Each test leaves all processes
+ * running, and a history without violations.
  */
 @NullMarked
 package id.kabar.systemtests;

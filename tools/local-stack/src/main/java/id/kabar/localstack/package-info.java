@@ -1,7 +1,6 @@
 /**
- * Kabar on one machine without Docker: its services, PostgreSQL and Kafka, each as a process of its
- * own, wired together, started in order, broken and started again. The {@code kabar} command and
- * the system tests stand on this.
+ * Runs the services, PostgreSQL and Kafka as processes of one machine, without Docker, for the
+ * {@code kabar} command and the system tests.
  */
 @NullMarked
 package id.kabar.localstack;

@@ -1,7 +1,6 @@
 /**
- * PostgreSQL, Kafka and any other server as a real process of the operating system: started,
- * stopped, killed, frozen and found again. The roles and databases that Kabar needs are made here;
- * what its services are is not known here.
+ * Starts, stops, kills and freezes PostgreSQL, Kafka and other servers as processes, and creates
+ * Kabar's roles and databases. It does not depend on the services.
  */
 @NullMarked
 package id.kabar.localstack.servers;

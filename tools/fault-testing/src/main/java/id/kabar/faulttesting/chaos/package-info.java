@@ -1,7 +1,6 @@
 /**
- * Experiments on a new stack while customers buy: {@link id.kabar.faulttesting.chaos.ChaosRun}
- * breaks it at random, from a seed, and {@link id.kabar.faulttesting.chaos.SoakRun} watches what it
- * takes. Then the history judges.
+ * Runs a new stack under load, and then checks its history. {@code ChaosRun} injects random faults
+ * from a seed, and {@code SoakRun} measures the growth of resource use.
  */
 @NullMarked
 package id.kabar.faulttesting.chaos;

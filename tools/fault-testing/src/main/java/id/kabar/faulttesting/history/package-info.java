@@ -1,6 +1,6 @@
 /**
- * Judges what a run of Kabar has left behind. It knows the tables, topics and the provider's inbox
- * from outside and shares no class with the services.
+ * Checks the guarantees after a run, by reading the tables, the topics and the provider's inbox. It
+ * shares no class with the services.
  */
 @NullMarked
 package id.kabar.faulttesting.history;
