@@ -12,10 +12,10 @@ final class Example
     public const RELEASED = __DIR__ . '/../../resources/released-transports/KabarTransport.php';
     public const PDF = "%PDF-1.7\n\xE2\xE3\xCF\xD3\n";
 
-    /** Returns the README's first code block in this language. */
-    public static function readmeBlock(string $language): string
+    /** Returns the README's PHP block that starts with these words. */
+    public static function readmeBlock(string $start): string
     {
-        preg_match("/```$language\n(.*?)```/s", file_get_contents(self::FOLDER . '/README.md'), $block);
+        preg_match("/```php\n($start.*?)```/s", file_get_contents(self::FOLDER . '/README.md'), $block);
         return $block[1];
     }
 

@@ -43,7 +43,7 @@ final class LabelsTest extends LaravelCase
 
     public function testFunctionOfTheReadmeReadsTheViewData(): void
     {
-        eval(Example::readmeBlock('php'));
+        eval(Example::readmeBlock('final class OrderLabels'));
         $withOrder = (new Mailable())->with('order', (object) ['number' => 1042]);
 
         $this->assertSame('1042', $this->labelled('OrderLabels', $withOrder)['reference']);

@@ -48,6 +48,29 @@ class InstallationIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", "../../README.md"})
+  void readmeShowsTheTestedExample(String page) throws Exception {
+    String example = Files.readString(Path.of(page)).split("```java", 2)[1].split("```", 2)[0];
+
+    assertThat(Path.of("src/test/java/id/kabar/spring/ReadmeExamples.java"))
+        .content()
+        .containsIgnoringWhitespaces(example);
+  }
+
+  @Test
+  void readmeExamplesSendUnlessTheyAreRolledBack() {
+    try (var shop = new Shop(beans -> beans.registerBean(ReadmeExamples.class))) {
+      shop.jdbc().execute("create table orders (id bigint, paid boolean)");
+      ReadmeExamples examples = shop.context.getBean(ReadmeExamples.class);
+
+      examples.pay(1042, "budi@example.com");
+      shop.rollBack(() -> examples.pay(1043, "citra@example.com"));
+
+      assertThat(shop.fields("to")).containsExactly(ANI, "budi@example.com");
+    }
+  }
+
   @Test
   void needsNoMailServerExceptForALargeEmail() {
     try (var shop = new Shop()) {
