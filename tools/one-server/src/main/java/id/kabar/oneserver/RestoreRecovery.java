@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 public record RestoreRecovery(
     ServiceClient notifications, ServiceClient orders, String pausedBy, boolean tableIsWhole) {
 
-  /** docs/guides/one-server.md has the same list. */
+  /** docs/operations/backup-and-failover.md has the same list. */
   public static final String STEPS =
       """
       1. Unless the shop's table has kept them, repeat support's address corrections since the backup, then the erasures and discards. Use their original options, such as `--former-only`.

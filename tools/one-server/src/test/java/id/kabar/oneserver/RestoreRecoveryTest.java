@@ -145,7 +145,7 @@ class RestoreRecoveryTest {
 
   @Test
   void manualHasTheSameSteps() throws IOException {
-    String manual = Files.readString(Path.of("../../docs/guides/one-server.md"));
+    String manual = Files.readString(Path.of("../../docs/operations/backup-and-failover.md"));
 
     assertThat(manual.replaceAll("\\[([^]]+)]\\([^)]+\\)", "$1"))
         .containsIgnoringWhitespaces(RestoreRecovery.STEPS.replace("./kabar", "kabar"));
