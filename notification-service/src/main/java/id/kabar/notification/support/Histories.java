@@ -201,8 +201,8 @@ class Histories {
     }
     String subject =
         "The "
-            + email.kind()
-            + " email "
+            + Timeline.nameOf(email.kind())
+            + " "
             + (email.key() == null || email.message() ? "" : "'" + email.key() + "' ");
     if (email.situation() == Situation.OUTCOME_UNKNOWN
         || email.situation() == Situation.EXPIRED_IN_DOUBT) {

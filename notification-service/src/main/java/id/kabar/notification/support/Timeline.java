@@ -85,10 +85,14 @@ final class Timeline {
     if (type.equals(EmailKinds.RECEIPT_TYPE)) {
       add(at, "PAID", "paid", id, null, "Order paid");
     } else if (EmailKinds.isRequested(type)) {
-      add(at, "REQUESTED", origin.kind() + " email requested", id, null, "Requested by the shop");
+      add(at, "REQUESTED", nameOf(origin.kind()) + " requested", id, null, "Requested by the shop");
     } else {
       add(at, "EVENT", origin.kind() + " recorded", id, type, "Reported by the shop");
     }
+  }
+
+  static String nameOf(@Nullable String kind) {
+    return "message".equals(kind) ? "message" : kind + " email";
   }
 
   private void correction(OrderActivity.Correction correction) {

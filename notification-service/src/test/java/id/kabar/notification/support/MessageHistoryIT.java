@@ -35,6 +35,9 @@ class MessageHistoryIT extends ServiceWithWebhooks {
     assertThat(get("/orders?orderNumber=" + reference).at("/emails/0/id").asString())
         .isEqualTo(receipt.id.toString());
     assertThat(get("/orders/" + receipt.id).path("reference").asString()).isEqualTo(reference);
+    assertThat(get("/orders/" + receipt.id).toString())
+        .contains("The message was")
+        .doesNotContain("message email");
     JsonNode preview = get(pathOf(receipt) + "/preview");
     assertThat(preview.path("text").asString()).isEqualTo(LINK);
     assertThat(preview.path("message").asBoolean()).isTrue();

@@ -178,19 +178,20 @@ public final class Erase implements Callable<Integer> {
   }
 
   private static void printCounts(JsonNode orders, JsonNode notifications) {
+    if (orders.path("emails").asLong(0) + orders.path("attachments").asLong(0) > 0) {
+      Terminal.good(
+          "Erased %s and %s.",
+          count(orders.path("emails"), "requested email"),
+          count(orders.path("attachments"), "attachment"));
+    }
+    boolean hasOrders = orders.path("orders").asLong(0) > 0;
     Terminal.good(
-        "Erased from %s, %s, %s, %s and %s.",
-        count(orders.path("orders"), "order"),
+        "Erased from %s%s, %s, %s and %s.",
+        hasOrders ? count(orders.path("orders"), "order") + ", " : "",
         count(orders.path("events"), "event"),
         count(orders.path("answers"), "stored response"),
         count(notifications.path("waiting"), "waiting email"),
         count(notifications.path("letters"), "dead letter"));
-    if (orders.path("emails").asLong(0) + orders.path("attachments").asLong(0) > 0) {
-      Terminal.good(
-          "Also erased %s and %s.",
-          count(orders.path("emails"), "requested email"),
-          count(orders.path("attachments"), "attachment"));
-    }
     long kept = orders.path("kept").asLong(0);
     if (kept > 0) {
       Terminal.good(

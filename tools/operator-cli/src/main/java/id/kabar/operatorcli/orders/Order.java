@@ -257,7 +257,7 @@ public final class Order implements Runnable {
                 Table.sentence(
                     match,
                     match.hasNonNull("key")
-                        ? "{id}  {kind} email '{key}'"
+                        ? "{id}  " + emailName(match)
                         : "{id}  order {orderNumber}"))
         .collect(joining("\n", "\nA search for it finds:\n", ""));
   }
@@ -301,10 +301,7 @@ public final class Order implements Runnable {
         Terminal.caution("%s", adviceOnKey(namesakes));
       }
     } else {
-      Terminal.good(
-          "Resent the %s.",
-          Table.sentence(
-              resent, resent.hasNonNull("key") ? "{kind} email '{key}'" : "{kind} email"));
+      Terminal.good("Resent the %s.", Table.sentence(resent, emailName(resent)));
     }
     boolean toCustomer = !order.hasNonNull("key") && !resent.hasNonNull("otherRecipient");
     if (request.to != null && request.correctAddress == null && toCustomer) {
@@ -323,9 +320,15 @@ public final class Order implements Runnable {
         .orElse(order);
   }
 
+  /** A template for {@link Table#sentence}. */
+  private static String emailName(JsonNode email) {
+    return (text(email, "kind").equals("message") ? "message" : "{kind} email")
+        + (email.hasNonNull("key") ? " '{key}'" : "");
+  }
+
   private static String titleOf(JsonNode order) {
     if (order.hasNonNull("key")) {
-      return "{kind} email '{key}' ({orderId}) to {customer}";
+      return emailName(order) + " ({orderId}) to {customer}";
     }
     if (order.hasNonNull("orderNumber")) {
       return "Order {orderNumber} ({orderId}) of {customer}";

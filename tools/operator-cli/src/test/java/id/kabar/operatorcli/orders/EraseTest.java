@@ -27,7 +27,9 @@ class EraseTest {
       var result = deployment.kabar("erase", "--address", "stock@example.com", "--require-match");
 
       assertThat(result.code()).isZero();
-      assertThat(result.output()).contains("2 requested emails and 3 attachments");
+      assertThat(result.output())
+          .contains("Erased 2 requested emails and 3 attachments")
+          .doesNotContain("0 orders");
       assertThat(deployment.requests().getLast()).endsWith("\"orders\":[\"a\",\"b\"]}");
     }
   }
