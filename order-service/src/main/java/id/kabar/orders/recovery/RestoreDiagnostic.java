@@ -16,6 +16,12 @@ record RestoreDiagnostic(RecoveryState state) implements Diagnostic {
 
   @Override
   public List<Finding> run() {
+    if (state.hasTable() && !state.isCompared()) {
+      return List.of(
+          Finding.warning(
+              "Kabar has not compared the shop's outbox since the restore, so it does not know yet what is lost.",
+              "Make the table readable; recovery then continues automatically. If the shop's database is gone, unset orders.shop-outbox.url."));
+    }
     return state.unchecked().stream()
         .map(
             period ->

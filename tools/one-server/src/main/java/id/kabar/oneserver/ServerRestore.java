@@ -128,12 +128,21 @@ public final class ServerRestore {
    */
   public boolean continuePaused() {
     try {
-      String paused =
-          Files.exists(backups.pauseMarker()) ? Files.readString(backups.pauseMarker()) : "";
-      if (Files.exists(backups.restoreMarker()) || !paused.startsWith(pausedBy())) {
+      if (Files.exists(backups.restoreMarker())) {
         throw new IllegalArgumentException(
-            "No restore of this file has paused sending in %s. Run it without --continue."
+            "The restore of %s ended before the data was restored. Repeat it with that file, without --continue."
+                .formatted(Files.readString(backups.restoreMarker()).strip()));
+      }
+      if (!Files.exists(backups.pauseMarker())) {
+        throw new IllegalArgumentException(
+            "No restore has left sending paused in %s, so there is nothing to continue. `./kabar notifications status` shows whether emails are sent."
                 .formatted(folder));
+      }
+      String paused = Files.readString(backups.pauseMarker());
+      if (!paused.startsWith(pausedBy())) {
+        throw new IllegalArgumentException(
+            "This file is the backup of %s, but sending was paused by %s. Repeat --continue with the file of that backup."
+                .formatted(backedUpAt(), paused));
       }
       start(/* built= */ false);
       return paused.endsWith(SHOP_RESTORED);
@@ -164,7 +173,10 @@ public final class ServerRestore {
     return !shopRestored && !Release.isNewer("0.5.0", backup.manifest().version());
   }
 
-  /** No pause in the backup has this operator, not even that of an earlier restore. */
+  /**
+   * No pause in the backup has this operator, not even that of an earlier restore.
+   * notification-service recognizes its beginning.
+   */
   private String pausedBy() {
     return "the restore of " + backedUpAt();
   }

@@ -70,7 +70,7 @@ class ServerRestoreTest {
 
     restoreOf(file).end();
     assertThatThrownBy(() -> restoreOf(file).continuePaused())
-        .hasMessageContaining("without --continue");
+        .hasMessageContaining("nothing to continue");
   }
 
   @Test
@@ -82,7 +82,7 @@ class ServerRestoreTest {
     assertThatThrownBy(() -> restore(file)).hasMessageContaining("repeat the restore");
 
     assertThatThrownBy(() -> restoreOf(file).continuePaused())
-        .hasMessageContaining("without --continue");
+        .hasMessageContainingAll(file.toString(), "without --continue");
     assertThat(server.steps).doesNotContain("start");
   }
 
@@ -90,11 +90,13 @@ class ServerRestoreTest {
   void continuesOnlyTheFileThatWasRestored() throws IOException {
     Path other = server.backUp(14);
     server.pausing = true;
-    restore(server.backUp(14));
+    Path file = server.backUp(14);
+    restore(file);
     server.steps.clear();
 
     assertThatThrownBy(() -> restoreOf(other).continuePaused())
-        .hasMessageContaining("without --continue");
+        .hasMessageContaining("the restore of " + restoreOf(file).backedUpAt())
+        .hasMessageNotContaining("without --continue");
 
     assertThat(server.steps).doesNotContain("start");
   }

@@ -15,6 +15,9 @@ import org.springframework.stereotype.Component;
 @Component
 class ProviderDiagnostic implements Diagnostic {
 
+  /** Starts the operator name under which {@code kabar restore} pauses sending. */
+  private static final String RESTORE = "the restore of ";
+
   private final EmailProviders providers;
   private final SendingState sending;
   private final EmailSettings settings;
@@ -91,7 +94,12 @@ class ProviderDiagnostic implements Diagnostic {
           status.forced()
               ? Finding.warning("Sending is forced by " + status.manualBy(), resume)
               : Finding.ok("Sending is active");
-      case MANUAL -> Finding.warning(suspended, resume);
+      case MANUAL ->
+          Finding.warning(
+              suspended,
+              String.valueOf(status.manualBy()).startsWith(RESTORE)
+                  ? "Run kabar restore FILE --continue with that backup; it ends the pause after the recovery."
+                  : resume);
       case REFUSED ->
           Finding.error(
               suspended, "Fix the account or the setting; sending then resumes automatically.");

@@ -10,8 +10,11 @@ import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProviderDiagnosticTest {
 
@@ -40,12 +43,40 @@ class ProviderDiagnosticTest {
         .noneMatch(finding -> finding.message().contains("message"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "dewi, notifications resume",
+    "the restore of 2026-12-02T00:00:00Z, restore FILE --continue"
+  })
+  void pauseOfARestoreIsEndedByThatRestore(String operator, String command) {
+    var paused =
+        new SendingStatus(
+            SendingMode.SUSPENDED,
+            SuspensionReason.MANUAL,
+            null,
+            null,
+            false,
+            null,
+            null,
+            ManualControl.PAUSED,
+            operator,
+            "a reason",
+            Duration.ZERO);
+
+    assertThat(run(paused, provider("new", true, true, true)).getLast().fix())
+        .startsWith("Run kabar " + command);
+  }
+
   private static List<Finding> run(SelectedProvider... all) {
+    return run(SendingStatus.ACTIVE, all);
+  }
+
+  private static List<Finding> run(SendingStatus status, SelectedProvider... all) {
     EmailProviders providers = mock();
     when(providers.primary()).thenReturn(all[0]);
     when(providers.all()).thenReturn(List.of(all));
     SendingState sending = mock();
-    when(sending.refresh()).thenReturn(SendingStatus.ACTIVE);
+    when(sending.refresh()).thenReturn(status);
     return new ProviderDiagnostic(providers, sending, GivenSettings.email()).run();
   }
 }
