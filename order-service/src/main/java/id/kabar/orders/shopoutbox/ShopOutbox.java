@@ -85,7 +85,8 @@ public class ShopOutbox implements FailedRows {
     }
   }
 
-  private record Total(long rows, @Nullable Duration oldest, Duration overdue) {}
+  private record Total(
+      long rows, @Nullable Duration oldest, Duration overdue, Duration longestWait) {}
 
   /** Covers a burst of rows, and the delay of a row's last attempt. */
   private static final Duration GRACE = Duration.ofMinutes(1);
@@ -144,10 +145,9 @@ public class ShopOutbox implements FailedRows {
   }
 
   private boolean isLate(Total waiting) {
-    Duration oldest = waiting.oldest();
-    return oldest != null
+    return waiting.rows() > 0
         && (waiting.overdue().compareTo(GRACE) > 0
-            || oldest.compareTo(settings.maxWait().plus(GRACE)) > 0);
+            || waiting.longestWait().compareTo(settings.maxWait().plus(GRACE)) > 0);
   }
 
   private Total total(ShopConnection shop, String status, long now) {
@@ -160,7 +160,8 @@ public class ShopOutbox implements FailedRows {
               return new Total(
                   rows,
                   rows == 0 ? null : Duration.ofMillis(Math.max(0, now - row.getLong("oldest_ms"))),
-                  Duration.ofMillis(now - row.getLong("first_due_ms")));
+                  Duration.ofMillis(now - row.getLong("first_due_ms")),
+                  Duration.ofMillis(row.getLong("longest_wait_ms")));
             })
         .single();
   }

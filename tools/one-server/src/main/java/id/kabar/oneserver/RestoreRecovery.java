@@ -41,10 +41,8 @@ public record RestoreRecovery(
     boolean complete = watch.awaitCaughtUp(timeout);
     JsonNode report = watch.report();
     var backlog = new ShopBacklog(report.path("shopOutbox"));
-    if (!backlog.faults().isEmpty()) {
-      backlog.printRows();
-      backlog.faults().forEach(fault -> Terminal.caution("%s", fault));
-    }
+    backlog.printRows();
+    backlog.faults().forEach(fault -> Terminal.caution("%s", fault));
     if (!complete) {
       Terminal.error(
           "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
@@ -66,6 +64,10 @@ public record RestoreRecovery(
       Terminal.good(
           "Recovered from the shop's table since order-service started: %s.",
           sentence(shop.path("recovered"), counts));
+    }
+    if (shop.path("waiting").asLong(0) > 0) {
+      Terminal.info(
+          "Rows that still wait delay no other order. They fail after orders.shop-outbox.max-wait, and can then be dismissed.");
     }
     if (!keptAll(shop)) {
       Terminal.caution("Corrections, erasures or discards since the backup may be lost.");

@@ -71,6 +71,17 @@ class RestoreRecoveryTest {
   }
 
   @Test
+  void listsARowThatWaitsForItsOrder() {
+    shop =
+        KEEPS_ALL
+            + ",'waiting':1,'failed':0,'rows':[{'id':7,'status':'waiting','orderNumber':'INV-7','createdAt':'2026-12-01T00:00:00Z'}]";
+
+    assertThat(recovery().await(Duration.ofMinutes(1))).isTrue();
+
+    assertThat(output.toString(UTF_8)).contains("INV-7", "still wait");
+  }
+
+  @Test
   void recoveryIsNotCompleteWhileTheShopIsUnreachable() {
     shop = "'problem':'Connection refused.'";
 

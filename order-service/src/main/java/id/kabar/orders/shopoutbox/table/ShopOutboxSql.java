@@ -59,7 +59,7 @@ public final class ShopOutboxSql {
   public static final String OPEN_CORRECTIONS =
       """
       select id, EPOCH_MS[created_at] as created_ms, EPOCH_MS[processed_at] as processed_ms,
-             status = 'failed' as failed, order_number
+             status = 'failed' as failed, order_number, waited_ms
       from kabar_outbox
       where status in ('waiting', 'failed') and (type < 'e' or type > 't') and lower(type) like '%correction%'
       """;
@@ -180,13 +180,15 @@ public final class ShopOutboxSql {
   public static final String MAKE_DUE =
       "update kabar_outbox set due_ms = 1 where id = :id and lower(status) = :status";
 
+  /** A row without a counted wait has its age, so that a lasting outage still makes it late. */
   public static final String TOTAL =
       "select ("
           + RowOutcomeSql.HAS_COLUMN
           + ") as keeps_outcomes, "
           + """
       count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms,
-             min(case when due_ms = 0 then EPOCH_MS[created_at] else due_ms end) as first_due_ms
+             min(case when due_ms = 0 then EPOCH_MS[created_at] else due_ms end) as first_due_ms,
+             max(case when waited_ms > 0 then waited_ms else EPOCH_MS[NOW] - EPOCH_MS[created_at] end) as longest_wait_ms
       from kabar_outbox
       where status = :status
       """;
